@@ -111,11 +111,12 @@ final class Claiming {
 
     /**
      * InnoDB locks gaps between rows for moments, in which it refuses a neighbour's first call as it does a key at work: so a
-     * refusal counts when it lasts for some milliseconds.
+     * refusal counts when it lasts for some milliseconds. MySQL has waited for a second before it refuses.
      */
     private Optional<Fault> insertPatiently(Session session) throws SQLException {
         Optional<Fault> refusal = insert(session);
-        for (int tries = 0; refusal.equals(Optional.of(Fault.LOCKED)) && tries < TRIES; tries++) {
+        int repeats = database.dialect().refusesAtOnce() ? TRIES : 0;
+for (int tries = 0; refusal.equals(Optional.of(Fault.LOCKED)) && tries < repeats; tries++) {
             SqlDatabase.pause(tries);
             refusal = insert(session);
         }

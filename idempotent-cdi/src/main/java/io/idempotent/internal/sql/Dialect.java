@@ -109,7 +109,10 @@ abstract class Dialect {
      */
     abstract String withoutWaiting(Connection connection) throws SQLException;
 
-    /** Whether a transaction can go on after a statement that failed. */
+    /** Whether a statement after {@link #withoutWaiting} does not wait at all. */
+boolean refusesAtOnce() { return true; }
+
+/** Whether a transaction can go on after a statement that failed. */
     boolean goesOnAfterErrors() {
         return true;
     }

@@ -24,17 +24,17 @@ final class MariaDbDialect extends Dialect {
     private static final int LOCKED_NOW = 3572;
     private static final int ROW_CHANGED_SINCE_SNAPSHOT = 1020;
 
-    private final boolean boundsSilence;
+    private final boolean isMariaDb;
 
-    private MariaDbDialect(boolean boundsSilence) {
-        this.boundsSilence = boundsSilence;
+    private MariaDbDialect(boolean isMariaDb) {
+        this.isMariaDb = isMariaDb;
     }
 
     static Dialect ofMariaDb() {
         return new MariaDbDialect(true);
     }
 
-    /** Which never ends a transaction for its silence. MySQL's driver takes MariaDB for MySQL, too. */
+    /** MySQL's driver reports MariaDB as MySQL, too, so both must understand these statements. */
     static Dialect ofMySql() {
         return new MariaDbDialect(false);
     }
@@ -52,17 +52,17 @@ final class MariaDbDialect extends Dialect {
         texts.put(
                 SqlStatement.ENDS_BY_TIME_OUT,
                 "SELECT 'innodb_rollback_on_timeout' FROM DUAL WHERE @@GLOBAL.innodb_rollback_on_timeout = 1");
-        if (boundsSilence) {
+        if (isMariaDb) {
             texts.computeIfPresent(
                     SqlStatement.CLAIM, (claim, text) -> "SET STATEMENT innodb_lock_wait_timeout = 0 FOR " + text);
         }
         texts.put(
                 SqlStatement.ROW_AT_WORK,
                 "SELECT id FROM idempotency_reservation WHERE digest = ? "
-                        + (boundsSilence ? "LOCK IN SHARE MODE NOWAIT" : "FOR UPDATE NOWAIT"));
+                        + (isMariaDb ? "LOCK IN SHARE MODE NOWAIT" : "FOR UPDATE NOWAIT"));
         texts.put(
                 SqlStatement.ADD_ENDED_LEASE,
-                (boundsSilence ? "SET STATEMENT innodb_lock_wait_timeout = 1 FOR " : "")
+                (isMariaDb ? "SET STATEMENT innodb_lock_wait_timeout = 1 FOR " : "")
                         + "INSERT IGNORE INTO idempotency_lease (reservation_id, owner, lease_until) VALUES (?, ?, 0)");
         texts.put(SqlStatement.SERVER_NAME, "SELECT CONCAT_WS('/', @@hostname, @@port, DATABASE())");
         return texts;
@@ -77,11 +77,10 @@ final class MariaDbDialect extends Dialect {
         return set(
                 connection,
                 "innodb_lock_wait_timeout = " + seconds(options.lockWait())
-                        + (boundsSilence
-                                ? ", SESSION idle_transaction_timeout = "
-                                        + options.silence().toSeconds()
-                                : ""));
-    }
+                        + ", SESSION " + idleTimeout() + " = " + options.silence().toSeconds()); }
+
+/** MySQL has no time-out for idle transactions. It closes an idle connection, which rolls its transaction back. */
+private String idleTimeout() { return isMariaDb ? "idle_transaction_timeout" : "wait_timeout"; }
 
     /**
      * MariaDB knows bounds of one statement. Not for MySQL, nor for what takes more than one lock, where the silence of this
@@ -90,7 +89,7 @@ final class MariaDbDialect extends Dialect {
     @Override
     Optional<String> bounded(SqlStatement step, String text, SqlDatabase.Options options) {
         Optional<String> plainRead = super.bounded(step, text, options);
-        return boundsSilence && (plainRead.isPresent() || SqlStatement.ALONE.contains(step))
+        return isMariaDb && (plainRead.isPresent() || SqlStatement.ALONE.contains(step))
                 ? Optional.of(
                         "SET STATEMENT innodb_lock_wait_timeout = " + seconds(options.lockWait()) + " FOR " + text)
                 : plainRead;
@@ -103,18 +102,18 @@ final class MariaDbDialect extends Dialect {
     /** MySQL knows no bound of one statement, and none below a second. */
     @Override
     String withoutWaiting(Connection connection) throws SQLException {
-        if (boundsSilence) {
+        if (isMariaDb) {
             return "";
         }
         return set(connection, "innodb_lock_wait_timeout = 1");
     }
 
-    /** Changes settings of the session. Returns the statement that puts them back. */
+    @Override boolean refusesAtOnce() { return isMariaDb; }
+
+/** Changes settings of the session. Returns the statement that puts them back. */
     private String set(Connection connection, String settings) throws SQLException {
         String before = "SELECT CONCAT('innodb_lock_wait_timeout = ', @@SESSION.innodb_lock_wait_timeout"
-                + (boundsSilence
-                        ? ", ', SESSION idle_transaction_timeout = ', @@SESSION.idle_transaction_timeout)"
-                        : ")");
+                + ", ', SESSION " + idleTimeout() + " = ', @@SESSION." + idleTimeout() + ")";
         try (Statement statement = connection.createStatement();
                 ResultSet found = statement.executeQuery(before)) {
             found.next();
