@@ -34,7 +34,8 @@ class IsolationTest {
     @ParameterizedTest
     @EnumSource(names = {"READ_COMMITTED", "REPEATABLE_READ", "SERIALIZABLE"})
     void businessThatReadItsReservation_commitsAfterThreeRenewals(TransactionIsolation isolation) throws Exception {
-        String url = database.newUrl() + (database == TestDatabase.MARIADB ? SNAPSHOT_ISOLATION : "");
+        String url =
+                database.newUrl() + (database == TestDatabase.MARIADB && !database.isMySql() ? SNAPSHOT_ISOLATION : "");
         ExecutorService watcher = Executors.newSingleThreadExecutor();
         try (Application application = Application.start(
                 database,

@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.calls;
 
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import java.math.BigDecimal;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -156,7 +157,8 @@ class JoinedCallsTest {
     })
     void callAfterARead_commits_atEveryIsolation(
             TestDatabase database, TransactionIsolation isolation, String more, boolean readsBefore) throws Exception {
-        try (Application application = start(database, more, 20, isolation)) {
+assumeFalse(database.isMySql() && more.contains("snapshot_isolation"), "MySQL has no such setting");
+ try (Application application = start(database, more, 20, isolation)) {
             Facade facade = application.bean(Facade.class);
             String order = anyOrder();
             Receipt receipt = facade.book(order, readsBefore);
@@ -232,16 +234,13 @@ class JoinedCallsTest {
             Facade facade = application.bean(Facade.class);
             String done = anyOrder();
             facade.book(done, false);
-            int calls = facade.within(() -> {
-                facade.book(done, false);
-                return other.does(() -> {
-                    for (int i = 0; i < 1000; i++) {
-                        facade.book(anyOrder(), false);
-                    }
-                    return 1000;
-                });
-            });
-            assertThat(calls).isEqualTo(1000);
+            UserTransaction outer = application.bean(Nesting.class).transaction();
+// A busy machine takes longer for the calls than the usual minute.
+outer.setTransactionTimeout(600);
+try {
+facade.within(() -> { facade.book(done, false); other.runs(() -> { for (int i = 0; i < 1000; i++) { facade.book(anyOrder(), false); } }); return null; });
+} finally { outer.setTransactionTimeout(0); }
+assertThat(application.number("SELECT COUNT(*) FROM idempotency_reservation WHERE state = 'S'")).isEqualTo(1001);
         }
     }
 

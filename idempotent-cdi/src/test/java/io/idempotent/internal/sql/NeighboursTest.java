@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.sql;
 
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Digest;
 import io.idempotent.spi.Hold;
@@ -87,9 +88,19 @@ class NeighboursTest extends OnDatabase {
         assertThat(ask(digest(0x80))).isInstanceOf(Acquisition.Succeeded.class);
     }
 
-    /** Its caller may hold what the other transaction needs. */
-    @Test
-    void claimWithoutItsBound_waitsForTheOtherTransaction() throws Exception {
+    /** Each wait keeps the caller's transaction and its locks for a second longer. */
+@Test void claimOfAKeyAtWork_waitsOnceAtMost() throws Exception {
+claims(NEIGHBOUR, Acquisition.Acquired.class);
+long before = lockWaits();
+assertThat(claimed(NEIGHBOUR)).isInstanceOf(Acquisition.InProgress.class);
+assertThat(lockWaits() - before).isEqualTo(database.isMySql() ? 1 : 0);
+}
+
+private long lockWaits() { return server().number("SELECT `COUNT` FROM information_schema.INNODB_METRICS WHERE NAME = 'lock_row_lock_waits'"); }
+
+/** Its caller may hold what the other transaction needs. */
+@Test void claimWithoutItsBound_waitsForTheOtherTransaction() throws Exception {
+assumeFalse(database.isMySql(), "MySQL has the bound in its session");
         claims(NEIGHBOUR, Acquisition.Acquired.class);
         String text = fixture.textOf(SqlStatement.CLAIM);
         String patient = text.replace("SET STATEMENT innodb_lock_wait_timeout = 0 FOR ", "");

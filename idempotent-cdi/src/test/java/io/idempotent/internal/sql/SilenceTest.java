@@ -57,8 +57,7 @@ class SilenceTest extends OnDatabase {
             assertThatThrownBy(() -> forAWhile.get(LONG.toSeconds(), TimeUnit.SECONDS))
                     .as("what it did is not in force")
                     .isInstanceOf(ExecutionException.class);
-            assertThat(ask(bounded.digest())).isInstanceOf(Acquisition.InProgress.class);
-        }
+            assertThat(ask(bounded.digest())).isInstanceOf(Acquisition.InProgress.class); } finally { wakes.countDown(); }
     }
 
     private Hold ended() {

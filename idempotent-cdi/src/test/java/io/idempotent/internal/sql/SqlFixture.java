@@ -62,7 +62,11 @@ final class SqlFixture implements AutoCloseable {
     }
 
     Dialect dialect() {
-        return Dialect.of(server.database().name()).orElseThrow();
+        return Dialect.of(
+                        server.database().isMySql()
+                                ? "MySQL"
+                                : server.database().name())
+                .orElseThrow();
     }
 
     SqlDatabase database(Dialect dialect, Options options) {
@@ -157,8 +161,11 @@ final class SqlFixture implements AutoCloseable {
             return sound.goesOnAfterErrors();
         }
 
-        @Override
-        boolean seesWhatRefusesIt() {
+        @Override boolean refusesAtOnce() { return sound.refusesAtOnce(); }
+
+@Override boolean locksGaps() { return sound.locksGaps(); }
+
+@Override boolean seesWhatRefusesIt() {
             return sound.seesWhatRefusesIt();
         }
 

@@ -38,14 +38,18 @@ class TripsTest extends Samples {
     @EnumSource(names = {"POSTGRESQL", "MARIADB"})
     void stepsOfACall_waitNoOftenerThanTheyMust(TestDatabase database) throws Exception {
         boolean postgres = database == TestDatabase.POSTGRESQL;
-        Map<String, Integer> expected = new TreeMap<>(Map.of(
-                "reservation", postgres ? 2 : 4,
-                "reservation, read first", postgres ? 3 : 5,
-                "commit point", 1,
-                "completion apart", postgres ? 2 : 4,
-                "duplicate", postgres ? 3 : 5,
-                "duplicate, read first", postgres ? 2 : 4,
-                "claim", 1));
+// MySQL bounds waits by its session: the bounds are read, set and put back.
+int bounds = database.isMySql() ? 3 : 0;
+// MySQL's driver asks before an UPDATE whether the session is read-only.
+int readOnly = database.isMySql() ? 1 : 0;
+Map<String, Integer> expected = new TreeMap<>(Map.of(
+"reservation", postgres ? 2 : 4 + bounds,
+"reservation, read first", postgres ? 3 : 5 + bounds,
+"commit point", 1 + readOnly,
+"completion apart", postgres ? 2 : 4 + bounds + readOnly,
+"duplicate", postgres ? 3 : 5 + bounds,
+"duplicate, read first", postgres ? 2 : 4,
+"claim", 1 + bounds));
         try (SqlFixture fixture = SqlFixture.start(database);
                 CountingProxy proxy = CountingProxy.before(fixture.server().url());
                 AgroalDataSource pool = JtaServer.isolatedPool(proxy.url(), 1, TransactionIsolation.UNDEFINED)) {
@@ -109,9 +113,9 @@ class TripsTest extends Samples {
             return PORT.matcher(databaseUrl).replaceFirst(String.valueOf(port()));
         }
 
-        /** MariaDB is told by itself that a transaction begins. */
+        /** MariaDB and MySQL are told in a trip of its own that a transaction begins. */
         int beginning() {
-            return databaseUrl.contains("mariadb") ? 1 : 0;
+            return databaseUrl.contains("postgresql") ? 0 : 1;
         }
 
         int trips(JtaServer.Action step) throws Exception {

@@ -79,7 +79,7 @@ public enum TestDatabase {
         @Override
         public String inZone(String url, String zone) {
             String offset = ZoneId.of(zone).getRules().getOffset(Instant.EPOCH).getId();
-            return url + "&sessionVariables=time_zone='" + offset + "'";
+            return url + "&sessionVariables=time_zone='" + (isMySql() ? offset.replace("+", "%2B") : offset) + "'";
         }
 
         @Override
@@ -94,12 +94,12 @@ public enum TestDatabase {
 
         @Override
         public String statementTimeout() {
-            return "SELECT @@SESSION.max_statement_time";
+            return "SELECT @@SESSION." + (isMySql() ? "max_execution_time" : "max_statement_time");
         }
 
         @Override
         public String silenceTimeout() {
-            return "SELECT @@SESSION.idle_transaction_timeout";
+            return isMySql() ? "SELECT IF(@@SESSION.wait_timeout = @@GLOBAL.wait_timeout, 0, @@SESSION.wait_timeout)" : "SELECT @@SESSION.idle_transaction_timeout";
         }
     };
 
@@ -107,6 +107,11 @@ public enum TestDatabase {
 
     TestDatabase(String generatedKey) {
         this.generatedKey = generatedKey;
+    }
+
+    /** Whether {@link MySql} runs under this name. */
+    public boolean isMySql() {
+        return this == MARIADB && MySql.replacesMariaDb();
     }
 
     /** A new, empty database. */
@@ -124,7 +129,7 @@ public enum TestDatabase {
     /** Asks after how long the session gives its statements up. */
     public abstract String statementTimeout();
 
-    /** Asks after how long the session's transaction is given up when it says nothing; 0 is never. */
+    /** Asks after how long the session's transaction is given up when it says nothing; 0 is the server's default. */
     public abstract String silenceTimeout();
 
     /** The type of a primary key that the database generates. */

@@ -87,7 +87,8 @@ enum Wire {
     }
 
     private static boolean isCommit(String sql) {
-        return sql.strip().toUpperCase(Locale.ROOT).equals("COMMIT");
+        // MySQL's driver sends the number of attributes before the text, as control characters.
+        return sql.trim().toUpperCase(Locale.ROOT).equals("COMMIT");
     }
 
     private static int length(byte[] packet) {
