@@ -112,6 +112,9 @@ abstract class Dialect {
     /** Whether a statement after {@link #withoutWaiting} does not wait at all. */
 boolean refusesAtOnce() { return true; }
 
+/** Whether statements get a query time-out. */
+boolean timesOutStatements() { return true; }
+
 /** Whether a transaction can go on after a statement that failed. */
     boolean goesOnAfterErrors() {
         return true;

@@ -10,7 +10,7 @@ import java.util.Map;
 
 /**
  * H2 2.2 and later. Its time stands still within a transaction, so retention counts from the beginning of the
- * transaction that completed. Its query time-out does not end a wait for a lock.
+ * transaction that completed.
  */
 final class H2Dialect extends Dialect {
     private static final String NOW = "CAST(FLOOR(EXTRACT(EPOCH FROM CURRENT_TIMESTAMP) * 1000) AS BIGINT)";
@@ -50,8 +50,13 @@ final class H2Dialect extends Dialect {
         return putBack;
     }
 
-    @Override
-    boolean isLocked(SQLException error) {
+    /**
+ * H2's query time-out ends neither a wait for a lock nor one for the network. It is also dear: the driver reads it from the
+ * table of all settings, and each change of it makes all sessions parse their statements again.
+ */
+@Override boolean timesOutStatements() { return false; }
+
+@Override boolean isLocked(SQLException error) {
         return error.getErrorCode() == LOCK_TIMEOUT;
     }
 

@@ -179,10 +179,11 @@ final class Session implements AutoCloseable {
     /** Some drivers keep the time-out with the connection, which is the application's: so it is put back. */
     private <T> T executed(PreparedStatement statement, List<?> values, SqlFunction<PreparedStatement, T> execution)
             throws SQLException {
-        int before = statement.getQueryTimeout();
+        bind(statement, values);
+if (!dialect.timesOutStatements()) { return execution.apply(statement); }
+int before = statement.getQueryTimeout();
         statement.setQueryTimeout(options.statementSeconds());
         try {
-            bind(statement, values);
             return execution.apply(statement);
         } finally {
             statement.setQueryTimeout(before);

@@ -163,6 +163,8 @@ final class SqlFixture implements AutoCloseable {
 
         @Override boolean refusesAtOnce() { return sound.refusesAtOnce(); }
 
+@Override boolean timesOutStatements() { return sound.timesOutStatements(); }
+
 @Override boolean locksGaps() { return sound.locksGaps(); }
 
 @Override boolean seesWhatRefusesIt() {
