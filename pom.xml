@@ -559,21 +559,6 @@
           <configuration>
             <parameters>true</parameters>
             <showWarnings>true</showWarnings>
-            <!-- Error Prone lives inside javac, which opens up only to a javac started for it. -->
-            <fork>true</fork>
-            <executable>${java.home}/bin/javac</executable>
-            <annotationProcessorPaths>
-              <path>
-                <groupId>com.google.errorprone</groupId>
-                <artifactId>error_prone_core</artifactId>
-                <version>${error-prone.version}</version>
-              </path>
-              <path>
-                <groupId>com.uber.nullaway</groupId>
-                <artifactId>nullaway</artifactId>
-                <version>${nullaway.version}</version>
-              </path>
-            </annotationProcessorPaths>
           </configuration>
           <executions>
             <execution>
@@ -584,21 +569,6 @@
                   <arg>-Xlint:all,-processing,-serial,-classfile</arg>
                   <arg>-Xdoclint:all,-missing</arg>
                   <arg>-Werror</arg>
-                  <arg>-J-XX:TieredStopAtLevel=1</arg>
-                  <arg>-J-XX:+UseSerialGC</arg>
-                  <arg>-XDcompilePolicy=simple</arg>
-                  <arg>--should-stop=ifError=FLOW</arg>
-                  <arg>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-                  <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-                  <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
                 </compilerArgs>
               </configuration>
             </execution>
@@ -609,8 +579,6 @@
                 <compilerArgs>
                   <arg>-Xlint:divzero,empty,fallthrough,finally,overrides,static</arg>
                   <arg>-Werror</arg>
-                  <arg>-J-XX:TieredStopAtLevel=1</arg>
-                  <arg>-J-XX:+UseSerialGC</arg>
                 </compilerArgs>
               </configuration>
             </execution>
@@ -636,7 +604,7 @@
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>${surefire.version}</version>
           <configuration>
-            <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC "-Djava.util.logging.config.file=${build.files}/test-logging.properties"</argLine>
+            <argLine>"@${build.files}/test-jvm.options" "-Djava.util.logging.config.file=${build.files}/test-logging.properties"</argLine>
             <trimStackTrace>false</trimStackTrace>
             <printSummary>${tests.printed}</printSummary>
             <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
@@ -729,12 +697,9 @@
           <version>${surefire.version}</version>
           <configuration>
             <groups>${tests.groups}</groups>
-            <!-- Many tests wait for a lease or for a server: meanwhile others run. -->
-            <forkCount>5</forkCount>
             <!-- The longest ones are among the first, and none of them runs alone at the end. -->
             <runOrder>alphabetical</runOrder>
-            <!-- No test runs for so long that it pays to optimise the code more. -->
-            <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC "-Djava.util.logging.config.file=${build.files}/test-logging.properties"</argLine>
+            <argLine>"@${build.files}/test-jvm.options" "-Djava.util.logging.config.file=${build.files}/test-logging.properties"</argLine>
             <trimStackTrace>false</trimStackTrace>
             <printSummary>${tests.printed}</printSummary>
             <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
@@ -876,7 +841,7 @@
         <tests.others.phase>none</tests.others.phase>
       </properties>
     </profile>
-    <!-- What a change must pass beside the tests: the format, the versions of libraries, and Error Prone in the tests, too. -->
+    <!-- What a change must pass beside the tests: the format, the versions of libraries, and Error Prone with NullAway. -->
     <profile>
       <id>checks</id>
       <build>
@@ -920,7 +885,32 @@
             <plugin>
               <groupId>org.apache.maven.plugins</groupId>
               <artifactId>maven-compiler-plugin</artifactId>
+              <configuration>
+                <!-- The compiler runs in Maven's process, where .mvn/jvm.config opens it to Error Prone. -->
+                <annotationProcessorPaths>
+                  <path>
+                    <groupId>com.google.errorprone</groupId>
+                    <artifactId>error_prone_core</artifactId>
+                    <version>${error-prone.version}</version>
+                  </path>
+                  <path>
+                    <groupId>com.uber.nullaway</groupId>
+                    <artifactId>nullaway</artifactId>
+                    <version>${nullaway.version}</version>
+                  </path>
+                </annotationProcessorPaths>
+              </configuration>
               <executions>
+                <execution>
+                  <id>default-compile</id>
+                  <configuration>
+                    <compilerArgs combine.children="append">
+                      <arg>-XDcompilePolicy=simple</arg>
+                      <arg>--should-stop=ifError=FLOW</arg>
+                      <arg>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</arg>
+                    </compilerArgs>
+                  </configuration>
+                </execution>
                 <execution>
                   <id>default-testCompile</id>
                   <configuration>
@@ -929,16 +919,6 @@
                       <arg>-XDcompilePolicy=simple</arg>
                       <arg>--should-stop=ifError=FLOW</arg>
                       <arg>-Xplugin:ErrorProne -XepDisableAllWarnings -Xep:NullAway:OFF -XepOpt:NullAway:OnlyNullMarked=true</arg>
-                      <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-                      <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-                      <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-                      <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-                      <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-                      <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-                      <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-                      <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-                      <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-                      <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
                     </compilerArgs>
                   </configuration>
                 </execution>

@@ -210,6 +210,10 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <!-- While one test waits for a lease, others run. Each further process warms up and starts databases again. -->
+          <forkCount>3</forkCount>
+        </configuration>
         <executions>
           <execution>
             <id>slow-and-on-databases</id>
@@ -218,6 +222,7 @@
               <goal>test</goal>
             </goals>
             <configuration>
+              <forkCount>5</forkCount>
               <groups>(slow | databases | each-database) &amp; !long</groups>
               <systemPropertyVariables>
                 <tests.tier>other</tests.tier>

@@ -219,6 +219,10 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <!-- The classes of a process share one server. -->
+          <forkCount>2</forkCount>
+        </configuration>
         <executions>
           <execution>
             <id>default-test</id>
@@ -245,6 +249,10 @@
             </goals>
             <configuration>
               <reportsDirectory>${project.build.directory}/on-resteasy</reportsDirectory>
+              <!-- These read sources and class files, whatever the runtime is. -->
+              <excludes>
+                <exclude>ArchitectureTest, DocumentedApiTest, **/*$*</exclude>
+              </excludes>
               <classpathDependencyExcludes>
                 <classpathDependencyExclude>org.glassfish.jersey.containers:jersey-container-grizzly2-http</classpathDependencyExclude>
                 <classpathDependencyExclude>org.glassfish.jersey.core:jersey-client</classpathDependencyExclude>
