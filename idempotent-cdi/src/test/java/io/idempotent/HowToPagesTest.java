@@ -178,7 +178,7 @@ class HowToPagesTest {
     void testing() throws Exception {
         List<Page> pages =
                 List.of(Page.of("how-to/payment-callback.md", "Payment", "PaymentDesk"), Page.of("how-to/testing.md"));
-        play(pages, List.of("PaymentDeskTest", "OnWeld"), (types, application) -> {
+        play(pages, List.of("PaymentDeskTest", "OnWeld", "TestDatabase"), (types, application) -> {
             assertThat(runTests(types.type("PaymentDeskTest"))).isEqualTo(3);
         });
     }
