@@ -85,9 +85,11 @@ final class CallersPart implements Part {
     private void measure(Setting setting, RedisUnderTest redis, List<Contender> started) throws Exception {
         Duration slice = setting.length().slice(percent, callers.size() * Kind.values().length * started.size());
         for (Contender contender : started) {
-            // Long enough for the compiler to be done with it.
-            slice(Kind.FIRST, 32, slice.multipliedBy(10), contender, redis, new Measured());
-            slice(Kind.DUPLICATE, 32, slice.multipliedBy(5), contender, redis, new Measured());
+            if (trip.isZero() && setting.length().isFull()) {
+                warmUp(contender);
+            }
+            slice(Kind.FIRST, 32, slice.multipliedBy(3), contender, redis, new Measured());
+            slice(Kind.DUPLICATE, 32, slice.multipliedBy(2), contender, redis, new Measured());
         }
         for (int round = 0; round < setting.length().rounds(); round++) {
             for (int count : callers) {
@@ -102,6 +104,15 @@ final class CallersPart implements Part {
             System.out.println(
                     "  round " + (round + 1) + " of " + setting.length().rounds());
         }
+    }
+
+    /** First calls and duplicates, by so few callers that the compiler gets a processor. */
+    static void warmUp(Contender contender) throws Exception {
+        Load.warmUp(4, (caller, number) -> {
+            String key = key("warm-up", caller, FRESH.incrementAndGet());
+            contender.call(key);
+            contender.call(key);
+        });
     }
 
     private void slice(

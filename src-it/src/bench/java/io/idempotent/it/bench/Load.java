@@ -2,6 +2,8 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.it.bench;
 
+import java.lang.management.CompilationMXBean;
+import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,6 +14,11 @@ import java.util.function.BooleanSupplier;
 
 /** Callers that begin together and call again and again for a while. */
 record Load(ThreadFactory threads, int callers, Duration length) {
+
+    private static final int LONGEST_WARM_UP_SECONDS = 30;
+
+    /** Of a second: a compiler that works less than this has done what matters. */
+    private static final long QUIET_COMPILER_MILLIS = 150;
 
     /** One call. */
     interface Work {
@@ -27,6 +34,24 @@ record Load(ThreadFactory threads, int callers, Duration length) {
 
     static Load of(int callers, Duration length) {
         return new Load(Thread::new, callers, length);
+    }
+
+    /**
+     * Calls until the JIT compiler is quiet. A fixed time is too short on a slow machine: half-compiled code takes many times as long,
+     * and most of all that of the contender with the most code.
+     */
+    static void warmUp(int callers, Work work) throws Exception {
+        CompilationMXBean compiler = ManagementFactory.getCompilationMXBean();
+        // Two seconds, since a compilation is counted only when it ends.
+        int quiet = 0;
+        for (int second = 0; second < LONGEST_WARM_UP_SECONDS && quiet < 2; second++) {
+            long before = compiler.getTotalCompilationTime();
+            of(callers, Duration.ofSeconds(1)).run(work);
+            quiet = compiler.getTotalCompilationTime() - before < QUIET_COMPILER_MILLIS ? quiet + 1 : 0;
+        }
+        if (quiet < 2) {
+            System.out.println("  the compiler is still at work after " + LONGEST_WARM_UP_SECONDS + " s");
+        }
     }
 
     Done run(Work work) throws Exception {

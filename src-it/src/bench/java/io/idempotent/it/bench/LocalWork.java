@@ -16,6 +16,7 @@ import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
+import org.openjdk.jmh.infra.BenchmarkParams;
 import org.redisson.api.RScript;
 import org.redisson.client.codec.ByteArrayCodec;
 
@@ -34,7 +35,7 @@ public class LocalWork {
     private long next;
 
     @Setup(Level.Trial)
-    public void start() {
+    public void start(BenchmarkParams benchmark) throws Exception {
         byte[] json =
                 ("{\"note\":\"" + "x".repeat(65) + "\",\"order\":\"SO-0000000001\"}").getBytes(StandardCharsets.UTF_8);
         mine = HandMade.inProgress();
@@ -42,6 +43,12 @@ public class LocalWork {
         acquiring = GuardedShop.on(StubClient.acquiring(), () -> {});
         replaying = GuardedShop.on(StubClient.answering(Optional.of(done)), () -> {});
         script = StubClient.acquiring().getScript(ByteArrayCodec.INSTANCE);
+        // The other two have so little code that the warm-up of JMH is enough.
+        if (benchmark.getBenchmark().endsWith(".firstCall")) {
+            Load.warmUp(1, (caller, number) -> firstCall());
+        } else if (benchmark.getBenchmark().endsWith(".duplicate")) {
+            Load.warmUp(1, (caller, number) -> duplicate());
+        }
     }
 
     @TearDown(Level.Trial)

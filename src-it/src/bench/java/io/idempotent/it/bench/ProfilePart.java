@@ -38,13 +38,15 @@ final class ProfilePart implements Part {
                 GuardedShop shop = GuardedShop.on(redis)) {
             AtomicLong keys = new AtomicLong();
             Load load = Load.of(CALLERS, slice.multipliedBy(3));
-            load.run((caller, number) -> shop.call("warm-up-" + keys.incrementAndGet()));
+            CallersPart.warmUp(shop);
+            // Before the recorder starts, which takes seconds of processor time itself.
+            Cpu before = Cpu.now(redis);
+            Load.Done done = load.run((caller, number) -> shop.call("counted-" + keys.incrementAndGet()));
+            tell(setting.report(), before, Cpu.now(redis), done.calls());
             try (Recording recording = new Recording(Configuration.getConfiguration("profile"))) {
-                Cpu before = Cpu.now(redis);
                 recording.start();
-                Load.Done done = load.run((caller, number) -> shop.call("profile-" + keys.incrementAndGet()));
+                load.run((caller, number) -> shop.call("profile-" + keys.incrementAndGet()));
                 recording.stop();
-                tell(setting.report(), before, Cpu.now(redis), done.calls());
                 recording.dump(file);
             }
         }
@@ -88,30 +90,34 @@ final class ProfilePart implements Part {
                 "µs of processor time for a first call with " + CALLERS + " callers",
                 which,
                 micros / calls,
-                "with a flight recorder at work")));
+                "by the accounts of the processes")));
     }
 
     private static void tell(Report report, Path file) throws Exception {
         Map<String, Integer> layers = new HashMap<>();
         Map<String, Integer> frames = new HashMap<>();
-        int samples = 0;
+        Map<String, Integer> garbage = new HashMap<>();
         try (RecordingFile recording = new RecordingFile(file)) {
             while (recording.hasMoreEvents()) {
                 RecordedEvent event = recording.readEvent();
                 String kind = event.getEventType().getName();
+                if (kind.equals("jdk.ObjectAllocationSample") && event.getStackTrace() != null) {
+                    garbage.merge(layer(event.getStackTrace().getFrames()), 1, Integer::sum);
+                }
                 if ((kind.equals("jdk.ExecutionSample") || kind.equals("jdk.NativeMethodSample"))
                         && event.getStackTrace() != null
                         && !event.getStackTrace().getFrames().isEmpty()
                         && !waits(event.getStackTrace().getFrames().get(0))) {
-                    samples++;
+
                     List<RecordedFrame> stack = event.getStackTrace().getFrames();
                     layers.merge(layer(stack), 1, Integer::sum);
                     frames.merge(name(stack.get(0)), 1, Integer::sum);
                 }
             }
         }
-        report.table("Profile of first calls, by whose work it is", List.of("layer", "share"), shares(layers, samples));
-        report.table("Profile of first calls, top frames", List.of("frame", "share"), shares(frames, samples));
+        report.table("Profile of first calls, by whose work it is", List.of("layer", "share"), shares(layers));
+        report.table("Allocations of first calls, by whose they are", List.of("layer", "share"), shares(garbage));
+        report.table("Profile of first calls, top frames", List.of("frame", "share"), shares(frames));
     }
 
     /** A thread that waits in the kernel is sampled there as if it worked. */
@@ -145,7 +151,8 @@ final class ProfilePart implements Part {
                 + frame.getMethod().getName() + "`";
     }
 
-    private static List<List<String>> shares(Map<String, Integer> counts, int all) {
+    private static List<List<String>> shares(Map<String, Integer> counts) {
+        int all = counts.values().stream().mapToInt(Integer::intValue).sum();
         List<List<String>> rows = new ArrayList<>();
         counts.entrySet().stream()
                 .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
