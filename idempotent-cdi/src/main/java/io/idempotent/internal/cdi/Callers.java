@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 import io.idempotent.IdempotencyException;
 import io.idempotent.KeyInvalidException;
@@ -38,6 +39,8 @@ final class Callers {
      * Helidon, Open Liberty, Spring Security. Others give them no name or an empty one.
      */
     private static final Set<String> UNAUTHENTICATED = Set.of("anonymous", "unauthenticated", "anonymoususer");
+
+    private static final Pattern BRACKETS = Pattern.compile("^<|>$");
 
     private final Optional<TenantResolver> tenants;
     private final Optional<PrincipalResolver> application;
@@ -132,7 +135,7 @@ final class Callers {
     }
 
     private static boolean isAuthenticated(String name) {
-        String plain = name.strip().toLowerCase(Locale.ROOT).replaceAll("^<|>$", "");
+        String plain = BRACKETS.matcher(name.strip().toLowerCase(Locale.ROOT)).replaceAll("");
         return !plain.isEmpty() && !UNAUTHENTICATED.contains(plain);
     }
 }

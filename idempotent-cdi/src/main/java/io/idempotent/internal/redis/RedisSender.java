@@ -129,7 +129,7 @@ final class RedisSender implements AutoCloseable {
                         RScript.Mode.READ_WRITE,
                         step.script().text(),
                         RScript.ReturnType.VALUE,
-                        List.copyOf(step.keys()),
+                        step.keys(),
                         step.arguments().toArray())
                 .toCompletableFuture();
     }

@@ -20,6 +20,7 @@ final class Resp {
     /** Redis refused the command. Why does not matter here: such a step is taken again by Redisson's own way. */
     static final Object ERROR = new Object();
 
+    private static final int CRLF = ('\r' << Byte.SIZE) | '\n';
     private static final int LONGEST_LINE = 64 * 1024;
 
     private Resp() {}
@@ -54,7 +55,7 @@ final class Resp {
     }
 
     private static void end(ByteBuf out) {
-        out.writeByte('\r').writeByte('\n');
+        out.writeShort(CRLF);
     }
 
     /**
@@ -149,7 +150,7 @@ final class Resp {
     }
 
     private static void requireEnd(ByteBuf in) {
-        require(in.readByte() == '\r' && in.readByte() == '\n');
+        require(in.readShort() == CRLF);
     }
 
     private static void require(boolean fits) {

@@ -103,10 +103,11 @@ record Scripts(String prefix, Script acquire, Script complete, Script amend, Scr
         private static final byte[] GET = ascii("GET");
         private static final byte[] PTTL = ascii("PTTL");
 
-        List<String> keys() {
-            return names.stream()
-                    .map(name -> new String(name, StandardCharsets.US_ASCII))
-                    .toList();
+        /** The names as Redisson takes them. */
+        List<Object> keys() {
+            List<Object> keys = new ArrayList<>(names.size());
+            names.forEach(name -> keys.add(new String(name, StandardCharsets.US_ASCII)));
+            return keys;
         }
 
         /** Writes the script by its name, or plain commands that do the same and cost Redis half. */
@@ -196,7 +197,10 @@ record Scripts(String prefix, Script acquire, Script complete, Script amend, Scr
     }
 
     byte[] name(Digest digest) {
-        return ascii(prefix + ENCODER.encodeToString(digest.value().toArray(0, DIGEST_BYTES)));
+        byte[] encoded = ENCODER.encode(digest.value().toArray(0, DIGEST_BYTES));
+        byte[] name = Arrays.copyOf(ascii(prefix), prefix.length() + encoded.length);
+        System.arraycopy(encoded, 0, name, prefix.length(), encoded.length);
+        return name;
     }
 
     Step acquire(Reservation reservation) {
