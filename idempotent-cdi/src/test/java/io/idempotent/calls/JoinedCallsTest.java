@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.calls;
 
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import java.math.BigDecimal;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -51,6 +50,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 /** Guarded methods that join the transaction of their caller, which claims their keys. */
 class JoinedCallsTest {
@@ -157,8 +157,8 @@ class JoinedCallsTest {
     })
     void callAfterARead_commits_atEveryIsolation(
             TestDatabase database, TransactionIsolation isolation, String more, boolean readsBefore) throws Exception {
-assumeFalse(database.isMySql() && more.contains("snapshot_isolation"), "MySQL has no such setting");
- try (Application application = start(database, more, 20, isolation)) {
+        assumeFalse(database.isMySql() && more.contains("snapshot_isolation"), "MySQL has no such setting");
+        try (Application application = start(database, more, 20, isolation)) {
             Facade facade = application.bean(Facade.class);
             String order = anyOrder();
             Receipt receipt = facade.book(order, readsBefore);
@@ -235,12 +235,23 @@ assumeFalse(database.isMySql() && more.contains("snapshot_isolation"), "MySQL ha
             String done = anyOrder();
             facade.book(done, false);
             UserTransaction outer = application.bean(Nesting.class).transaction();
-// A busy machine takes longer for the calls than the usual minute.
-outer.setTransactionTimeout(600);
-try {
-facade.within(() -> { facade.book(done, false); other.runs(() -> { for (int i = 0; i < 1000; i++) { facade.book(anyOrder(), false); } }); return null; });
-} finally { outer.setTransactionTimeout(0); }
-assertThat(application.number("SELECT COUNT(*) FROM idempotency_reservation WHERE state = 'S'")).isEqualTo(1001);
+            // A busy machine takes longer for the calls than the usual minute.
+            outer.setTransactionTimeout(600);
+            try {
+                facade.within(() -> {
+                    facade.book(done, false);
+                    other.runs(() -> {
+                        for (int i = 0; i < 1000; i++) {
+                            facade.book(anyOrder(), false);
+                        }
+                    });
+                    return null;
+                });
+            } finally {
+                outer.setTransactionTimeout(0);
+            }
+            assertThat(application.number("SELECT COUNT(*) FROM idempotency_reservation WHERE state = 'S'"))
+                    .isEqualTo(1001);
         }
     }
 

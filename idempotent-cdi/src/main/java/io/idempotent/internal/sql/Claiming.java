@@ -116,7 +116,7 @@ final class Claiming {
     private Optional<Fault> insertPatiently(Session session) throws SQLException {
         Optional<Fault> refusal = insert(session);
         int repeats = database.dialect().refusesAtOnce() ? TRIES : 0;
-for (int tries = 0; refusal.equals(Optional.of(Fault.LOCKED)) && tries < repeats; tries++) {
+        for (int tries = 0; refusal.equals(Optional.of(Fault.LOCKED)) && tries < repeats; tries++) {
             SqlDatabase.pause(tries);
             refusal = insert(session);
         }

@@ -110,12 +110,16 @@ abstract class Dialect {
     abstract String withoutWaiting(Connection connection) throws SQLException;
 
     /** Whether a statement after {@link #withoutWaiting} does not wait at all. */
-boolean refusesAtOnce() { return true; }
+    boolean refusesAtOnce() {
+        return true;
+    }
 
-/** Whether statements get a query time-out. */
-boolean timesOutStatements() { return true; }
+    /** Whether statements get a query time-out. */
+    boolean timesOutStatements() {
+        return true;
+    }
 
-/** Whether a transaction can go on after a statement that failed. */
+    /** Whether a transaction can go on after a statement that failed. */
     boolean goesOnAfterErrors() {
         return true;
     }

@@ -51,12 +51,16 @@ final class H2Dialect extends Dialect {
     }
 
     /**
- * H2's query time-out ends neither a wait for a lock nor one for the network. It is also dear: the driver reads it from the
- * table of all settings, and each change of it makes all sessions parse their statements again.
- */
-@Override boolean timesOutStatements() { return false; }
+     * H2's query time-out ends neither a wait for a lock nor one for the network. It is also dear: the driver reads it from the
+     * table of all settings, and each change of it makes all sessions parse their statements again.
+     */
+    @Override
+    boolean timesOutStatements() {
+        return false;
+    }
 
-@Override boolean isLocked(SQLException error) {
+    @Override
+    boolean isLocked(SQLException error) {
         return error.getErrorCode() == LOCK_TIMEOUT;
     }
 

@@ -76,11 +76,14 @@ final class MariaDbDialect extends Dialect {
     String bound(Connection connection, SqlDatabase.Options options) throws SQLException {
         return set(
                 connection,
-                "innodb_lock_wait_timeout = " + seconds(options.lockWait())
-                        + ", SESSION " + idleTimeout() + " = " + options.silence().toSeconds()); }
+                "innodb_lock_wait_timeout = " + seconds(options.lockWait()) + ", SESSION " + idleTimeout() + " = "
+                        + options.silence().toSeconds());
+    }
 
-/** MySQL has no time-out for idle transactions. It closes an idle connection, which rolls its transaction back. */
-private String idleTimeout() { return isMariaDb ? "idle_transaction_timeout" : "wait_timeout"; }
+    /** MySQL has no time-out for idle transactions. It closes an idle connection, which rolls its transaction back. */
+    private String idleTimeout() {
+        return isMariaDb ? "idle_transaction_timeout" : "wait_timeout";
+    }
 
     /**
      * MariaDB knows bounds of one statement. Not for MySQL, nor for what takes more than one lock, where the silence of this
@@ -108,9 +111,12 @@ private String idleTimeout() { return isMariaDb ? "idle_transaction_timeout" : "
         return set(connection, "innodb_lock_wait_timeout = 1");
     }
 
-    @Override boolean refusesAtOnce() { return isMariaDb; }
+    @Override
+    boolean refusesAtOnce() {
+        return isMariaDb;
+    }
 
-/** Changes settings of the session. Returns the statement that puts them back. */
+    /** Changes settings of the session. Returns the statement that puts them back. */
     private String set(Connection connection, String settings) throws SQLException {
         String before = "SELECT CONCAT('innodb_lock_wait_timeout = ', @@SESSION.innodb_lock_wait_timeout"
                 + ", ', SESSION " + idleTimeout() + " = ', @@SESSION." + idleTimeout() + ")";

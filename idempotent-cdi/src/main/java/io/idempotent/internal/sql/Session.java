@@ -180,8 +180,10 @@ final class Session implements AutoCloseable {
     private <T> T executed(PreparedStatement statement, List<?> values, SqlFunction<PreparedStatement, T> execution)
             throws SQLException {
         bind(statement, values);
-if (!dialect.timesOutStatements()) { return execution.apply(statement); }
-int before = statement.getQueryTimeout();
+        if (!dialect.timesOutStatements()) {
+            return execution.apply(statement);
+        }
+        int before = statement.getQueryTimeout();
         statement.setQueryTimeout(options.statementSeconds());
         try {
             return execution.apply(statement);

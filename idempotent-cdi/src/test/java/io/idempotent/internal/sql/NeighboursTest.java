@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.sql;
 
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Digest;
 import io.idempotent.spi.Hold;
@@ -15,6 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 /**
  * InnoDB keeps the gap before a row locked that refused another one. Calls whose keys lie there must wait, but no other call
@@ -89,18 +89,23 @@ class NeighboursTest extends OnDatabase {
     }
 
     /** Each wait keeps the caller's transaction and its locks for a second longer. */
-@Test void claimOfAKeyAtWork_waitsOnceAtMost() throws Exception {
-claims(NEIGHBOUR, Acquisition.Acquired.class);
-long before = lockWaits();
-assertThat(claimed(NEIGHBOUR)).isInstanceOf(Acquisition.InProgress.class);
-assertThat(lockWaits() - before).isEqualTo(database.isMySql() ? 1 : 0);
-}
+    @Test
+    void claimOfAKeyAtWork_waitsOnceAtMost() throws Exception {
+        claims(NEIGHBOUR, Acquisition.Acquired.class);
+        long before = lockWaits();
+        assertThat(claimed(NEIGHBOUR)).isInstanceOf(Acquisition.InProgress.class);
+        assertThat(lockWaits() - before).isEqualTo(database.isMySql() ? 1 : 0);
+    }
 
-private long lockWaits() { return server().number("SELECT `COUNT` FROM information_schema.INNODB_METRICS WHERE NAME = 'lock_row_lock_waits'"); }
+    private long lockWaits() {
+        return server().number(
+                        "SELECT `COUNT` FROM information_schema.INNODB_METRICS WHERE NAME = 'lock_row_lock_waits'");
+    }
 
-/** Its caller may hold what the other transaction needs. */
-@Test void claimWithoutItsBound_waitsForTheOtherTransaction() throws Exception {
-assumeFalse(database.isMySql(), "MySQL has the bound in its session");
+    /** Its caller may hold what the other transaction needs. */
+    @Test
+    void claimWithoutItsBound_waitsForTheOtherTransaction() throws Exception {
+        assumeFalse(database.isMySql(), "MySQL has the bound in its session");
         claims(NEIGHBOUR, Acquisition.Acquired.class);
         String text = fixture.textOf(SqlStatement.CLAIM);
         String patient = text.replace("SET STATEMENT innodb_lock_wait_timeout = 0 FOR ", "");

@@ -57,7 +57,10 @@ class SilenceTest extends OnDatabase {
             assertThatThrownBy(() -> forAWhile.get(LONG.toSeconds(), TimeUnit.SECONDS))
                     .as("what it did is not in force")
                     .isInstanceOf(ExecutionException.class);
-            assertThat(ask(bounded.digest())).isInstanceOf(Acquisition.InProgress.class); } finally { wakes.countDown(); }
+            assertThat(ask(bounded.digest())).isInstanceOf(Acquisition.InProgress.class);
+        } finally {
+            wakes.countDown();
+        }
     }
 
     private Hold ended() {

@@ -161,13 +161,23 @@ final class SqlFixture implements AutoCloseable {
             return sound.goesOnAfterErrors();
         }
 
-        @Override boolean refusesAtOnce() { return sound.refusesAtOnce(); }
+        @Override
+        boolean refusesAtOnce() {
+            return sound.refusesAtOnce();
+        }
 
-@Override boolean timesOutStatements() { return sound.timesOutStatements(); }
+        @Override
+        boolean timesOutStatements() {
+            return sound.timesOutStatements();
+        }
 
-@Override boolean locksGaps() { return sound.locksGaps(); }
+        @Override
+        boolean locksGaps() {
+            return sound.locksGaps();
+        }
 
-@Override boolean seesWhatRefusesIt() {
+        @Override
+        boolean seesWhatRefusesIt() {
             return sound.seesWhatRefusesIt();
         }
 

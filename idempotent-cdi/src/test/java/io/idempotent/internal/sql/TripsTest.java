@@ -38,18 +38,18 @@ class TripsTest extends Samples {
     @EnumSource(names = {"POSTGRESQL", "MARIADB"})
     void stepsOfACall_waitNoOftenerThanTheyMust(TestDatabase database) throws Exception {
         boolean postgres = database == TestDatabase.POSTGRESQL;
-// MySQL bounds waits by its session: the bounds are read, set and put back.
-int bounds = database.isMySql() ? 3 : 0;
-// MySQL's driver asks before an UPDATE whether the session is read-only.
-int readOnly = database.isMySql() ? 1 : 0;
-Map<String, Integer> expected = new TreeMap<>(Map.of(
-"reservation", postgres ? 2 : 4 + bounds,
-"reservation, read first", postgres ? 3 : 5 + bounds,
-"commit point", 1 + readOnly,
-"completion apart", postgres ? 2 : 4 + bounds + readOnly,
-"duplicate", postgres ? 3 : 5 + bounds,
-"duplicate, read first", postgres ? 2 : 4,
-"claim", 1 + bounds));
+        // MySQL bounds waits by its session: the bounds are read, set and put back.
+        int bounds = database.isMySql() ? 3 : 0;
+        // MySQL's driver asks before an UPDATE whether the session is read-only.
+        int readOnly = database.isMySql() ? 1 : 0;
+        Map<String, Integer> expected = new TreeMap<>(Map.of(
+                "reservation", postgres ? 2 : 4 + bounds,
+                "reservation, read first", postgres ? 3 : 5 + bounds,
+                "commit point", 1 + readOnly,
+                "completion apart", postgres ? 2 : 4 + bounds + readOnly,
+                "duplicate", postgres ? 3 : 5 + bounds,
+                "duplicate, read first", postgres ? 2 : 4,
+                "claim", 1 + bounds));
         try (SqlFixture fixture = SqlFixture.start(database);
                 CountingProxy proxy = CountingProxy.before(fixture.server().url());
                 AgroalDataSource pool = JtaServer.isolatedPool(proxy.url(), 1, TransactionIsolation.UNDEFINED)) {

@@ -99,7 +99,9 @@ public enum TestDatabase {
 
         @Override
         public String silenceTimeout() {
-            return isMySql() ? "SELECT IF(@@SESSION.wait_timeout = @@GLOBAL.wait_timeout, 0, @@SESSION.wait_timeout)" : "SELECT @@SESSION.idle_transaction_timeout";
+            return isMySql()
+                    ? "SELECT IF(@@SESSION.wait_timeout = @@GLOBAL.wait_timeout, 0, @@SESSION.wait_timeout)"
+                    : "SELECT @@SESSION.idle_transaction_timeout";
         }
     };
 
