@@ -801,7 +801,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- The older line of Redisson that is supported, too: mvn -Predisson3 test -pl idempotent-cdi -Dtest='*Redis*,Tiered*' -->
+    <!-- The older line of Redisson that is supported, too: mvn -Predisson3 test -pl idempotent-cdi -am -Dtest='*Redis*,Tiered*' -->
     <profile>
       <id>redisson3</id>
       <properties>

@@ -277,7 +277,7 @@
 
   <profiles>
     <!-- Breaks the protocol, and what reads keys and results, in every small way and asks whether a test notices. Not
-         part of the everyday build: mvn -Pmutation process-test-classes -pl idempotent-cdi
+         part of the everyday build: mvn -Pmutation process-test-classes -pl idempotent-cdi -am
          What keeps things per type in a static place is broken too late where another test was first: its survivors in
          Properties say nothing. -->
     <profile>
