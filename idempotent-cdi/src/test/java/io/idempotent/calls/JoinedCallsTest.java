@@ -202,6 +202,32 @@ class JoinedCallsTest {
                 .isEqualTo("in progress");
     }
 
+    /** A read by the library would fix the duplicate's snapshot, in which the first call never commits. */
+    @Tag("databases")
+    @Test
+    void duplicateThatCameBeforeTheCommit_getsTheResultAfterIt_inTheSameTransaction() throws Exception {
+        try (Application application = start(TestDatabase.MARIADB, "", 20, TransactionIsolation.REPEATABLE_READ);
+                OtherThread other = new OtherThread()) {
+            Facade facade = application.bean(Facade.class);
+            UserTransaction ofDuplicate = application.bean(Nesting.class).transaction();
+            String order = anyOrder();
+            other.runs(ofDuplicate::begin);
+            try {
+                Receipt receipt = facade.within(() -> {
+                    Receipt first = facade.book(order, false);
+                    assertInProgress(other, () -> application.bean(Desk.class).book(order, BigDecimal.ONE));
+                    return first;
+                });
+
+                assertThat(other.does(() -> facade.book(order, false))).isEqualTo(receipt);
+                assertThat(other.does(() -> application.bean(Ledger.class).rows(order)))
+                        .isOne();
+            } finally {
+                other.runs(ofDuplicate::rollback);
+            }
+        }
+    }
+
     /** A key that a job frees when it has run: of two that come at once, one runs. */
     @Tag("databases")
     @ParameterizedTest

@@ -43,7 +43,7 @@ public final class SqlStore implements IdempotencyStore {
     private final boolean readFirst;
 
     /**
-     * Keys that this process has met lately, so that there probably is a row for them. To claim such a key, it is read
+     * Keys whose rows this process has lately committed or met. To claim such a key, it is read
      * first: on InnoDB an INSERT that is refused keeps the gap before the row locked until the caller's transaction ends,
      * and with it the first calls of neighbouring keys. All others are inserted without a look, since the first plain read
      * of a transaction fixes what its business sees.
@@ -164,9 +164,16 @@ public final class SqlStore implements IdempotencyStore {
      */
     @Override
     public Transition complete(Hold hold, Completion completion) {
-        known.add(hold.digest());
+
         return answered(() -> database.inCallers(
                 session -> record(session, hold, completion) ? Transition.APPLIED : Transition.NOT_OWNER));
+    }
+
+    /** Only now is the key known: a duplicate that read it before the commit would take a snapshot without its row. */
+    @Override
+    public boolean committed(Hold hold, Completion completion) {
+        known.add(hold.digest());
+        return false;
     }
 
     @Override

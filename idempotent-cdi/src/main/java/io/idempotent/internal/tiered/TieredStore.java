@@ -210,6 +210,7 @@ public final class TieredStore implements IdempotencyStore {
 
     @Override
     public boolean committed(Hold hold, Completion completion) {
+        truth.committed(hold, completion);
         return completeInFront(fastHold(hold), capped(completion));
     }
 

@@ -26,6 +26,7 @@ import io.idempotent.spi.Renewal;
 import io.idempotent.spi.Reservation;
 import io.idempotent.spi.Transition;
 import io.idempotent.testing.Eventually;
+import io.idempotent.testing.ForwardingStore;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -108,6 +109,22 @@ class TieredStoreTest extends DoubtingStoreContract {
 
         store.committed(hold, keep("done"));
         assertSucceeded(fast.acquire(reservation(hold.digest())), "done");
+    }
+
+    @Test
+    void commit_isToldToTheTruth_too() {
+        List<Hold> told = new ArrayList<>();
+        store = tiered(new ForwardingStore(truth) {
+            @Override
+            public boolean committed(Hold hold, Completion completion) {
+                told.add(hold);
+                return false;
+            }
+        });
+        Hold hold = acquired(anyDigest());
+        store.complete(hold, keep("done"));
+        store.committed(hold, keep("done"));
+        assertThat(told).containsExactly(hold);
     }
 
     @Test
