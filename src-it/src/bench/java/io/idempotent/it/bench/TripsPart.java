@@ -31,7 +31,7 @@ final class TripsPart implements Part {
         try (RedisUnderTest redis = RedisUnderTest.start(setting.directory())) {
             for (Function<RedisUnderTest, Contender> kind : contenders) {
                 try (Contender contender = kind.apply(redis)) {
-                    call(contender, 16, "warm-up-");
+                    call(contender, 2, "warm-up-");
                     Trips first = trips(redis, contender, 1, "alone-");
                     Trips again = trips(redis, contender, 1, "alone-");
                     rows.add(List.of(
