@@ -46,8 +46,8 @@ import org.redisson.client.RedisClient;
 class SharedConnection extends ByteToMessageDecoder {
     static final int MOST_WAITING = 20_000;
 
-    /** Redis answers a flush of this size in less than a millisecond, and its callers need not wait for those behind them. */
-    private static final int MOST_TOGETHER = 64;
+    /** Small, so that Redis works on one flush while the callers of another one run. With 64, 32 callers made a tenth fewer calls. */
+    private static final int MOST_TOGETHER = 16;
 
     private static final int LOOKS_OF_A_CALLER = 16;
     private static final int SILENT_LOOKS = 3;
