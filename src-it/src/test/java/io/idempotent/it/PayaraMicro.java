@@ -15,6 +15,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
+import io.idempotent.testing.Loopback;
+
 /** Payara Micro on loopback with one WAR at its root, and with its own database, which begins empty. */
 public final class PayaraMicro implements AutoCloseable {
     private static final Duration START_LIMIT = Duration.ofMinutes(4);

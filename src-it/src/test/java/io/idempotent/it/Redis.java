@@ -9,6 +9,7 @@ import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
 
+import io.idempotent.testing.Loopback;
 import redis.embedded.RedisExecProvider;
 
 /** A real Redis on a free loopback port, which keeps nothing on disk. */

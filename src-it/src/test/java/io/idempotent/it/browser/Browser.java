@@ -35,8 +35,8 @@ import jakarta.json.JsonValue;
 
 import io.idempotent.it.ChildProcess;
 import io.idempotent.it.EmptyDirectory;
-import io.idempotent.it.Loopback;
 import io.idempotent.it.Patience;
+import io.idempotent.testing.Loopback;
 import org.junit.jupiter.api.TestInfo;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -47,6 +47,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
  * system property {@code browser}.
  */
 public final class Browser implements AutoCloseable {
+    static final String MISSING = "No Chromium on the path; -Dbrowser=... names one";
+
     private static final List<String> NAMES = List.of("chromium", "chromium-browser", "google-chrome", "chrome");
     private static final Duration LIMIT = Duration.ofMinutes(4);
 
@@ -60,7 +62,7 @@ public final class Browser implements AutoCloseable {
 
     /** Starts it for a test, which is skipped where there is none, and says so. */
     public static Browser start(TestInfo test) {
-        assumeTrue(program().isPresent(), "No Chromium on the path; -Dbrowser=... names one");
+        assumeTrue(program().isPresent(), MISSING);
         Path directory = EmptyDirectory.at(
                 Path.of("target/browser", test.getTestClass().orElseThrow().getSimpleName()));
         Browser browser = start(program().orElseThrow(), directory.toAbsolutePath());
@@ -68,7 +70,7 @@ public final class Browser implements AutoCloseable {
         return browser;
     }
 
-    private static Optional<Path> program() {
+    static Optional<Path> program() {
         String named = System.getProperty("browser", "");
         if (!named.isBlank()) {
             return Optional.of(Path.of(named));

@@ -7,6 +7,9 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.TestInfo;
+import org.junit.jupiter.api.extension.ConditionEvaluationResult;
+import org.junit.jupiter.api.extension.ExecutionCondition;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests that look at a page. They are skipped where there is no browser. */
 public abstract class WithBrowser {
@@ -15,6 +18,12 @@ public abstract class WithBrowser {
 
     /** Where the documentation has its pictures; else they go to the build's directory. */
     private static final Path PICTURES = Path.of(System.getProperty("pictures", "target/pictures"));
+
+    /** Not an assumption, after which the subclasses would close what they have never opened. */
+    @RegisterExtension
+    static final ExecutionCondition INSTALLED = context -> Browser.program().isPresent()
+            ? ConditionEvaluationResult.enabled("Chromium is there")
+            : ConditionEvaluationResult.disabled(Browser.MISSING);
 
     protected Browser browser;
 

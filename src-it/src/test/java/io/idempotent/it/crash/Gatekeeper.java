@@ -16,8 +16,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-import io.idempotent.it.Loopback;
 import io.idempotent.it.crash.node.CommitPointVariant;
+import io.idempotent.testing.Loopback;
 
 /** Answers the nodes, which ask at every point whether they may go on. */
 final class Gatekeeper implements AutoCloseable {

@@ -26,7 +26,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.idempotent.it.Desk;
 import io.idempotent.it.Installation;
-import io.idempotent.it.Loopback;
+import io.idempotent.testing.Loopback;
 
 /**
  * The page on which one watches the demonstration, and takes part in it. This process serves it, which is there before the

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-import io.idempotent.it.Loopback;
+import io.idempotent.testing.Loopback;
 
 /** GlassFish with a domain of its own, whose default datasource is H2 instead of a Derby on the network. */
 final class GlassFishServer extends DroppingServer {

@@ -10,8 +10,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Optional;
 
-import io.idempotent.it.Loopback;
 import io.idempotent.it.Redis;
+import io.idempotent.testing.Loopback;
 
 /** A Redis that comes and goes at one address, and keeps nothing over that. */
 final class RedisSwitch implements AutoCloseable {

@@ -19,8 +19,8 @@ import java.util.Optional;
 
 import io.idempotent.it.ChildProcess;
 import io.idempotent.it.EmptyDirectory;
-import io.idempotent.it.Loopback;
 import io.idempotent.it.Patience;
+import io.idempotent.testing.Loopback;
 
 /** A server that is a process of its own on loopback, with files of its own, which are emptied first. */
 abstract class ServerProcess implements ServerUnderTest {

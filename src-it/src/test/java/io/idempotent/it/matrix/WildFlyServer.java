@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-import io.idempotent.it.Loopback;
+import io.idempotent.testing.Loopback;
 
 /** WildFly's full profile, with a base directory of its own. */
 final class WildFlyServer extends DroppingServer {

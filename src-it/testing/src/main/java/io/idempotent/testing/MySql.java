@@ -3,7 +3,6 @@
 package io.idempotent.testing;
 
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -17,7 +16,7 @@ import java.util.List;
  */
 public final class MySql {
     /** The system property with the path of the server. */
-    public static final String PROGRAM = "mysqld";
+    private static final String PROGRAM = "mysqld";
 
     private static final Duration START_LIMIT = Duration.ofMinutes(4);
 
@@ -32,7 +31,7 @@ public final class MySql {
         if (run(directory, options, "--initialize-insecure").onExit().join().exitValue() != 0) {
             throw new IOException("MySQL cannot be installed; its log is in " + directory);
         }
-        int port = freePort();
+        int port = Loopback.freePort();
         Process server = run(directory, options, "--port=" + port);
         Eventually.holds(START_LIMIT, () -> !server.isAlive() || answers(port));
         if (!server.isAlive()) {
@@ -56,12 +55,6 @@ public final class MySql {
         return program.redirectErrorStream(true)
                 .redirectOutput(directory.resolve("mysqld.log").toFile())
                 .start();
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket probe = new ServerSocket(0)) {
-            return probe.getLocalPort();
-        }
     }
 
     private static boolean answers(int port) {
