@@ -51,7 +51,7 @@ abstract class GuardedCallsContract {
     private static final int CALLERS = 50;
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
-    private final ExecutorService threads = Executors.newCachedThreadPool();
+    private ExecutorService threads;
     private Application application;
     private Desk desk;
 
@@ -63,6 +63,7 @@ abstract class GuardedCallsContract {
 
     @BeforeAll
     void startApplication() {
+        threads = Executors.newCachedThreadPool();
         application = start(Desk.class, Ledger.class, Steps.class, Nesting.class);
         application.execute(Ledger.table(application.database()));
         desk = application.bean(Desk.class);

@@ -34,47 +34,35 @@ import io.idempotent.WhenSucceeded;
 import io.idempotent.testing.Application;
 import io.idempotent.testing.JtaServer;
 import io.idempotent.testing.LogBook;
+import io.idempotent.testing.OnDatabases;
 import io.idempotent.testing.OtherThread;
 import io.idempotent.testing.RedisProcess;
 import io.idempotent.testing.TestDatabase;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Nested;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.Parameter;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** The recipes of {@code docs/how-to/scheduled-jobs.md}, on two nodes whose timers go off at the same moment. */
+@OnDatabases
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ScheduledJobsTest {
     private static final int TICKS = 60;
 
-    @Nested
-    class OnH2 extends Contract {
-        OnH2() {
-            super(TestDatabase.H2);
-        }
-    }
+    @Parameter
+    TestDatabase database;
 
-    @Nested
-    @Tag("databases")
-    class OnPostgres extends Contract {
-        OnPostgres() {
-            super(TestDatabase.POSTGRESQL);
-        }
-    }
-
-    @Nested
-    @Tag("databases")
-    class OnMariaDb extends Contract {
-        OnMariaDb() {
-            super(TestDatabase.MARIADB);
-        }
-    }
+    private RedisProcess redis;
+    private ExecutorService timers;
+    private Application a;
+    private Application b;
+    private LogBook log;
 
     /** The jobs of the documentation. */
     @SuppressWarnings("JavaUtilDate") // The API of timers.
@@ -154,155 +142,142 @@ class ScheduledJobsTest {
         }
     }
 
-    @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-    abstract static class Contract {
-        private final TestDatabase database;
-        private final RedisProcess redis = RedisProcess.started();
-        private final ExecutorService timers = Executors.newFixedThreadPool(2);
-        private Application a;
-        private Application b;
-        private LogBook log;
+    /** A job of one of the nodes. */
+    private interface Job {
+        void run(Jobs jobs) throws Exception;
+    }
 
-        /** A job of one of the nodes. */
-        private interface Job {
-            void run(Jobs jobs) throws Exception;
+    @BeforeParameterizedClassInvocation(injectArguments = false)
+    void start() throws Exception {
+        redis = RedisProcess.started();
+        timers = Executors.newFixedThreadPool(2);
+        String url = database.newUrl();
+        a = node(url);
+        a.execute(Ledger.table(database));
+        b = node(url);
+    }
+
+    private Application node(String url) throws Exception {
+        Thread thread = Thread.currentThread();
+        ClassLoader own = thread.getContextClassLoader();
+        thread.setContextClassLoader(new URLClassLoader(new URL[0], own));
+        try {
+            return Application.start(
+                    database,
+                    JtaServer.pool(url, 20),
+                    Map.of("idempotent.datasource", "default", "idempotent.redis.address", redis.address()),
+                    Jobs.class,
+                    Ledger.class,
+                    Steps.class);
+        } finally {
+            thread.setContextClassLoader(own);
         }
+    }
 
-        Contract(TestDatabase database) {
-            this.database = database;
+    @AfterParameterizedClassInvocation(injectArguments = false)
+    void stop() {
+        timers.shutdownNow();
+        b.close();
+        a.close();
+        redis.close();
+    }
+
+    @BeforeEach
+    void listen() {
+        log = LogBook.open();
+    }
+
+    @AfterEach
+    void nothingWasLogged() {
+        log.close();
+        assertThat(log.records())
+                .filteredOn(record -> record.getLevel().intValue() >= Level.INFO.intValue())
+                .isEmpty();
+    }
+
+    /** The timers of both nodes go off at once; an exception of either fails the test. */
+    private void tick(Job job) throws Exception {
+        CyclicBarrier moment = new CyclicBarrier(2);
+        List<Future<?>> both = new ArrayList<>();
+        for (Application node : List.of(a, b)) {
+            both.add(timers.submit(() -> {
+                moment.await(240, TimeUnit.SECONDS);
+                job.run(node.bean(Jobs.class));
+                return null;
+            }));
         }
-
-        @BeforeAll
-        void start() throws Exception {
-            String url = database.newUrl();
-            a = node(url);
-            a.execute(Ledger.table(database));
-            b = node(url);
+        for (Future<?> one : both) {
+            one.get(240, TimeUnit.SECONDS);
         }
+    }
 
-        private Application node(String url) throws Exception {
-            Thread thread = Thread.currentThread();
-            ClassLoader own = thread.getContextClassLoader();
-            thread.setContextClassLoader(new URLClassLoader(new URL[0], own));
-            try {
-                return Application.start(
-                        database,
-                        JtaServer.pool(url, 20),
-                        Map.of("idempotent.datasource", "default", "idempotent.redis.address", redis.address()),
-                        Jobs.class,
-                        Ledger.class,
-                        Steps.class);
-            } finally {
-                thread.setContextClassLoader(own);
-            }
-        }
+    private long rows(String what) throws Exception {
+        return a.bean(Ledger.class).rows(what);
+    }
 
-        @AfterAll
-        void stop() {
-            timers.shutdownNow();
-            b.close();
-            a.close();
-            redis.close();
-        }
-
-        @BeforeEach
-        void listen() {
-            log = LogBook.open();
-        }
-
-        @AfterEach
-        void nothingWasLogged() {
-            log.close();
-            assertThat(log.records())
-                    .filteredOn(record -> record.getLevel().intValue() >= Level.INFO.intValue())
-                    .isEmpty();
-        }
-
-        /** The timers of both nodes go off at once; an exception of either fails the test. */
-        private void tick(Job job) throws Exception {
-            CyclicBarrier moment = new CyclicBarrier(2);
-            List<Future<?>> both = new ArrayList<>();
-            for (Application node : List.of(a, b)) {
-                both.add(timers.submit(() -> {
-                    moment.await(240, TimeUnit.SECONDS);
-                    job.run(node.bean(Jobs.class));
-                    return null;
-                }));
-            }
-            for (Future<?> one : both) {
-                one.get(240, TimeUnit.SECONDS);
-            }
-        }
-
-        private long rows(String what) throws Exception {
-            return a.bean(Ledger.class).rows(what);
-        }
-
-        @Test
-        void oncePerDay_howeverShortTheJobIs() throws Exception {
-            LocalDate first = LocalDate.of(2030, 1, 1);
-            for (int i = 0; i < TICKS; i++) {
-                LocalDate day = first.plusDays(i);
-                tick(jobs -> jobs.closeDay(day));
-                assertThat(rows(day.toString())).isOne();
-            }
-        }
-
-        @Test
-        void oncePerTickOfATimer_alsoInATransactionThatTheServerBegan() throws Exception {
-            for (int i = 0; i < TICKS; i++) {
-                Timer timer = new Tick(i * 5_000L);
-                tick(jobs -> {
-                    UserTransaction transaction = com.arjuna.ats.jta.UserTransaction.userTransaction();
-                    transaction.begin();
-                    jobs.collect(timer);
-                    transaction.commit();
-                });
-                assertThat(rows("tick " + i * 5_000L)).isOne();
-            }
-        }
-
-        @Test
-        void secondNodeReturnsWhileTheFirstIsAtWork_andRunsTheJobIfItFailed() throws Exception {
-            LocalDate day = LocalDate.of(2031, 1, 1);
-            CountDownLatch begun = new CountDownLatch(1);
-            CountDownLatch fail = new CountDownLatch(1);
-            a.bean(Steps.class).on(day.toString(), () -> {
-                begun.countDown();
-                assertThat(fail.await(240, TimeUnit.SECONDS)).isTrue();
-                throw new IllegalStateException("the day is not over");
-            });
-            try (OtherThread other = new OtherThread()) {
-                Future<?> first = other.begins(() -> {
-                    a.bean(Jobs.class).closeDay(day);
-                    return "done";
-                });
-                assertThat(begun.await(240, TimeUnit.SECONDS)).isTrue();
-                b.bean(Jobs.class).closeDay(day);
-                fail.countDown();
-                assertThatThrownBy(() -> first.get(240, TimeUnit.SECONDS))
-                        .hasCauseInstanceOf(IllegalStateException.class);
-            }
-            assertThat(rows(day.toString())).isZero();
-            b.bean(Jobs.class).closeDay(day);
+    @Test
+    void oncePerDay_howeverShortTheJobIs() throws Exception {
+        LocalDate first = LocalDate.of(2030, 1, 1);
+        for (int i = 0; i < TICKS; i++) {
+            LocalDate day = first.plusDays(i);
+            tick(jobs -> jobs.closeDay(day));
             assertThat(rows(day.toString())).isOne();
         }
+    }
 
-        @Test
-        void neverTwoAtOnce_butEveryTimeAgain() throws Exception {
-            AtomicInteger inside = new AtomicInteger();
-            AtomicInteger runs = new AtomicInteger();
-            for (Application node : List.of(a, b)) {
-                node.bean(Steps.class).on("export", () -> {
-                    assertThat(inside.incrementAndGet()).isOne();
-                    runs.incrementAndGet();
-                    inside.decrementAndGet();
-                });
-            }
-            for (int i = 0; i < TICKS; i++) {
-                tick(Jobs::export);
-                assertThat(runs.get()).isGreaterThan(i);
-            }
+    @Test
+    void oncePerTickOfATimer_alsoInATransactionThatTheServerBegan() throws Exception {
+        for (int i = 0; i < TICKS; i++) {
+            Timer timer = new Tick(i * 5_000L);
+            tick(jobs -> {
+                UserTransaction transaction = com.arjuna.ats.jta.UserTransaction.userTransaction();
+                transaction.begin();
+                jobs.collect(timer);
+                transaction.commit();
+            });
+            assertThat(rows("tick " + i * 5_000L)).isOne();
+        }
+    }
+
+    @Test
+    void secondNodeReturnsWhileTheFirstIsAtWork_andRunsTheJobIfItFailed() throws Exception {
+        LocalDate day = LocalDate.of(2031, 1, 1);
+        CountDownLatch begun = new CountDownLatch(1);
+        CountDownLatch fail = new CountDownLatch(1);
+        a.bean(Steps.class).on(day.toString(), () -> {
+            begun.countDown();
+            assertThat(fail.await(240, TimeUnit.SECONDS)).isTrue();
+            throw new IllegalStateException("the day is not over");
+        });
+        try (OtherThread other = new OtherThread()) {
+            Future<?> first = other.begins(() -> {
+                a.bean(Jobs.class).closeDay(day);
+                return "done";
+            });
+            assertThat(begun.await(240, TimeUnit.SECONDS)).isTrue();
+            b.bean(Jobs.class).closeDay(day);
+            fail.countDown();
+            assertThatThrownBy(() -> first.get(240, TimeUnit.SECONDS)).hasCauseInstanceOf(IllegalStateException.class);
+        }
+        assertThat(rows(day.toString())).isZero();
+        b.bean(Jobs.class).closeDay(day);
+        assertThat(rows(day.toString())).isOne();
+    }
+
+    @Test
+    void neverTwoAtOnce_butEveryTimeAgain() throws Exception {
+        AtomicInteger inside = new AtomicInteger();
+        AtomicInteger runs = new AtomicInteger();
+        for (Application node : List.of(a, b)) {
+            node.bean(Steps.class).on("export", () -> {
+                assertThat(inside.incrementAndGet()).isOne();
+                runs.incrementAndGet();
+                inside.decrementAndGet();
+            });
+        }
+        for (int i = 0; i < TICKS; i++) {
+            tick(Jobs::export);
+            assertThat(runs.get()).isGreaterThan(i);
         }
     }
 }

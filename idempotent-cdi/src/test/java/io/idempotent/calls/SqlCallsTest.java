@@ -5,52 +5,39 @@ package io.idempotent.calls;
 import java.util.Map;
 
 import io.idempotent.testing.Application;
+import io.idempotent.testing.OnDatabases;
 import io.idempotent.testing.TestDatabase;
-import org.junit.jupiter.api.Nested;
-import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.Parameter;
 
 /** The database alone. */
-class SqlCallsTest {
+@OnDatabases
+class SqlCallsTest extends GuardedCallsContract {
 
-    private abstract static class SqlCalls extends GuardedCallsContract {
-        private final TestDatabase database;
+    @Parameter
+    TestDatabase database;
 
-        SqlCalls(TestDatabase database) {
-            this.database = database;
-        }
-
-        @Override
-        Application start(Class<?>... beans) {
-            return Application.start(
-                    database, Map.of("idempotent.datasource", "default", "idempotent.max-result", "10000"), beans);
-        }
-
-        @Override
-        boolean isDurable() {
-            return true;
-        }
+    @Override
+    @BeforeParameterizedClassInvocation(injectArguments = false)
+    void startApplication() {
+        super.startApplication();
     }
 
-    @Nested
-    class OnH2 extends SqlCalls {
-        OnH2() {
-            super(TestDatabase.H2);
-        }
+    @Override
+    @AfterParameterizedClassInvocation(injectArguments = false)
+    void stopApplication() {
+        super.stopApplication();
     }
 
-    @Nested
-    @Tag("databases")
-    class OnPostgres extends SqlCalls {
-        OnPostgres() {
-            super(TestDatabase.POSTGRESQL);
-        }
+    @Override
+    Application start(Class<?>... beans) {
+        return Application.start(
+                database, Map.of("idempotent.datasource", "default", "idempotent.max-result", "10000"), beans);
     }
 
-    @Nested
-    @Tag("databases")
-    class OnMariaDb extends SqlCalls {
-        OnMariaDb() {
-            super(TestDatabase.MARIADB);
-        }
+    @Override
+    boolean isDurable() {
+        return true;
     }
 }

@@ -5,65 +5,35 @@ package io.idempotent.calls;
 import java.util.Map;
 
 import io.idempotent.testing.Application;
+import io.idempotent.testing.OnDatabases;
 import io.idempotent.testing.RedisProcess;
-import io.idempotent.testing.TestDatabase;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.Nested;
-import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
 
 /** Redis in front of the database. */
-class TieredCallsTest {
+@OnDatabases
+class TieredCallsTest extends SqlCallsTest {
 
-    private abstract static class TieredCalls extends GuardedCallsContract {
-        private final TestDatabase database;
-        private final RedisProcess redis = RedisProcess.started();
+    private RedisProcess redis;
 
-        TieredCalls(TestDatabase database) {
-            this.database = database;
-        }
-
-        @Override
-        Application start(Class<?>... beans) {
-            return Application.start(
-                    database,
-                    Map.of(
-                            "idempotent.datasource", "default",
-                            "idempotent.redis.address", redis.address(),
-                            "idempotent.max-result", "10000"),
-                    beans);
-        }
-
-        @AfterAll
-        void stopRedis() {
-            redis.close();
-        }
-
-        @Override
-        boolean isDurable() {
-            return true;
-        }
+    @Override
+    Application start(Class<?>... beans) {
+        redis = RedisProcess.started();
+        return Application.start(
+                database,
+                Map.of(
+                        "idempotent.datasource",
+                        "default",
+                        "idempotent.redis.address",
+                        redis.address(),
+                        "idempotent.max-result",
+                        "10000"),
+                beans);
     }
 
-    @Nested
-    class OnH2 extends TieredCalls {
-        OnH2() {
-            super(TestDatabase.H2);
-        }
-    }
-
-    @Nested
-    @Tag("databases")
-    class OnPostgres extends TieredCalls {
-        OnPostgres() {
-            super(TestDatabase.POSTGRESQL);
-        }
-    }
-
-    @Nested
-    @Tag("databases")
-    class OnMariaDb extends TieredCalls {
-        OnMariaDb() {
-            super(TestDatabase.MARIADB);
-        }
+    @Override
+    @AfterParameterizedClassInvocation(injectArguments = false)
+    void stopApplication() {
+        super.stopApplication();
+        redis.close();
     }
 }

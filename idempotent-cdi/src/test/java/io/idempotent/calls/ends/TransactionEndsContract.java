@@ -13,9 +13,10 @@ import java.util.stream.Stream;
 
 import io.idempotent.testing.CommitCuts;
 import io.idempotent.testing.TestDatabase;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -31,27 +32,25 @@ abstract class TransactionEndsContract {
     private static final Set<End> LEAVES_NO_EFFECT =
             EnumSet.of(End.EXCEPTION, End.ROLLBACK_ONLY, End.COMMIT_FAILS, End.OUTER_ROLLBACK, End.CUT_LOST);
 
-    private final TestDatabase database;
+    @Parameter
+    TestDatabase database;
+
     private final Logger complaining = Logger.getLogger("com.arjuna");
     private final Map<Cell, String> found = new LinkedHashMap<>();
     private Stage stage;
-
-    TransactionEndsContract(TestDatabase database) {
-        this.database = database;
-    }
 
     /** How connections are cut at COMMIT. */
     CommitCuts cuts() {
         return CommitCuts.inTheDriver();
     }
 
-    @BeforeAll
+    @BeforeParameterizedClassInvocation(injectArguments = false)
     void start() {
         complaining.setLevel(Level.OFF); // the ends are meant to be trouble
         stage = new Stage(database, cuts());
     }
 
-    @AfterAll
+    @AfterParameterizedClassInvocation(injectArguments = false)
     void stop() throws IOException {
         stage.close();
         complaining.setLevel(null);

@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.calls.ends;
 
+import io.idempotent.testing.OnDatabases;
 import io.idempotent.testing.TestDatabase;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
@@ -10,27 +11,11 @@ import org.junit.jupiter.api.Tag;
 class TransactionEndsTest {
 
     @Nested
-    @Tag("databases")
-    class OnPostgres extends TransactionEndsContract {
-        OnPostgres() {
-            super(TestDatabase.POSTGRESQL);
-        }
-    }
+    @OnDatabases(TestDatabase.POSTGRESQL)
+    class Everyday extends TransactionEndsContract {}
 
     @Nested
     @Tag("long")
-    class OnH2 extends TransactionEndsContract {
-        OnH2() {
-            super(TestDatabase.H2);
-        }
-    }
-
-    @Nested
-    @Tag("databases")
-    @Tag("long")
-    class OnMariaDb extends TransactionEndsContract {
-        OnMariaDb() {
-            super(TestDatabase.MARIADB);
-        }
-    }
+    @OnDatabases({TestDatabase.H2, TestDatabase.MARIADB})
+    class OnTheOthers extends TransactionEndsContract {}
 }
