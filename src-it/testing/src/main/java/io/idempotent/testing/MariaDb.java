@@ -4,7 +4,6 @@ package io.idempotent.testing;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -46,6 +45,9 @@ final class MariaDb {
             settings.setBaseDir(directory.resolve("base").toFile());
             settings.setDataDir(directory.resolve("data").toFile());
             SMALL.forEach(settings::addArg);
+            // It then needs no system tables, whose installation takes seconds.
+            settings.addArg("--skip-grant-tables");
+            settings.addArg("--innodb-log-file-size=16M");
             settings.addArg("--skip-name-resolve");
             settings.addArg("--skip-ssl"); // a certificate of its own costs seconds at the start
             if (System.getProperty("user.name").equals("root")) {
@@ -65,37 +67,6 @@ final class MariaDb {
             dbStartMaxWaitInMS = START_LIMIT_MILLIS;
             prepareDirectories();
             unpackEmbeddedDb();
-            runInstallation();
-        }
-
-        /** With temporary files of its own: a server that starts removes those of all others from the common directory. */
-        private void runInstallation() throws ManagedProcessException {
-            Path base = configuration.getBaseDir().toPath();
-            ProcessBuilder script = new ProcessBuilder(
-                    base.resolve("scripts/mariadb-install-db").toString(),
-                    "--datadir=" + configuration.getDataDir(),
-                    "--basedir=" + base,
-                    "--no-defaults",
-                    "--force",
-                    "--skip-name-resolve");
-            script.directory(base.toFile()).redirectErrorStream(true);
-            script.environment().put("TMPDIR", configuration.getDataDir().getParent());
-            script.environment()
-                    .put(
-                            configuration.getOSLibraryEnvironmentVarName(),
-                            configuration.getLibDir().getPath());
-            try {
-                Process install = script.start();
-                String said = new String(install.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-                if (install.waitFor() != 0) {
-                    throw new IOException(said);
-                }
-            } catch (IOException failure) {
-                throw new ManagedProcessException("MariaDB cannot be installed", failure);
-            } catch (InterruptedException interrupted) {
-                Thread.currentThread().interrupt();
-                throw new ManagedProcessException("Interrupted", interrupted);
-            }
         }
     }
 
