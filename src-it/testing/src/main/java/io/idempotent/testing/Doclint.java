@@ -28,6 +28,9 @@ public final class Doclint {
                 files.filter(file -> file.toString().endsWith(".java")).forEach(sources::add);
             }
         }
+        if (sources.size() <= 3) {
+            throw new IllegalStateException("These are not the packages of the API: they have only " + sources);
+        }
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         DiagnosticCollector<JavaFileObject> found = new DiagnosticCollector<>();
         List<String> options = List.of(
@@ -38,7 +41,7 @@ public final class Doclint {
                 "-cp",
                 System.getProperty("java.class.path"));
         try (StandardJavaFileManager files = compiler.getStandardFileManager(found, null, null)) {
-            // Throws where there are no sources.
+
             compiler.getTask(null, files, found, options, null, files.getJavaFileObjectsFromPaths(sources))
                     .call();
         }

@@ -8,6 +8,8 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +17,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.xml.stream.XMLInputFactory;
+import javax.xml.stream.XMLStreamConstants;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
 
@@ -85,14 +88,23 @@ public final class Summary {
         try (InputStream in = Files.newInputStream(file)) {
             XMLStreamReader suite = XMLInputFactory.newDefaultFactory().createXMLStreamReader(in);
             suite.nextTag();
+            String type = suite.getAttributeValue(null, "name");
+            double seconds = Double.parseDouble(suite.getAttributeValue(null, "time"));
+            // Surefire's own sums leave out runs of parameterized classes.
+            List<String> elements = new ArrayList<>();
+            while (suite.hasNext()) {
+                if (suite.next() == XMLStreamConstants.START_ELEMENT) {
+                    elements.add(suite.getLocalName());
+                }
+            }
             return new Report(
                     run.getParent().getParent() + ", " + run.getFileName(),
-                    suite.getAttributeValue(null, "name"),
-                    Integer.parseInt(suite.getAttributeValue(null, "tests")),
-                    Integer.parseInt(suite.getAttributeValue(null, "failures")),
-                    Integer.parseInt(suite.getAttributeValue(null, "errors")),
-                    Integer.parseInt(suite.getAttributeValue(null, "skipped")),
-                    Double.parseDouble(suite.getAttributeValue(null, "time")));
+                    type,
+                    Collections.frequency(elements, "testcase"),
+                    Collections.frequency(elements, "failure"),
+                    Collections.frequency(elements, "error"),
+                    Collections.frequency(elements, "skipped"),
+                    seconds);
         } catch (IOException unreadable) {
             throw new UncheckedIOException(unreadable);
         } catch (XMLStreamException broken) {
