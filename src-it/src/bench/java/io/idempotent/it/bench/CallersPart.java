@@ -84,10 +84,10 @@ final class CallersPart implements Part {
 
     private void measure(Setting setting, RedisUnderTest redis, List<Contender> started) throws Exception {
         Duration slice = setting.length().slice(percent, callers.size() * Kind.values().length * started.size());
+        if (setting.length().isFull()) {
+            warmUp(started);
+        }
         for (Contender contender : started) {
-            if (trip.isZero() && setting.length().isFull()) {
-                warmUp(contender);
-            }
             slice(Kind.FIRST, 32, slice.multipliedBy(3), contender, redis, new Measured());
             slice(Kind.DUPLICATE, 32, slice.multipliedBy(2), contender, redis, new Measured());
         }
@@ -106,9 +106,10 @@ final class CallersPart implements Part {
         }
     }
 
-    /** First calls and duplicates, by so few callers that the compiler gets a processor. */
-    static void warmUp(Contender contender) throws Exception {
+    /** First calls and duplicates of all by turns, since they share Netty. Few callers leave the compiler a processor. */
+    static void warmUp(List<Contender> contenders) throws Exception {
         Load.warmUp(4, (caller, number) -> {
+            Contender contender = contenders.get((int) (number % contenders.size()));
             String key = key("warm-up", caller, FRESH.incrementAndGet());
             contender.call(key);
             contender.call(key);

@@ -127,6 +127,16 @@ final class DurablePart implements Part {
                     0.95,
                     BESIDE_A_REPORT + " callers; shares " + busy.text()));
         }
+        for (int callers : CALLERS) {
+            Series gain = new Series(rates.get(CLAIMED + callers)).over(new Series(rates.get(RESERVED + callers)));
+            report.add(Figure.atLeast(
+                    7,
+                    "durable calls on PostgreSQL, claimed, to reserved ones, by callers",
+                    String.valueOf(callers),
+                    gain.median(),
+                    1.8,
+                    "ratios " + gain.text()));
+        }
         Series alone = share(RESERVATION, "32");
         report.add(Figure.atLeast(
                 7,

@@ -15,7 +15,7 @@ import java.util.function.BooleanSupplier;
 /** Callers that begin together and call again and again for a while. */
 record Load(ThreadFactory threads, int callers, Duration length) {
 
-    private static final int LONGEST_WARM_UP_SECONDS = 30;
+    private static final int LONGEST_WARM_UP_SECONDS = 45;
 
     /** Of a second: a compiler that works less than this has done what matters. */
     private static final long QUIET_COMPILER_MILLIS = 150;

@@ -27,8 +27,14 @@ import jdk.jfr.consumer.RecordingFile;
 final class ProfilePart implements Part {
     private static final int CALLERS = 32;
     private static final int SHOWN = 15;
-    private static final List<String> WAITS =
-            List.of("epollWait", "EPoll.wait", "Unsafe.park", "waitForProcessExit", "Net.accept");
+    private static final List<String> WAITS = List.of(
+            "epollWait",
+            "EPoll.wait",
+            "Unsafe.park",
+            "waitForProcessExit",
+            "Net.accept",
+            "Net.poll",
+            "WatchService.poll");
 
     @Override
     public void run(Setting setting) throws Exception {
@@ -38,7 +44,7 @@ final class ProfilePart implements Part {
                 GuardedShop shop = GuardedShop.on(redis)) {
             AtomicLong keys = new AtomicLong();
             Load load = Load.of(CALLERS, slice.multipliedBy(3));
-            CallersPart.warmUp(shop);
+            CallersPart.warmUp(List.of(shop));
             // Before the recorder starts, which takes seconds of processor time itself.
             Cpu before = Cpu.now(redis);
             Load.Done done = load.run((caller, number) -> shop.call("counted-" + keys.incrementAndGet()));
@@ -50,7 +56,7 @@ final class ProfilePart implements Part {
                 recording.dump(file);
             }
         }
-        tell(setting.report(), file);
+        tell(setting.report(), "first calls", file);
     }
 
     /** Processor time so far, in microseconds. */
@@ -93,7 +99,8 @@ final class ProfilePart implements Part {
                 "by the accounts of the processes")));
     }
 
-    private static void tell(Report report, Path file) throws Exception {
+    /** The tables of a recording. */
+    static void tell(Report report, String what, Path file) throws Exception {
         Map<String, Integer> layers = new HashMap<>();
         Map<String, Integer> frames = new HashMap<>();
         Map<String, Integer> garbage = new HashMap<>();
@@ -115,9 +122,9 @@ final class ProfilePart implements Part {
                 }
             }
         }
-        report.table("Profile of first calls, by whose work it is", List.of("layer", "share"), shares(layers));
-        report.table("Allocations of first calls, by whose they are", List.of("layer", "share"), shares(garbage));
-        report.table("Profile of first calls, top frames", List.of("frame", "share"), shares(frames));
+        report.table("Profile of " + what + ", by whose work it is", List.of("layer", "share"), shares(layers));
+        report.table("Allocations of " + what + ", by whose they are", List.of("layer", "share"), shares(garbage));
+        report.table("Profile of " + what + ", top frames", List.of("frame", "share"), shares(frames));
     }
 
     /** A thread that waits in the kernel is sampled there as if it worked. */
@@ -128,8 +135,14 @@ final class ProfilePart implements Part {
 
     /** The first frame that is not the JDK's says whose work it is. */
     private static String layer(List<RecordedFrame> stack) {
+        if (stack.stream().anyMatch(frame -> name(frame).contains("org.h2.engine.SessionLocal.prepareLocal"))) {
+            return "org.h2, parsing statements";
+        }
         for (RecordedFrame frame : stack) {
             String type = frame.getMethod().getType().getName();
+            if (type.startsWith("io.idempotent.sample.")) {
+                return "the sample";
+            }
             if (type.startsWith("io.idempotent.it.")) {
                 return "the benchmark";
             }
@@ -137,7 +150,14 @@ final class ProfilePart implements Part {
                 String rest = type.substring("io.idempotent.internal.".length());
                 return "the library: " + rest.substring(0, Math.max(0, rest.indexOf('.')));
             }
-            for (String owner : List.of("io.idempotent", "org.redisson", "io.netty", "org.jboss.weld", "org.eclipse")) {
+            for (String owner : List.of(
+                    "io.idempotent",
+                    "org.redisson",
+                    "io.netty",
+                    "org.jboss.weld",
+                    "org.eclipse",
+                    "org.h2",
+                    "org.glassfish")) {
                 if (type.startsWith(owner + ".")) {
                     return owner;
                 }

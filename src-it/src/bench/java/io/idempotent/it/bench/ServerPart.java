@@ -17,10 +17,11 @@ import java.util.Map;
 
 import io.idempotent.it.ChildProcess;
 import io.idempotent.it.Desk;
-import io.idempotent.it.Loopback;
 import io.idempotent.it.Patience;
 import io.idempotent.it.PayaraMicro;
 import io.idempotent.it.Payment;
+import io.idempotent.it.matrix.Jdk;
+import io.idempotent.testing.Loopback;
 
 /** End to end: the sample on Payara Micro, its guarded method against its unguarded twin, with a transaction of its own and in its caller's. */
 final class ServerPart implements Part {
@@ -58,6 +59,7 @@ final class ServerPart implements Part {
             try (ChildProcess server = start(redis, directory, port)) {
                 URI address = awaited(URI.create("http://" + Loopback.HOST + ":" + port + "/"), server);
                 measure(setting.report(), address, seconds(setting.length()));
+                profile(setting.report(), address, server, directory.resolve("claimed.jfr"));
             }
         }
     }
@@ -122,6 +124,20 @@ final class ServerPart implements Part {
             }
         }
         tell(report, latencies, rates, seconds);
+    }
+
+    /** After the measuring, which the recorder would disturb. */
+    private static void profile(Report report, URI address, ChildProcess server, Path file) throws Exception {
+        HttpClient client =
+                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+        Jdk jdk = Jdk.own();
+        // The first recording discards compiled code, which the second one must not see.
+        for (String name : List.of("warm-up", "bench")) {
+            jdk.jcmd(server.pid(), "JFR.start settings=profile name=" + name);
+            rate(client, address.resolve(Way.CLAIMED.path), Duration.ofSeconds(10), new Latencies(MOST_SAMPLES));
+        }
+        jdk.jcmd(server.pid(), "JFR.stop name=bench filename=" + file.getFileName());
+        ProfilePart.tell(report, "claimed bookings on the server", file);
     }
 
     private static double rate(HttpClient client, URI path, Duration length, Latencies kept) throws Exception {

@@ -2,13 +2,17 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.it.bench;
 
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 
 import redis.clients.jedis.Jedis;
+import redis.clients.jedis.Pipeline;
+import redis.clients.jedis.params.SetParams;
 
 /** Figure 8, in Redis: whether a call costs more where millions of keys are stored. */
 final class SizePart implements Part {
@@ -17,24 +21,10 @@ final class SizePart implements Part {
     private static final int CALLERS = 32;
     private static final AtomicLong FRESH = new AtomicLong();
 
-    /** Records as large as ours with a result of 100 bytes, under names as long as ours, and each with a TTL. */
-    private static final String FILL = """
-            local filler = string.rep('x', 11)
-            for i = ARGV[1], ARGV[2] do
-              redis.call('SET', filler .. string.format('%032d', i), string.rep('y', 124), 'PX', 7200000 + i)
-            end
-            return 1""";
+    /** As large as ours with a result of 100 bytes. */
+    private static final byte[] RECORD = new byte[124];
 
-    /**
-     * Looks at each key. A table that has grown moves to its new place a little with each look, which is due once in as
-     * many new keys as there are; here it would fall into the measuring.
-     */
-    private static final String LOOK = """
-            local filler = string.rep('x', 11)
-            for i = ARGV[1], ARGV[2] do
-              redis.call('PTTL', filler .. string.format('%032d', i))
-            end
-            return 1""";
+    private static final int NAME_LENGTH = 43;
 
     /** A Redis, and the library on it. */
     private record Side(RedisUnderTest redis, GuardedShop shop, Measured measured) {
@@ -103,13 +93,22 @@ final class SizePart implements Part {
     }
 
     private static void fill(Jedis redis, int keys) {
-        for (String script : List.of(FILL, LOOK)) {
-            for (int from = 1; from <= keys; from += AT_ONCE) {
-                redis.eval(
-                        script,
-                        List.of(),
-                        List.of(String.valueOf(from), String.valueOf(Math.min(keys, from + AT_ONCE - 1))));
+        try (Pipeline pipeline = redis.pipelined()) {
+            for (int i = 1; i <= keys; i++) {
+                pipeline.set(
+                        ByteBuffer.allocate(NAME_LENGTH).putInt(i).array(),
+                        RECORD,
+                        SetParams.setParams().px(7_200_000L + i));
+                if (i % AT_ONCE == 0) {
+                    pipeline.sync();
+                }
             }
+        }
+        // A table that has grown moves to its new place a little with each look. That must not fall into the measuring.
+        byte[][] looks = new byte[AT_ONCE][];
+        Arrays.fill(looks, ByteBuffer.allocate(NAME_LENGTH).putInt(1).array());
+        for (int i = 0; i < keys; i += AT_ONCE) {
+            redis.exists(looks);
         }
         // The library's probe leaves some that have ended, until Redis finds them.
         if (redis.dbSize() < keys) {

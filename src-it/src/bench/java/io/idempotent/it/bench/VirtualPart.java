@@ -67,7 +67,7 @@ final class VirtualPart implements Part {
                 List.of(CALLERS),
                 virtualThreads(),
                 8,
-                List.of(GuardedShop::on, RedissonScripts::on, LettuceScripts::on, LockAndBucket::on),
+                List.of(GuardedShop::on, RedissonScripts::on, LettuceScripts::on),
                 Verdict::onVirtualThreads,
                 Duration.ZERO);
     }

@@ -4,6 +4,7 @@ package io.idempotent.it.matrix;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -26,7 +27,7 @@ public record Jdk(Path home, String version) {
     private static final Pattern VARIABLE = Pattern.compile("(JAVA|JDK).*HOME.*");
 
     /** The one that runs this test. */
-    static Jdk own() {
+    public static Jdk own() {
         return at(Path.of(System.getProperty("java.home"))).orElseThrow();
     }
 
@@ -109,6 +110,25 @@ public record Jdk(Path home, String version) {
             return Files.readString(file);
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
+        }
+    }
+
+    /** What a virtual machine of this JDK answers to a diagnostic command. */
+    public String jcmd(long pid, String command) {
+        try {
+            Process asking = new ProcessBuilder(home.resolve("bin/jcmd").toString(), String.valueOf(pid), command)
+                    .redirectErrorStream(true)
+                    .start();
+            String answer = new String(asking.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            if (asking.waitFor() != 0) {
+                throw new IllegalStateException(answer);
+            }
+            return answer;
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("Interrupted while a server is asked", stopped);
         }
     }
 }

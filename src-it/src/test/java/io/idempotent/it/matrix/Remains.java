@@ -2,10 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.it.matrix;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -28,11 +24,11 @@ record Remains(long loaders, long threads, long clients) {
             throw new IllegalStateException("Which of them is the server? " + virtualMachines);
         }
         long pid = virtualMachines.get(0).pid();
-        Path jcmd = server.jdk().home().resolve("bin/jcmd");
-        ask(jcmd, pid, "GC.run");
+        Jdk jdk = server.jdk();
+        jdk.jcmd(pid, "GC.run");
         return new Remains(
-                count(LOADED, ask(jcmd, pid, "VM.class_hierarchy")),
-                count(THREAD, ask(jcmd, pid, "Thread.print")),
+                count(LOADED, jdk.jcmd(pid, "VM.class_hierarchy")),
+                count(THREAD, jdk.jcmd(pid, "Thread.print")),
                 redis.clients());
     }
 
@@ -42,23 +38,5 @@ record Remains(long loaders, long threads, long clients) {
 
     private static long count(Pattern pattern, String text) {
         return pattern.matcher(text).results().count();
-    }
-
-    private static String ask(Path jcmd, long pid, String command) {
-        try {
-            Process asking = new ProcessBuilder(jcmd.toString(), String.valueOf(pid), command)
-                    .redirectErrorStream(true)
-                    .start();
-            String answer = new String(asking.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            if (asking.waitFor() != 0) {
-                throw new IllegalStateException(answer);
-            }
-            return answer;
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
-        } catch (InterruptedException stopped) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("Interrupted while a server is asked", stopped);
-        }
     }
 }
