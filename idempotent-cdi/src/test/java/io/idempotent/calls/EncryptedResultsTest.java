@@ -59,7 +59,7 @@ class EncryptedResultsTest {
             assertThat(application.number("SELECT COUNT(*) FROM idempotency_reservation"
                             + " WHERE LOCATE('TOPSECRET', UTF8TOSTRING(result)) > 0"))
                     .isZero();
-            for (String key : redis.command("KEYS", "*")) {
+            for (String key : redis.keys("*")) {
                 List<String> stored = redis.command("GET", key);
                 assertThat(String.join("", stored)).isNotEmpty().doesNotContain("TOPSECRET");
             }

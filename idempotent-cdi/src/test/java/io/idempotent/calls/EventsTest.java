@@ -257,7 +257,7 @@ class EventsTest {
         }
 
         private static String onlyKey(RedisProcess redis) {
-            List<String> keys = redis.command("KEYS", "*");
+            List<String> keys = redis.keys("*");
             assertThat(keys).hasSize(1);
             return keys.get(0);
         }

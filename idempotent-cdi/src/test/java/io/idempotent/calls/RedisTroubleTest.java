@@ -62,7 +62,7 @@ class RedisTroubleTest {
     }
 
     private boolean isEmpty() {
-        return redis.command("DBSIZE").contains("0");
+        return redis.keys("*").isEmpty();
     }
 
     @Test

@@ -128,7 +128,7 @@ class ResultKindsTest {
         }
 
         private static void hasNoSecret(RedisProcess redis) {
-            for (String key : redis.command("KEYS", "*")) {
+            for (String key : redis.keys("*")) {
                 assertThat(String.join("", redis.command("GET", key))).doesNotContain("TOPSECRET");
             }
         }

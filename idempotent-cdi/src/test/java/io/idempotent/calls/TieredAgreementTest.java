@@ -96,12 +96,12 @@ class TieredAgreementTest {
     }
 
     private String key() {
-        return redis.command("KEYS", "*").get(0);
+        return redis.keys("*").get(0);
     }
 
     /** The records in Redis by their state: 1 in progress, 2 succeeded. */
     private List<Integer> states() {
-        return redis.command("KEYS", "*").stream()
+        return redis.keys("*").stream()
                 .flatMap(key -> redis.command("GET", key).stream())
                 .map(record -> (int) record.charAt(1))
                 .toList();

@@ -273,7 +273,7 @@ class CutOffTest extends OnServer {
     }
 
     private static String onlyRecord() {
-        List<String> records = redis.command("KEYS", "idempotent:*");
+        List<String> records = redis.keys("idempotent:*");
         assertThat(records).hasSize(1);
         return records.get(0);
     }

@@ -79,7 +79,7 @@ class EncryptedAnswersTest {
     }
 
     private static boolean isInRedis(RedisProcess redis) {
-        return redis.command("KEYS", "*").stream()
+        return redis.keys("*").stream()
                 .anyMatch(key -> String.join("", redis.command("GET", key)).contains("TOPSECRET"));
     }
 

@@ -44,12 +44,12 @@ class HostileRequestsTest extends OnServer {
         // The secret that signs tokens is made with the first of them.
         send(post(ann("desk/tokens", "forged"), JSON, "{}"));
         long rows = database().number("SELECT COUNT(*) FROM idempotency_reservation");
-        List<String> keys = redis.command("DBSIZE");
+        List<String> keys = redis.keys("*");
 
         assertThat(refusedTogether(requests)).isEqualTo(requests);
         assertThat(database().number("SELECT COUNT(*) FROM idempotency_reservation"))
                 .isEqualTo(rows);
-        assertThat(redis.command("DBSIZE")).isEqualTo(keys);
+        assertThat(redis.keys("*")).hasSameSizeAs(keys);
     }
 
     private static int refusedTogether(int requests) throws Exception {
@@ -139,7 +139,7 @@ class HostileRequestsTest extends OnServer {
             assertSame(first, second);
             assertThat(isReplay(second)).isTrue();
         }
-        assertThat(redis.command("KEYS", "*")).allMatch(name -> !name.contains("a:b") && !name.contains("{a}"));
+        assertThat(redis.keys("*")).allMatch(name -> !name.contains("a:b") && !name.contains("{a}"));
     }
 
     @Test
@@ -174,7 +174,7 @@ class HostileRequestsTest extends OnServer {
     void tamperedRecord_isNoAnswerAndNotRunAgain() throws Exception {
         send(post(ann("desk/status/200", "tampered"), "text/plain", "x"));
         long before = effects("status");
-        for (String name : redis.command("KEYS", "idempotent:*")) {
+        for (String name : redis.keys("idempotent:*")) {
             // 22 bytes of header stay as they are: the outcome behind them becomes text of an attacker.
             redis.command("SETRANGE", name, "24", "aced0005-java-serialized-Runtime.exec");
         }

@@ -54,14 +54,14 @@ class TokenTest extends OnServer {
     void minting_storesNothing() throws Exception {
         token("ann");
         long rows = database().number("SELECT COUNT(*) FROM idempotency_reservation");
-        List<String> keys = redis.command("DBSIZE");
+        List<String> keys = redis.keys("*");
         for (int i = 0; i < 20; i++) {
             token("ann");
         }
 
         assertThat(database().number("SELECT COUNT(*) FROM idempotency_reservation"))
                 .isEqualTo(rows);
-        assertThat(redis.command("DBSIZE")).isEqualTo(keys);
+        assertThat(redis.keys("*")).hasSameSizeAs(keys);
     }
 
     @Test

@@ -203,8 +203,7 @@ class WhatCountsTest extends OnServer {
                     .getBytes(StandardCharsets.US_ASCII));
             out.flush();
             Eventually.holds(
-                    Duration.ofSeconds(20),
-                    () -> !redis.command("KEYS", "idempotent:*").isEmpty());
+                    Duration.ofSeconds(20), () -> !redis.keys("idempotent:*").isEmpty());
             client.setSoLinger(true, 0);
         }
         HttpResponse<byte[]> during = sent(path, "gone");

@@ -141,7 +141,7 @@ final class Stage implements AutoCloseable {
 
     /** The state of the only record in Redis, which may go while we look. */
     String redis() {
-        return redis.command("KEYS", "idempotent:*").stream()
+        return redis.keys("idempotent:*").stream()
                 .flatMap(key -> redis.command("GET", key).stream())
                 .map(record -> record.charAt(1) == 2 ? "SUCCEEDED" : "IN_PROGRESS")
                 .findFirst()

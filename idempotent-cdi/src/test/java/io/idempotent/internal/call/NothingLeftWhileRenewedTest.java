@@ -225,7 +225,7 @@ class NothingLeftWhileRenewedTest {
             asked.forEach(renewal -> letGo(renewal.hold().owner()));
             List<Renewal.Answer> answers = super.renew(asked);
             if (takesTheEndAway) {
-                redis.command("KEYS", "*").forEach(key -> redis.command("PERSIST", key));
+                redis.keys("*").forEach(key -> redis.command("PERSIST", key));
             }
             return answers;
         }

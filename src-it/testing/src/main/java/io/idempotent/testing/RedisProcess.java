@@ -202,6 +202,13 @@ public final class RedisProcess implements AutoCloseable {
         return calls("evalsha") + calls("eval");
     }
 
+    /** The keys that match, without those that the library's probe writes for a millisecond at any time. */
+    public List<String> keys(String pattern) {
+        return command("KEYS", pattern).stream()
+                .filter(key -> !key.contains("probe:"))
+                .toList();
+    }
+
     /** How often Redis has run a command, also for scripts. */
     public long calls(String command) {
         String stats = String.join("", command("INFO", "commandstats"));
