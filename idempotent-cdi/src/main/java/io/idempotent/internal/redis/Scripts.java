@@ -197,12 +197,9 @@ record Scripts(String prefix, Script acquire, Script complete, Script amend, Scr
     }
 
     byte[] name(Digest digest) {
-        byte[] name = new byte[prefix.length() + DIGEST_BYTES / 3 * 4];
-        int encoded = ENCODER.encode(digest.value().toArray(0, DIGEST_BYTES), name);
-        System.arraycopy(name, 0, name, prefix.length(), encoded);
-        for (int i = 0; i < prefix.length(); i++) {
-            name[i] = (byte) prefix.charAt(i);
-        }
+        byte[] encoded = ENCODER.encode(digest.value().toArray(0, DIGEST_BYTES));
+        byte[] name = Arrays.copyOf(ascii(prefix), prefix.length() + encoded.length);
+        System.arraycopy(encoded, 0, name, prefix.length(), encoded.length);
         return name;
     }
 
