@@ -58,8 +58,11 @@ final class ServerPart implements Part {
             int port = Loopback.freePort();
             try (ChildProcess server = start(redis, directory, port)) {
                 URI address = awaited(URI.create("http://" + Loopback.HOST + ":" + port + "/"), server);
-                measure(setting.report(), address, seconds(setting.length()));
-                profile(setting.report(), address, server, directory.resolve("claimed.jfr"));
+                HttpClient client = HttpClient.newBuilder()
+                        .version(HttpClient.Version.HTTP_1_1)
+                        .build();
+                measure(setting.report(), client, address, seconds(setting.length()));
+                profile(setting.report(), client, address, server, directory.resolve("claimed.jfr"));
             }
         }
     }
@@ -106,12 +109,10 @@ final class ServerPart implements Part {
         }
     }
 
-    private static void measure(Report report, URI address, int seconds) throws Exception {
+    private static void measure(Report report, HttpClient client, URI address, int seconds) throws Exception {
         Duration slice = Duration.ofMillis(seconds * 1000L / (Way.values().length * SLICES));
         Map<Way, Latencies> latencies = new EnumMap<>(Way.class);
         Map<Way, List<Double>> rates = new EnumMap<>(Way.class);
-        HttpClient client =
-                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
         for (int round = -3; round < SLICES; round++) {
             for (Way way : Way.values()) {
                 Latencies kept = round < 0
@@ -127,9 +128,8 @@ final class ServerPart implements Part {
     }
 
     /** After the measuring, which the recorder would disturb. */
-    private static void profile(Report report, URI address, ChildProcess server, Path file) throws Exception {
-        HttpClient client =
-                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private static void profile(Report report, HttpClient client, URI address, ChildProcess server, Path file)
+            throws Exception {
         Jdk jdk = Jdk.own();
         // The first recording discards compiled code, which the second one must not see.
         for (String name : List.of("warm-up", "bench")) {
