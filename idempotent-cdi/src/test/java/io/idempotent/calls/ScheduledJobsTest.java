@@ -3,13 +3,10 @@
 package io.idempotent.calls;
 
 import java.io.Serializable;
-import java.net.URL;
-import java.net.URLClassLoader;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Date;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.ExecutorService;
@@ -157,21 +154,8 @@ class ScheduledJobsTest {
         b = node(url);
     }
 
-    private Application node(String url) throws Exception {
-        Thread thread = Thread.currentThread();
-        ClassLoader own = thread.getContextClassLoader();
-        thread.setContextClassLoader(new URLClassLoader(new URL[0], own));
-        try {
-            return Application.start(
-                    database,
-                    JtaServer.pool(url, 20),
-                    Map.of("idempotent.datasource", "default", "idempotent.redis.address", redis.address()),
-                    Jobs.class,
-                    Ledger.class,
-                    Steps.class);
-        } finally {
-            thread.setContextClassLoader(own);
-        }
+    private Application node(String url) {
+        return Application.startNode(database, JtaServer.pool(url, 20), redis, Jobs.class, Ledger.class, Steps.class);
     }
 
     @AfterParameterizedClassInvocation(injectArguments = false)

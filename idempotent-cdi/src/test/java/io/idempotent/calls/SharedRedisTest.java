@@ -3,7 +3,6 @@
 package io.idempotent.calls;
 
 import java.math.BigDecimal;
-import java.util.Map;
 
 import io.idempotent.testing.Application;
 import io.idempotent.testing.JtaServer;
@@ -21,13 +20,7 @@ class SharedRedisTest {
     private static final String IDENTITY = "SELECT series FROM idempotency_series WHERE series LIKE '(id of%'";
 
     private static Application start(TestDatabase database, String url, RedisProcess redis) {
-        return Application.start(
-                database,
-                JtaServer.pool(url, 10),
-                Map.of("idempotent.datasource", "default", "idempotent.redis.address", redis.address()),
-                Desk.class,
-                Ledger.class,
-                Steps.class);
+        return Application.startNode(database, JtaServer.pool(url, 10), redis, Desk.class, Ledger.class, Steps.class);
     }
 
     private static void assertBookedByEach(Application first, Application second) throws Exception {

@@ -3,11 +3,8 @@
 package io.idempotent.calls;
 
 import java.math.BigDecimal;
-import java.net.URL;
-import java.net.URLClassLoader;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
@@ -59,22 +56,9 @@ class TwoNodesTest {
         redis.close();
     }
 
-    /** Each with a class loader of its own, as the configuration goes by class loaders. */
-    private Application node(String url) throws Exception {
-        Thread thread = Thread.currentThread();
-        ClassLoader own = thread.getContextClassLoader();
-        thread.setContextClassLoader(new URLClassLoader(new URL[0], own));
-        try {
-            return Application.start(
-                    TestDatabase.H2,
-                    JtaServer.pool(url, 60),
-                    Map.of("idempotent.datasource", "default", "idempotent.redis.address", redis.address()),
-                    Desk.class,
-                    Ledger.class,
-                    Steps.class);
-        } finally {
-            thread.setContextClassLoader(own);
-        }
+    private Application node(String url) {
+        return Application.startNode(
+                TestDatabase.H2, JtaServer.pool(url, 60), redis, Desk.class, Ledger.class, Steps.class);
     }
 
     private Application node(int caller) {

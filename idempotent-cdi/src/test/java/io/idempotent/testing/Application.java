@@ -3,6 +3,8 @@
 package io.idempotent.testing;
 
 import java.math.BigDecimal;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -60,6 +62,23 @@ public final class Application implements AutoCloseable {
     /** Starts on a new database of a kind. */
     public static Application start(TestDatabase database, Map<String, String> settings, Class<?>... beans) {
         return start(database, JtaServer.pool(database.newUrl(), 120), settings, beans);
+    }
+
+    /** Starts beside other nodes on one Redis. Each has a class loader of its own, as the configuration goes by class loaders. */
+    public static Application startNode(
+            TestDatabase database, AgroalDataSource source, RedisProcess redis, Class<?>... beans) {
+        Thread thread = Thread.currentThread();
+        ClassLoader own = thread.getContextClassLoader();
+        thread.setContextClassLoader(new URLClassLoader(new URL[0], own));
+        try {
+            return start(
+                    database,
+                    source,
+                    Map.of("idempotent.datasource", "default", "idempotent.redis.address", redis.address()),
+                    beans);
+        } finally {
+            thread.setContextClassLoader(own);
+        }
     }
 
     /** Starts beside MicroProfile Fault Tolerance. */

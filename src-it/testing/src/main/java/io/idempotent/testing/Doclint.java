@@ -41,7 +41,6 @@ public final class Doclint {
                 "-cp",
                 System.getProperty("java.class.path"));
         try (StandardJavaFileManager files = compiler.getStandardFileManager(found, null, null)) {
-
             compiler.getTask(null, files, found, options, null, files.getJavaFileObjectsFromPaths(sources))
                     .call();
         }

@@ -23,7 +23,7 @@ public final class Loopback {
         }
     }
 
-    /** A port that nobody listens on, at least a moment ago. */
+    /** A port that was free a moment ago. */
     public static int freePort() {
         try (ServerSocket socket = new ServerSocket(0, 1, address())) {
             return socket.getLocalPort();
