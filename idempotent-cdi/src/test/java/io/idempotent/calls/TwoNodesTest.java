@@ -73,9 +73,11 @@ class TwoNodesTest {
     void fiftyCallersOverBothNodes_oneRuns_theOthersAreRefused_andReplayAfterwards() throws Exception {
         String order = UUID.randomUUID().toString();
         AtomicInteger inside = new AtomicInteger();
+        CountDownLatch entered = new CountDownLatch(1);
         CountDownLatch release = new CountDownLatch(1);
         Steps.Step step = () -> {
             inside.incrementAndGet();
+            entered.countDown();
             assertThat(release.await(240, TimeUnit.SECONDS)).isTrue();
         };
         a.bean(Steps.class).on(order, step);
@@ -86,6 +88,7 @@ class TwoNodesTest {
             Desk desk = node(i).bean(Desk.class);
             answers.add(threads.submit(() -> bookedOrRefused(desk, order, refused)));
         }
+        assertThat(entered.await(240, TimeUnit.SECONDS)).isTrue();
         assertThat(refused.await(240, TimeUnit.SECONDS)).isTrue();
         assertThat(inside).hasValue(1);
         release.countDown();
