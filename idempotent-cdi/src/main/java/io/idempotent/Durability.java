@@ -19,5 +19,14 @@ public enum Durability {
      * a success that was recorded. What Redis loses, or is not told because the process died or Redis did not answer
      * after the effect, runs again.
      */
-    VOLATILE
+    VOLATILE,
+    /**
+     * {@link #DURABLE} with one commit instead of two, for a method with {@code @Transactional(REQUIRED)} and a key from its
+     * arguments. The method's own transaction inserts the row, as the caller's does for a method that joins it.
+     *
+     * <p>The key is held for as long as the database keeps that transaction: there is no lease and no fence, and operators do not
+     * see a running call. Where the answer to the commit is lost, the caller gets the container's exception, and its next call gets
+     * the result. {@link WhenInProgress#WAIT}, {@link Idempotent#replayOn()} and {@link Recovery#RECONCILE} do not deploy with it.
+     */
+    CLAIMED
 }

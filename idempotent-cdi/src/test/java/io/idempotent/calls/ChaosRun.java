@@ -95,6 +95,12 @@ final class ChaosRun implements AutoCloseable {
         }
 
         @Transactional
+        @Idempotent(key = "#{event}", lease = "PT1S", durability = Durability.CLAIMED)
+        public Receipt claimed(String event) throws SQLException {
+            return booked(event);
+        }
+
+        @Transactional
         public Receipt unguarded(String event) throws SQLException {
             return booked(event);
         }
@@ -204,6 +210,7 @@ final class ChaosRun implements AutoCloseable {
         return switch (guard) {
             case NONE -> books.unguarded(event);
             case REDIS_ALONE -> books.inRedis(event);
+            case SOUND -> event.hashCode() % 4 == 0 ? books.claimed(event) : books.guarded(event);
             default -> books.guarded(event);
         };
     }

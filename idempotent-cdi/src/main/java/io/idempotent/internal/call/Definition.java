@@ -116,7 +116,11 @@ public record Definition(
 
     /** Whether its records live in the database. */
     public boolean isDurable() {
-        return durability == Durability.DURABLE;
+        return isDurable(durability);
+    }
+
+    private static boolean isDurable(Durability durability) {
+        return durability == Durability.DURABLE || durability == Durability.CLAIMED;
     }
 
     /** Whether its key comes with a request, and not from arguments. */
@@ -129,7 +133,7 @@ public record Definition(
 
         Definition definition(Idempotent said, String defaultName, boolean isOnMethod, Settings settings) {
             Durability durability = resolved(choice("durability", said.durability()), settings);
-            Duration kept = durability == Durability.DURABLE
+            Duration kept = isDurable(durability)
                     ? settings.sql().retention()
                     : settings.redis().retention();
             Duration lease = duration("lease", said.lease(), settings.lease(), SECOND, DAY);

@@ -14,9 +14,11 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
+import io.idempotent.Durability;
 import io.idempotent.IdempotencyEvent.Outcome;
 import io.idempotent.IdempotencyException;
 import io.idempotent.OperationInProgressException;
+import io.idempotent.TransactionLostException;
 import io.idempotent.WhenInProgress;
 import io.idempotent.internal.call.Gate.Decision;
 import io.idempotent.spi.Beginning;
@@ -28,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  * transaction. Thread-safe.
  */
 public final class Guard {
+    private final Supplier<Optional<Transaction>> transactions;
     private final Gate gate;
     private final CommitPoint commitPoint;
     private final OutcomeRecorder recorder;
@@ -52,6 +55,7 @@ public final class Guard {
             Executor background,
             LongSupplier ticker,
             EventPublisher events) {
+        this.transactions = transactions;
         this.gate = new Gate(transactions, renewals, waiting, ticker, events);
         this.commitPoint = new CommitPoint(transactions);
         this.recorder = new OutcomeRecorder(renewals, background, events);
@@ -186,6 +190,35 @@ public final class Guard {
                 && attempt.business().endsUnbegun()) {
             commitPoint.withdraw(attempt);
         }
+    }
+
+    // A call that claims its key in its own transaction. There it is a joined call like any other.
+
+    /** Whether {@link #outside} is to be called only when the operation's own transaction has begun. */
+    public boolean claimsInOwnTransaction(Operation operation) {
+        return operation.definition().durability() == Durability.CLAIMED
+                && transactions.get().isEmpty();
+    }
+
+    /**
+     * Runs the transaction of such a call. Some containers return the result of a transaction that they have rolled back.
+     *
+     * @param transaction begins the transaction, guards the call in it, and ends it
+     * @param last tells the attempt of the last transaction, if that had one
+     */
+    public static @Nullable Object requiringCommit(
+            Callable<? extends @Nullable Object> transaction, Supplier<Optional<Attempt>> last) throws Exception {
+        Object result;
+        try {
+            result = transaction.call();
+        } catch (Exception failure) {
+            throw last.get().<Exception>flatMap(Attempt::refusal).orElse(failure);
+        }
+        Optional<Attempt> lost = last.get().filter(attempt -> attempt.hasReturned() && !attempt.hasCommitted());
+        if (lost.isPresent()) {
+            throw new TransactionLostException(lost.get().operationName());
+        }
+        return result;
     }
 
     // Requests, whose attempts end with their answers.

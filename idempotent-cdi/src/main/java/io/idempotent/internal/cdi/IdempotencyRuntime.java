@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
 import jakarta.annotation.PreDestroy;
@@ -321,10 +322,21 @@ public class IdempotencyRuntime {
         }
 
         private @Nullable Object run(Call call, Callable<@Nullable Object> business) throws Exception {
-            return guard().outside(
-                            call,
-                            attempt -> inBoundary(() ->
-                                    attempt.isPresent() ? guard().inside(attempt.get(), business) : business.call()));
+            if (!guard().claimsInOwnTransaction(operation)) {
+                return guard().outside(call, attempt -> inBoundary(() -> inside(attempt, business)));
+            }
+            AtomicReference<@Nullable Attempt> claimed = new AtomicReference<>();
+            Guard.Business noted = attempt -> {
+                attempt.ifPresent(claimed::set);
+                return inside(attempt, business);
+            };
+            return Guard.requiringCommit(
+                    () -> inBoundary(() -> guard().outside(call, noted)), () -> Optional.ofNullable(claimed.get()));
+        }
+
+        private @Nullable Object inside(Optional<Attempt> attempt, Callable<@Nullable Object> business)
+                throws Exception {
+            return attempt.isPresent() ? guard().inside(attempt.get(), business) : business.call();
         }
 
         private @Nullable Object inBoundary(Callable<@Nullable Object> business) throws Exception {

@@ -140,7 +140,7 @@ final class Operations {
         Operation operation = operation(
                 definition,
                 method.result(),
-                method.isStaged() ? Transaction.Attribute.NOT_SUPPORTED : method.transaction(),
+                method.transactionOfBusiness(),
                 MethodCheck.keys(method, definition),
                 method.isStaged());
         // One that needs no key may have the name of one that does.
@@ -165,6 +165,7 @@ final class Operations {
             case CALLERS -> Transaction.Attribute.SUPPORTS;
         };
         problems.addAll(new DefinitionCheck(place, context)
+                .claim(definition, transaction)
                 .all(
                         definition,
                         result,

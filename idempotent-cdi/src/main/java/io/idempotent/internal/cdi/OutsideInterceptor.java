@@ -19,6 +19,8 @@ import io.idempotent.IdempotencyException;
 import io.idempotent.Idempotent;
 import io.idempotent.Refusal;
 import io.idempotent.internal.call.Attempt;
+import io.idempotent.internal.call.Call;
+import io.idempotent.internal.call.Guard;
 import io.idempotent.internal.call.Guard.Business;
 import io.idempotent.internal.call.Operation;
 import io.idempotent.internal.call.RequestAttempt;
@@ -86,7 +88,10 @@ public class OutsideInterceptor implements Serializable {
     private @Nullable Object guard(Operation operation, InvocationContext invocation) throws Exception {
         Business business = attempt -> Passage.proceed(runtime, invocation, attempt, operation.isStaged());
         if (!operation.definition().isForRequests()) {
-            return runtime.guard().outside(runtime.callers().call(operation, invocation.getParameters()), business);
+            Call call = runtime.callers().call(operation, invocation.getParameters());
+            return runtime.guard().claimsInOwnTransaction(operation)
+                    ? Passage.proceedToClaim(runtime, invocation, call)
+                    : runtime.guard().outside(call, business);
         }
         Optional<RequestAttempt> request = RequestState.joined(state, operation, invocation.getMethod());
         if (request.isEmpty()) {
@@ -122,14 +127,16 @@ public class OutsideInterceptor implements Serializable {
         private static final String NAME = "io.idempotent.passage";
 
         private final IdempotencyRuntime runtime;
-        private final Optional<Attempt> attempt;
+        private final Optional<Call> toClaim;
         private final boolean staged;
         private final AtomicBoolean isOutside = new AtomicBoolean(true);
         private final AtomicBoolean isInside = new AtomicBoolean();
         private final AtomicBoolean isAtMethod = new AtomicBoolean();
+        private volatile Optional<Attempt> attempt;
 
-        private Passage(IdempotencyRuntime runtime, Optional<Attempt> attempt, boolean staged) {
+        private Passage(IdempotencyRuntime runtime, Optional<Attempt> attempt, Optional<Call> toClaim, boolean staged) {
             this.runtime = runtime;
+            this.toClaim = toClaim;
             this.attempt = attempt;
             this.staged = staged;
         }
@@ -148,13 +155,23 @@ public class OutsideInterceptor implements Serializable {
         static @Nullable Object proceed(
                 IdempotencyRuntime runtime, InvocationContext invocation, Optional<Attempt> attempt, boolean staged)
                 throws Exception {
-            Passage passage = new Passage(runtime, attempt, staged);
-            invocation.getContextData().put(NAME, passage);
+            return new Passage(runtime, attempt, Optional.empty(), staged).proceed(invocation);
+        }
+
+        private @Nullable Object proceed(InvocationContext invocation) throws Exception {
+            invocation.getContextData().put(NAME, this);
             try {
                 return invocation.proceed();
             } finally {
-                passage.isOutside.set(false);
+                isOutside.set(false);
             }
+        }
+
+        /** Goes on without an attempt: {@link #inside} begins one in each transaction. */
+        static @Nullable Object proceedToClaim(IdempotencyRuntime runtime, InvocationContext invocation, Call call)
+                throws Exception {
+            Passage passage = new Passage(runtime, Optional.empty(), Optional.of(call), false);
+            return Guard.requiringCommit(() -> passage.proceed(invocation), () -> passage.attempt);
         }
 
         static Passage of(InvocationContext invocation) {
@@ -172,14 +189,28 @@ public class OutsideInterceptor implements Serializable {
         /** Inside of the transaction. What a stage stands for is not part of it. */
         @Nullable
         Object inside(InvocationContext invocation) throws Exception {
-            if (staged || attempt.isEmpty() || !isInside.compareAndSet(false, true)) {
+            if (staged || !isInside.compareAndSet(false, true)) {
                 return invocation.proceed();
             }
             try {
-                return runtime.guard().commitPoint(attempt.get(), invocation::proceed);
+                return toClaim.isPresent() ? claimed(toClaim.get(), invocation) : commitPoint(invocation);
             } finally {
                 isInside.set(false);
             }
+        }
+
+        private @Nullable Object claimed(Call call, InvocationContext invocation) throws Exception {
+            attempt = Optional.empty();
+            return runtime.guard().outside(call, begun -> {
+                attempt = begun;
+                return commitPoint(invocation);
+            });
+        }
+
+        private @Nullable Object commitPoint(InvocationContext invocation) throws Exception {
+            return attempt.isPresent()
+                    ? runtime.guard().commitPoint(attempt.get(), invocation::proceed)
+                    : invocation.proceed();
         }
 
         /** Around the method itself. */

@@ -244,8 +244,13 @@ public record BeanMethod(Method method, Class<?> beanClass) {
                 .anyMatch(asked);
     }
 
+    /** In which transaction the business runs: what a stage stands for runs in none. */
+    public Transaction.Attribute transactionOfBusiness() {
+        return isStaged() ? Transaction.Attribute.NOT_SUPPORTED : transaction();
+    }
+
     /** In which transaction the container runs the method. */
-    public Transaction.Attribute transaction() {
+    Transaction.Attribute transaction() {
         if (!isEnterpriseBean()) {
             return value(TRANSACTIONAL, method)
                     .or(() -> value(

@@ -15,6 +15,7 @@ import io.idempotent.Recovery;
 import io.idempotent.WhenInProgress;
 import io.idempotent.WhenSucceeded;
 import io.idempotent.internal.call.Definition;
+import io.idempotent.internal.call.Transaction;
 import io.idempotent.internal.result.JsonbResultCodec;
 import io.idempotent.internal.result.ResultTypes;
 import io.idempotent.internal.settings.Problem;
@@ -168,6 +169,26 @@ public final class DefinitionCheck {
         notTransactional
                 .filter(why -> definition.recovery() == Recovery.UNSPECIFIED)
                 .ifPresent(why -> refuseIf(true, "114", "the operation is durable, but " + why));
+    }
+
+    /** A claim is a part of one transaction: nothing of it outlives a rollback, and it waits for no other one. */
+    public DefinitionCheck claim(Definition definition, Transaction.Attribute transaction) {
+        if (definition.durability() != Durability.CLAIMED) {
+            return this;
+        }
+        boolean needsReservation = definition.whenInProgress() == WhenInProgress.WAIT
+                || !definition.replayOn().isEmpty()
+                || definition.recovery() == Recovery.RECONCILE;
+        return refuseIf(
+                        !transaction.joins() || !transaction.isTransactional() || definition.isForRequests(),
+                        "126",
+                        "durability = CLAIMED is for a REQUIRED transaction, a key from the arguments and a result that is no stage;"
+                                + " choose DURABLE")
+                .refuseIf(
+                        needsReservation,
+                        "127",
+                        "durability = CLAIMED cannot wait, and keeps nothing after a rollback; remove WAIT, 'replayOn' and RECONCILE,"
+                                + " or choose DURABLE");
     }
 
     /** Attempts whose end is not known need a bean that finds out. */

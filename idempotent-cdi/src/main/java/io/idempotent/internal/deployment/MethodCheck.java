@@ -81,6 +81,7 @@ public final class MethodCheck {
         requests();
         asynchrony();
         joinedReconciliation();
+        check.claim(definition, method.transactionOfBusiness());
         boolean isAnswer = definition.isForRequests() && method.returnsResponse();
         if (isAnswer) {
             check.allButResult(definition, method.result(), notTransactional());

@@ -379,6 +379,26 @@ abstract class ServerSuite implements Reported {
 
     @Test
     @Order(3)
+    @DisplayName("claim in the method's own transaction")
+    void claimInOwnTransaction() {
+        String key = fresh();
+        String path = "parameter/HELD/" + key + "/claimed?amount=";
+        assertThat(http().call("parameter/UNCHECKED_FIRST/" + key + "/claimed?amount=1")
+                        .statusCode())
+                .isGreaterThanOrEqualTo(500);
+        CompletableFuture<HttpResponse<byte[]>> first = http().callLater(path + 1);
+        http().awaitGate(key, first);
+        HttpResponse<byte[]> duplicate = http().call(path + 1);
+        http().openGate(key);
+
+        assertProblem(duplicate, 409, "in-progress");
+        assertSameAnswer(first.join(), http().call(path + 1), 200);
+        assertProblem(http().call(path + 2), 422, "key-reused");
+        assertEffects(key, 1);
+    }
+
+    @Test
+    @Order(3)
     @DisplayName("streaming answer")
     void stream() {
         String key = fresh();

@@ -6,6 +6,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
 
+import io.idempotent.Durability;
 import io.idempotent.Idempotent;
 
 /** A guarded bean in a transaction of its own, or in its caller's. */
@@ -26,6 +27,13 @@ public class ParameterDesk {
     @Transactional
     @Idempotent(name = "parameter", key = "#{key}", payload = "#{amount}")
     public Receipt book(String key, String amount, End end) throws CheckedFailure {
+        return work.perform(key, amount, end);
+    }
+
+    /** As {@link #book}, without a reservation. */
+    @Transactional
+    @Idempotent(name = "claimed", key = "#{key}", payload = "#{amount}", durability = Durability.CLAIMED)
+    public Receipt claim(String key, String amount, End end) throws CheckedFailure {
         return work.perform(key, amount, end);
     }
 }

@@ -32,4 +32,13 @@ public class ParameterResource {
             throws CheckedFailure {
         return desk.book(key, amount, end);
     }
+
+    /** As {@link #book}, without a reservation. */
+    @POST
+    @Path("claimed")
+    @Produces("application/json")
+    public Receipt claim(@PathParam("end") End end, @PathParam("key") String key, @QueryParam("amount") String amount)
+            throws CheckedFailure {
+        return desk.claim(key, amount, end);
+    }
 }
