@@ -76,7 +76,7 @@ public class IdempotencyExceptionMapper implements ExceptionMapper<IdempotencyEx
                 : Optional.empty();
     }
 
-    /** On another thread nobody knows; then nothing is said to be received. */
+    /** On another thread this is not known; then nothing is said to be received. */
     private static boolean isInsideOfAnAttempt() {
         try {
             return CDI.current().select(PresentRequest.class).get().isBegun();

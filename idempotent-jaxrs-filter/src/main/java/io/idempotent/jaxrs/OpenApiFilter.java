@@ -50,7 +50,7 @@ public class OpenApiFilter implements OASFilter {
         if (document.getPaths() == null) {
             return;
         }
-        // Nobody but operators learns that these are there.
+        // Only operators learn that these are there.
         document.getPaths().getPathItems().keySet().stream()
                 .filter(path -> path.contains("/idempotent/{place}"))
                 .toList()

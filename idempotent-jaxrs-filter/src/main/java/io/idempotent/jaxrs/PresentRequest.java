@@ -28,7 +28,7 @@ class PresentRequest {
         body = Optional.of(spooled);
     }
 
-    /** Some runtimes show the answer of a failed request, or one that nobody waits for, to no filter. */
+    /** Some runtimes show the answer of a failed request, or one whose client has left, to no filter. */
     @PreDestroy
     void end() {
         body.ifPresent(SpooledBody::close);

@@ -19,7 +19,7 @@ import io.idempotent.Recovery;
 
 /**
  * Where a shop has a customer's card charged. No rollback gives the money back: a charge whose answer is lost is in doubt
- * until somebody has found out.
+ * until a reconciler or an operator has found out.
  */
 @Path("charges")
 @RequestScoped

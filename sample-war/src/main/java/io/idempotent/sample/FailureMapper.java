@@ -9,7 +9,7 @@ import jakarta.ws.rs.core.Response.Status;
 import jakarta.ws.rs.ext.ExceptionMapper;
 import jakarta.ws.rs.ext.Provider;
 
-/** Answers what nobody foresaw. Without it, a server's own page shows the statement with the values in it. */
+/** Answers unexpected exceptions. Without it, a server's own page shows the statement with the values in it. */
 @Provider
 @ApplicationScoped
 public class FailureMapper implements ExceptionMapper<RuntimeException> {

@@ -23,7 +23,7 @@ import org.eclipse.microprofile.config.ConfigProvider;
 
 /**
  * Lets clerks in, by Basic authentication and one password for all: a stand-in for a server's own security. Who says
- * nothing is nobody; keys and tokens belong to somebody.
+ * nothing is anonymous; keys and tokens need a user.
  */
 @Provider
 @ApplicationScoped

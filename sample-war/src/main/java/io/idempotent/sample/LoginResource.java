@@ -17,7 +17,7 @@ import jakarta.ws.rs.core.SecurityContext;
 public class LoginResource {
 
     /**
-     * Lets somebody in.
+     * Logs a user in.
      *
      * @param security tells whether they are in already
      * @return a redirection to the console; before that, 401

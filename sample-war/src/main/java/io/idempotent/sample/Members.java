@@ -13,7 +13,7 @@ import jakarta.json.JsonObject;
 import jakarta.json.JsonString;
 import jakarta.json.JsonValue;
 
-/** The required members of a JSON object, each with what it must be. Other members are nobody's business here. */
+/** The required members of a JSON object, each with what it must be. Other members are ignored. */
 final class Members {
     /** What the ledger's columns hold: DECIMAL(19, 4). */
     private static final int FRACTION_DIGITS = 4;

@@ -6,7 +6,7 @@ import java.math.BigDecimal;
 import java.time.OffsetDateTime;
 
 /**
- * What a payment channel reports: somebody paid.
+ * What a payment channel reports: a customer has paid.
  *
  * @param notifyId the channel's number of this notification, the same on every delivery
  * @param orderNo the order that was paid

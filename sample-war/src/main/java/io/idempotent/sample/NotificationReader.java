@@ -25,7 +25,7 @@ final class NotificationReader {
         return notification(body, Integer.MAX_VALUE);
     }
 
-    /** For the unguarded method, whose ledger column nobody else protects. */
+    /** For the unguarded method, whose ledger column has no other check. */
     static Notification boundedNotification(InputStream body) {
         return notification(body, 255);
     }

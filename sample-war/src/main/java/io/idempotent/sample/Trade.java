@@ -33,7 +33,7 @@ class Trade {
         return enter(book, ORDERS, body);
     }
 
-    /** Nothing where the amount is more than anybody may transfer. */
+    /** Nothing where the amount is above the limit of a transfer. */
     Optional<Receipt> transfer(Book book, JsonObject body) {
         return new Members(body).amount("amount").compareTo(HIGHEST_TRANSFER) > 0
                 ? Optional.empty()

@@ -144,7 +144,7 @@ public final class Telemetry implements Consumer<IdempotencyEvent> {
                 ids.substring(0, length), ids.substring(length), TraceFlags.getSampled(), TraceState.getDefault());
     }
 
-    /** The ids of the present trace and span, for duplicates that come later; nothing where nobody will find them. */
+    /** The ids of the present trace and span, for duplicates that come later; nothing where the trace is not sampled. */
     public Bytes trace() {
         SpanContext present = Span.current().getSpanContext();
         return present.isSampled() && present.isValid()

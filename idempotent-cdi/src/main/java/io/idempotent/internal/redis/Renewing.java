@@ -92,7 +92,7 @@ final class Renewing {
         return groups;
     }
 
-    /** Asks with one script for each group. Whoever is refused by Redis gets the answer that is given. */
+    /** Asks with one script for each group. A group that Redis refuses gets the answer that is given. */
     private List<Renewal.Answer> ask(List<List<Renewal>> groups, Renewal.Answer whenRefused) {
         long until = System.nanoTime() + patience.toNanos();
         List<CompletableFuture<@Nullable List<?>>> replies =

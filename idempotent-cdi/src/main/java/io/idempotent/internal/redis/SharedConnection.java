@@ -310,9 +310,11 @@ class SharedConnection extends ByteToMessageDecoder {
             first.answer();
             underWay.remove();
             answered.addAndGet(first.steps.size());
-// Callers that are awake have their next steps. If these waited until all answers are read,
-// the callers would travel as one group, and a distant Redis would idle between their trips.
-if (!unsent.isEmpty()) { flush(); }
+            // Callers that are awake have their next steps. If these waited until all answers are read,
+            // the callers would travel as one group, and a distant Redis would idle between their trips.
+            if (!unsent.isEmpty()) {
+                flush();
+            }
         }
     }
 

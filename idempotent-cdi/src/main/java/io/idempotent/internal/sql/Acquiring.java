@@ -59,7 +59,7 @@ final class Acquiring {
                 return answer.get();
             }
         }
-        return new Acquisition.InProgress(Duration.ZERO); // it keeps changing hands, so somebody is at work
+        return new Acquisition.InProgress(Duration.ZERO); // other calls keep changing the row
     }
 
     /**
@@ -236,7 +236,7 @@ final class Acquiring {
         }
     }
 
-    /** The commit failed after the row was written: if it is in force all the same, nobody would ever use it. */
+    /** The commit failed after the row was written: a row that has committed all the same would block the key. */
     private void retract(Exception failure) {
         try {
             database.inNew(session -> session.update(SqlStatement.RETRACT, reservation.digest(), reservation.owner()));

@@ -24,7 +24,7 @@ public class ContainerTransactions {
      * @param work what to do; all of its database work takes part
      * @param <T> the type of the result
      * @return what the work returned, after the commit
-     * @throws Exception what the work threw, after the rollback; or that the commit failed, in which case nobody knows
+     * @throws Exception what the work threw, after the rollback; or that the commit failed, in which case it is not known
      *     whether the work is in force
      */
     @Transactional(value = TxType.REQUIRES_NEW, rollbackOn = Exception.class)

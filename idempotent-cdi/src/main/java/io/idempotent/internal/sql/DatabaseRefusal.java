@@ -47,7 +47,7 @@ final class DatabaseRefusal extends Exception {
         System.getLogger("io.idempotent").log(level, message, presentable(failure));
     }
 
-    /** A step whose failures somebody logs. */
+    /** A step whose failures are logged. */
     static <T> T presentably(Callable<T> step) throws Exception {
         try {
             return step.call();

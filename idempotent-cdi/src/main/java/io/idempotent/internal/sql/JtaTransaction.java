@@ -90,7 +90,7 @@ record JtaTransaction(TransactionSynchronizationRegistry registry, Object key) i
         try {
             register(() -> {}, once);
         } catch (RuntimeException refused) {
-            // It ended since we looked, or can only roll back: then nobody will tell its end.
+            // It ended since we looked, or can only roll back: no callback will tell its end.
             endedMeanwhile(refused);
             once.accept(isPresent() && !isActive() ? End.ROLLED_BACK : End.UNKNOWN);
         }

@@ -22,8 +22,8 @@ import io.idempotent.spi.Renewal;
 /**
  * Renewal of one batch, in one transaction that writes only the narrow lease table: a reservation may be held by a
  * commit point, or have been read by a REPEATABLE READ transaction whose commit point would fail for ever if we wrote
- * it. A lease row comes into being with the first renewal, so that short attempts cost none. A lease row that somebody
- * else holds is skipped, and its renewal unknown.
+ * it. A lease row comes into being with the first renewal, so that short attempts cost none. A lease row that another
+ * transaction holds is skipped, and its renewal unknown.
  *
  * <p>Why a takeover and a renewal cannot both be believed, in the words of the lease model: <em>lost once is lost for
  * good; takeover in one step</em>. A takeover needs both leases ended by the database's clock at a moment that is not

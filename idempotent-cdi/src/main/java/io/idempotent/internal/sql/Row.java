@@ -64,7 +64,7 @@ record Row(
         };
     }
 
-    /** Whether nobody ended it in time, and another run could be one too many, as far as the reader could see. */
+    /** Whether its lease has ended, and another run could be one too many, as far as the reader could see. */
     boolean lapsedIntoDoubt() {
         return state == State.IN_PROGRESS && leaseLeft < 0 && reconciles;
     }
@@ -85,7 +85,7 @@ record Row(
         RELEASED("R"),
         /** Freed by the commit of an attempt that is to run again: done for its owner, absent for all others. */
         FREED_BY_COMMIT("C"),
-        /** Nobody knows whether its attempt had its effect. */
+        /** It is not known whether its attempt had its effect. */
         IN_DOUBT("D");
 
         private final String code;

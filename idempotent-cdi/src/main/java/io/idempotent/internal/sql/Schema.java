@@ -81,7 +81,7 @@ public final class Schema {
      * Brings the tables into being, or looks at them.
      *
      * @param mode what to do
-     * @return what is wrong, one sentence each, for whoever must put it right; empty when all is well
+     * @return what is wrong, one sentence each; empty when all is well
      */
     public List<String> apply(SchemaMode mode) {
         if (mode == SchemaMode.NONE) {

@@ -31,7 +31,7 @@ import io.idempotent.spi.Reservation;
 
 /**
  * Opens the application's database at start and finds out whether it can hold the truth: what is rolled back must be gone,
- * what is committed must be there. Without that, a reservation would promise what nobody keeps. Also gives a database the
+ * what is committed must be there. Without that, a reservation would protect nothing. Also gives a database the
  * identity that tells it from all others.
  */
 public final class SqlBackend {

@@ -85,7 +85,7 @@ public final class SqlDatabase {
 
         /**
          * The statement time-out in the driver's unit, but never before the wait for a lock has ended: a lock that is not to
-         * be had says that somebody is at work, a statement given up says nothing.
+         * be had says that another call is at work, a statement given up says nothing.
          */
         int statementSeconds() {
             long seconds = Math.max(statementTimeout.toSeconds(), lockWait.toSeconds() + 2);
@@ -180,7 +180,7 @@ public final class SqlDatabase {
                 "Too many reservations are waiting for a second connection inside a transaction (max-nested)");
     }
 
-    /** False also where somebody holds the row for longer than we wait: who settles one by hand is not hurried. */
+    /** False also where another transaction, such as an operator's, holds the row for longer than we wait. */
     boolean unlessHeld(Callable<Boolean> step) throws Exception {
         try {
             return step.call();
@@ -193,7 +193,7 @@ public final class SqlDatabase {
     }
 
     /**
-     * In the calling thread's transaction, and nowhere else: a pool gives whoever has lost his transaction, as to a
+     * In the calling thread's transaction, and nowhere else: a pool gives a thread that has lost its transaction, as to a
      * time-out, a connection that commits by itself, and what is to go with a rollback would stay. A connection that is
      * there while the transaction is still active takes part in it.
      */

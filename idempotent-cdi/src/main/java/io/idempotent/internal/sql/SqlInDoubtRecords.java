@@ -29,7 +29,7 @@ import io.idempotent.spi.Owner;
 
 /**
  * The rows that no attempt ends. Whatever changes one is a single update that names the owner and the attempt as read, and
- * looks at the state again, so that any number of nodes can do it and whoever was faster wins.
+ * looks at the state again, so that any number of nodes can do it and the first one wins.
  */
 final class SqlInDoubtRecords implements InDoubtRecords {
     private static final int MOST_UNREADABLE = 100;
@@ -67,7 +67,7 @@ final class SqlInDoubtRecords implements InDoubtRecords {
                         System.Logger.Level.WARNING,
                         "Row " + row + " of idempotency_reservation cannot be read ("
                                 + failure.getClass().getName()
-                                + ") and stays as it is: a later version of the library wrote it, or somebody's hand."
+                                + ") and stays as it is: a later version of the library wrote it, or it was edited."
                                 + " See docs/operations.md.");
     }
 

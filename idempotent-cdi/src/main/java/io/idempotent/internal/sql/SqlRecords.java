@@ -282,7 +282,7 @@ final class SqlRecords implements IdempotencyRecords {
         return decision + ", says " + oneLine(who) + ": " + oneLine(why);
     }
 
-    /** Nobody writes a line of the log that looks like another's. */
+    /** Prevents log injection. */
     private static String oneLine(String text) {
         return text.strip().replaceAll("[\\p{Cntrl}\\u0085\\u2028\\u2029]+", " ");
     }

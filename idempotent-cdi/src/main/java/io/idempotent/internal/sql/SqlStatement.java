@@ -70,7 +70,7 @@ enum SqlStatement {
             DELETE FROM idempotency_lease WHERE reservation_id = ? AND (owner <> ? OR lease_until < {now})"""),
 
     /**
-     * Row, owner. Gives a lease that has ended to an attempt that has none. Whoever looks for a lease then locks that one, and
+     * Row, owner. Gives a lease that has ended to an attempt that has none. A search for a lease then locks that one, and
      * not the gap into which the first leases of other calls go. Empty where a look locks no gap.
      */
     ADD_ENDED_LEASE(""),
@@ -120,7 +120,7 @@ enum SqlStatement {
             UPDATE idempotency_reservation SET state = 'R', {freed}
             WHERE id = ? AND owner = ? AND {unfinished}"""),
 
-    /** Reason, how long nobody is asked, row, owner. */
+    /** Reason, the delay before the reconciler is asked, row, owner. */
     DOUBT("""
             UPDATE idempotency_reservation
             SET state = 'D', doubt_at = {present}, doubt_reason = ?, ask_at = {present} + ?
@@ -179,7 +179,7 @@ enum SqlStatement {
             WHERE id = ? AND owner = ? AND attempt = ? AND {doubted} AND asked = ?"""),
 
     /**
-     * Result, new owner, note; row, owner, attempt and number of questions of the turn. The new owner is nobody: the
+     * Result, new owner, note; row, owner, attempt and number of questions of the turn. The new owner is a random one: the
      * former one, should it wake, must not take the verdict for its own commit.
      */
     FIND_DONE("""
@@ -215,7 +215,7 @@ enum SqlStatement {
     /**
      * Arrays of rows, owners and leases. Prolongs the leases of those that are in progress and still belong to who asks,
      * gives the others of them a lease row, and tells id and owner of all of them and whether their lease is confirmed.
-     * Skips lease rows that somebody holds. Only where one statement can do all that; elsewhere the five that follow do
+     * Skips lease rows that are locked. Only where one statement can do all that; elsewhere the five that follow do
      * it.
      */
     RENEW(""),

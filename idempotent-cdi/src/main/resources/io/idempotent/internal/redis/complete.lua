@@ -6,7 +6,7 @@
 -- ARGV[3]  the retention, in milliseconds
 --
 -- Answers {owner}  applied, now or by an earlier run for the same owner, whose 16 bytes it is; an absent record is written
---                  too, since Redis may have been emptied, or the lease may have ended and nobody taken over
+--                  too, since Redis may have been emptied, or the lease may have ended without a takeover
 --         {0}      not the owner: another attempt's record, or one in a format that this attempt did not write
 --
 -- Safe to run twice for the same owner: the second run finds this owner's SUCCEEDED record, leaves it as it is and

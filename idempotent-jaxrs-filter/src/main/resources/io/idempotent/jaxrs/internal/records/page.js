@@ -1,4 +1,4 @@
-// Everything that comes from the server is written as text, never as markup: names and notes are anybody's.
+// Everything that comes from the server is written as text, never as markup: names and notes are untrusted.
 
 const REFRESH_MILLIS = 5000;
 const ANSWER_LIMIT_MILLIS = 20000;
@@ -352,7 +352,7 @@ async function decide(step) {
   try {
     const body = step === "happened" ? { why, result: result() } : { why };
     const answer = await ask("/" + encodeURIComponent(decided.id) + "/" + step, body);
-    const said = answer.changed ? DONE[step] : "somebody was faster, and nothing was changed. This is how it is now.";
+    const said = answer.changed ? DONE[step] : "the record had changed meanwhile, and nothing was done. This is how it is now.";
     write(byId("news"), decided.operation + ": " + said);
     dialog.close();
     showRecords("search", []);
