@@ -36,8 +36,8 @@ class SizeTest {
             Map.entry(ROOT, 32),
             Map.entry(ROOT + ".spi", 38),
             Map.entry(INTERNAL + "background", 6),
-            Map.entry(INTERNAL + "call", 27),
-            Map.entry(INTERNAL + "cdi", 19),
+            Map.entry(INTERNAL + "call", 26),
+            Map.entry(INTERNAL + "cdi", 17),
             Map.entry(INTERNAL + "deployment", 11),
             Map.entry(INTERNAL + "key", 11),
             Map.entry(INTERNAL + "memory", 4),
@@ -52,7 +52,11 @@ class SizeTest {
 
     /** Without what runs at the start or at a method's first call, and without the store that no durable call has. */
     private static final Set<String> NOT_ON_THE_PATH = Set.of(
-            INTERNAL + "deployment", INTERNAL + "memory", INTERNAL + "cdi.Bootstrap", INTERNAL + "cdi.Operations");
+            INTERNAL + "deployment",
+            INTERNAL + "memory",
+            INTERNAL + "cdi.Bootstrap",
+            INTERNAL + "cdi.Stores",
+            INTERNAL + "cdi.Operations");
 
     private static final int MOST_FILES = 85;
 

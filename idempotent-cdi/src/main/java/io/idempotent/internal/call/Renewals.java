@@ -16,7 +16,9 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
@@ -41,7 +43,10 @@ public final class Renewals implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger("io.idempotent");
 
     private final Set<Attempt> running = ConcurrentHashMap.newKeySet();
-    private final IdentityHashMap<IdempotencyStore, Request> underWay = new IdentityHashMap<>();
+
+    /** For each store that is being asked: whether its request is over, or has been silent for too long. */
+    private final IdentityHashMap<IdempotencyStore, BooleanSupplier> underWay = new IdentityHashMap<>();
+
     private final Map<Renewal.Answer, LongAdder> counts = new EnumMap<>(Renewal.Answer.class);
     private final LongSupplier ticker;
     private final Executor threads;
@@ -107,12 +112,10 @@ public final class Renewals implements AutoCloseable {
     /** One round. It waits for no store. */
     synchronized void renewWhatIsDue() {
         running.removeIf(attempt -> !attempt.isRenewable());
-        underWay.values().removeIf(Request::isOverOrSilent);
+        underWay.values().removeIf(BooleanSupplier::getAsBoolean);
         dueByStore().forEach((store, due) -> {
             if (!underWay.containsKey(store)) {
-                Request request = new Request(store, due);
-                underWay.put(store, request);
-                threads.execute(request);
+                request(store, due);
             }
         });
     }
@@ -186,63 +189,46 @@ public final class Renewals implements AutoCloseable {
         }
     }
 
-    /** What one store is asked for at a time. */
-    private final class Request implements Runnable {
-        private final IdempotencyStore store;
-        private final List<Attempt> attempts;
-        private final List<Renewal> renewals;
-
-        /** Before anything is sent: the lease may begin in the store at any later moment. */
-        private final long askedAt = ticker.getAsLong();
-
-        private final long patience;
-        private volatile boolean isOver;
-
-        Request(IdempotencyStore store, List<Attempt> attempts) {
-            this.store = store;
-            this.attempts = attempts;
-            this.renewals =
-                    attempts.stream().map(attempt -> attempt.renewal(askedAt)).toList();
-            this.patience = renewals.stream()
-                    .mapToLong(renewal -> renewal.lease().toNanos() / 10)
-                    .min()
-                    .orElse(0);
-        }
-
-        boolean isOverOrSilent() {
-            return isOver || ticker.getAsLong() - askedAt >= patience;
-        }
-
-        @Override
-        public void run() {
+    private void request(IdempotencyStore store, List<Attempt> attempts) {
+        // Before anything is sent: the lease may begin in the store at any later moment.
+        long askedAt = ticker.getAsLong();
+        List<Renewal> renewals =
+                attempts.stream().map(attempt -> attempt.renewal(askedAt)).toList();
+        long patience = renewals.stream()
+                .mapToLong(renewal -> renewal.lease().toNanos() / 10)
+                .min()
+                .orElse(0);
+        AtomicBoolean isOver = new AtomicBoolean();
+        underWay.put(store, () -> isOver.get() || ticker.getAsLong() - askedAt >= patience);
+        threads.execute(() -> {
             for (int from = 0; from < renewals.size(); from += BATCH) {
-                renewSurviving(from, Math.min(renewals.size(), from + BATCH));
+                int to = Math.min(renewals.size(), from + BATCH);
+                renewSurviving(store, attempts.subList(from, to), renewals.subList(from, to), askedAt);
             }
-            isOver = true;
-        }
+            isOver.set(true);
+        });
+    }
 
-        /** Whatever a store throws, the next batch and the next round must come. */
-        private void renewSurviving(int from, int to) {
-            try {
-                List<Renewal> asked = renewals.subList(from, to);
-                List<Renewal.Answer> answers = store.renew(asked);
-                List<Renewal> confirmed = new ArrayList<>();
-                for (int i = 0; i < asked.size(); i++) {
-                    attempts.get(from + i).renewed(answers.get(i), askedAt);
-                    counter(answers.get(i)).increment();
-                    if (answers.get(i) == Renewal.Answer.CONFIRMED) {
-                        confirmed.add(asked.get(i));
-                    }
+    /** Whatever a store throws, the next batch and the next round must come. */
+    private void renewSurviving(IdempotencyStore store, List<Attempt> attempts, List<Renewal> asked, long askedAt) {
+        try {
+            List<Renewal.Answer> answers = store.renew(asked);
+            List<Renewal> confirmed = new ArrayList<>();
+            for (int i = 0; i < asked.size(); i++) {
+                attempts.get(i).renewed(answers.get(i), askedAt);
+                counter(answers.get(i)).increment();
+                if (answers.get(i) == Renewal.Answer.CONFIRMED) {
+                    confirmed.add(asked.get(i));
                 }
-                if (!confirmed.isEmpty()) {
-                    store.renewed(confirmed);
-                }
-            } catch (Throwable failure) {
-                LOG.log(
-                        System.Logger.Level.WARNING,
-                        "A renewal of " + (to - from) + " leases failed; it is repeated.",
-                        failure);
             }
+            if (!confirmed.isEmpty()) {
+                store.renewed(confirmed);
+            }
+        } catch (Throwable failure) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "A renewal of " + asked.size() + " leases failed; it is repeated.",
+                    failure);
         }
     }
 

@@ -28,31 +28,41 @@ import io.idempotent.internal.deployment.BeanMethod;
 import io.idempotent.internal.deployment.DefinitionCheck;
 import io.idempotent.internal.deployment.DeploymentChecks;
 import io.idempotent.internal.deployment.GuardedClasses;
-import io.idempotent.internal.memory.MemoryStore;
 import io.idempotent.internal.monitoring.NodeMonitoring;
 import io.idempotent.internal.monitoring.Telemetry;
-import io.idempotent.internal.reconcile.InDoubtRecords;
 import io.idempotent.internal.reconcile.ReconciliationJob;
-import io.idempotent.internal.redis.RedisBackend;
-import io.idempotent.internal.redis.RedisProbe;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.settings.ServerLookup;
 import io.idempotent.internal.settings.Settings;
 import io.idempotent.internal.settings.SettingsReader;
 import io.idempotent.internal.sql.SqlBackend;
 import io.idempotent.internal.sql.SqlStore;
-import io.idempotent.internal.tiered.CircuitBreaker;
-import io.idempotent.internal.tiered.TieredStore;
 import io.idempotent.spi.Bytes;
-import io.idempotent.spi.IdempotencyStore;
 import io.idempotent.spi.Monitoring;
 import io.idempotent.spi.ResultCodec;
 import io.idempotent.spi.TenantResolver;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.ConfigProvider;
 
-/** Starts the library: reads the settings, opens what they name, and refuses to start where something is wrong. */
-final class Bootstrap {
+/**
+ * Starts the library, or refuses to start where something is wrong, and holds what it has started.
+ *
+ * @param guard the protocol
+ * @param operations the guarded operations
+ * @param secrets what the nodes of the application share
+ * @param numbers document numbers, where there is a database
+ * @param records the records for operators, where there is a database
+ * @param monitoring how the library does
+ * @param resources what must be closed, in this order
+ */
+record Bootstrap(
+        Guard guard,
+        Operations operations,
+        Secrets secrets,
+        Optional<DocumentNumbers> numbers,
+        Optional<IdempotencyRecords> records,
+        Monitoring monitoring,
+        List<AutoCloseable> resources) {
     private static final System.Logger LOG = System.getLogger("io.idempotent");
     private static final Clock CLOCK = Clock.systemUTC();
 
@@ -62,18 +72,7 @@ final class Bootstrap {
     /** Not a setting: what has ended does no harm, so it is looked for more rarely than abandoned attempts. */
     private static final int ROUNDS_PER_PURGE = 6;
 
-    private final CdiLookup server;
-    private final Settings settings;
-    private final List<Problem> problems;
-    private final List<AutoCloseable> resources = new ArrayList<>();
-
-    private Bootstrap(CdiLookup server, Settings settings) {
-        this.server = server;
-        this.settings = settings;
-        this.problems = new ArrayList<>(settings.problems());
-    }
-
-    static Started start(CdiLookup server) {
+    static Bootstrap start(CdiLookup server) {
         Config config = ConfigProvider.getConfig();
         SettingsReader.unknown(config)
                 .forEach(
@@ -81,11 +80,11 @@ final class Bootstrap {
                                 System.Logger.Level.WARNING,
                                 name
                                         + " is no setting of this version, and changes nothing; docs/settings.md names them all."));
-        Bootstrap bootstrap = new Bootstrap(server, SettingsReader.read(config));
+        List<AutoCloseable> resources = new ArrayList<>();
         try {
-            return bootstrap.started();
+            return started(server, SettingsReader.read(config), resources);
         } catch (RuntimeException | Error failed) {
-            close(bootstrap.resources);
+            close(resources);
             throw failed;
         }
     }
@@ -101,53 +100,34 @@ final class Bootstrap {
         }
     }
 
-    /**
-     * The library at work.
-     *
-     * @param guard the protocol
-     * @param operations the guarded operations
-     * @param secrets what the nodes of the application share
-     * @param numbers document numbers, where there is a database
-     * @param records the records for operators, where there is a database
-     * @param monitoring how the library does
-     * @param resources what must be closed, in this order
-     */
-    record Started(
-            Guard guard,
-            Operations operations,
-            Secrets secrets,
-            Optional<DocumentNumbers> numbers,
-            Optional<IdempotencyRecords> records,
-            Monitoring monitoring,
-            List<AutoCloseable> resources) {
-        void close() {
-            Bootstrap.close(resources);
-        }
+    void close() {
+        close(resources);
     }
 
     /** A wrong setting counts as its default, so that everything else that is wrong is found as well. */
-    private Started started() {
+    private static Bootstrap started(CdiLookup server, Settings settings, List<AutoCloseable> resources) {
+        List<Problem> problems = new ArrayList<>(settings.problems());
         problems.addAll(InterceptorOrder.problems(server.container()));
-        problems.addAll(unseenBeans());
-        Stores stores = stores();
+        problems.addAll(unseenBeans(server));
+        Stores stores = new Stores(server, settings, problems, resources);
         if (server.bean(ResultCodec.class).isEmpty()) {
             DefinitionCheck.withoutJson().ifPresent(problems::add);
         }
-        refuseProblems();
+        refuse(problems);
         Optional<Telemetry> telemetry = ServerLookup.hasClass("io.opentelemetry.api.OpenTelemetry")
                 ? Telemetry.of(server, CLOCK)
                 : Optional.empty();
         Supplier<Bytes> trace =
                 telemetry.<Supplier<Bytes>>map(found -> found::trace).orElse(Bytes::empty);
         Operations operations = new Operations(settings, stores, server, trace);
-        problems.addAll(operations.prepare(guardedMethods()));
-        refuseProblems();
+        problems.addAll(operations.prepare(guardedMethods(server)));
+        refuse(problems);
         Renewals renewals = Renewals.started(System::nanoTime, DaemonThreads.of(server, "renewals"));
         resources.add(0, renewals);
         // First to be closed: what runs in the background uses the rest, and its leases are renewed until it has ended.
         Background background = Background.of(server);
         resources.add(0, background);
-        stores.database().ifPresent(database -> schedulePurge(database, background));
+        stores.database().ifPresent(database -> schedulePurge(database, background, settings));
         NodeMonitoring monitoring = new NodeMonitoring(
                 settings.isInMemory() ? "memory" : "database", stores.doubts(), stores.redis(), CLOCK);
         List<Consumer<IdempotencyEvent>> monitors = new ArrayList<>();
@@ -157,7 +137,11 @@ final class Bootstrap {
         Optional<ReconciliationJob> reconciliation = stores.doubts()
                 .map(doubts -> new ReconciliationJob(
                         doubts, operations.reconciled(), server::reconcile, events, settings.reconcile()));
-        reconciliation.ifPresent(job -> schedule(job, background));
+        reconciliation.ifPresent(job -> {
+            // First to be closed: from then on no reconciler is asked.
+            resources.add(0, job);
+            job.startOn(background);
+        });
         Waiting waiting = new Waiting(MOST_WAITING, Bootstrap::pause, System::nanoTime);
         telemetry.ifPresent(told -> resources.addAll(told.observe(
                 () -> reconciliation.map(ReconciliationJob::inDoubt).orElse(List.of()),
@@ -166,11 +150,11 @@ final class Bootstrap {
                 stores.redis())));
         Guard guard = new Guard(
                 SqlBackend.transactions(server), renewals, waiting, background.ends(), System::nanoTime, events);
-        return new Started(
+        return new Bootstrap(
                 guard,
                 operations,
                 new Secrets(stores.secrets(), Bootstrap::pause),
-                numbers(stores),
+                documentNumbers(stores, server, settings),
                 stores.database()
                         .map(database ->
                                 database.records(stores.durable().orElseThrow(), operations.reconciled(), events)),
@@ -179,7 +163,7 @@ final class Bootstrap {
     }
 
     /** In the lib directory of an enterprise archive the library serves all modules, and sees no beans of a web module. */
-    private List<Problem> unseenBeans() {
+    private static List<Problem> unseenBeans(CdiLookup server) {
         Optional<GuardedClasses> deployed = server.bean(GuardedClasses.class);
         return DeploymentChecks.PROVIDED.stream()
                 .filter(type -> deployed.filter(known -> known.provides(type)).isPresent() && !server.has(type))
@@ -193,33 +177,23 @@ final class Bootstrap {
     }
 
     /** Nothing where the checks at deployment did not run; such methods are checked at their first call. */
-    private List<BeanMethod> guardedMethods() {
+    private static List<BeanMethod> guardedMethods(CdiLookup server) {
         return server.bean(GuardedClasses.class).map(GuardedClasses::names).orElse(List.of()).stream()
                 .flatMap(name -> BeanClassCheck.guarded(name).stream())
                 .toList();
     }
 
-    private void schedulePurge(SqlStore database, Background background) {
+    private static void schedulePurge(SqlStore database, Background background, Settings settings) {
         background.repeat(
                 "A purge", settings.reconcile().interval().multipliedBy(ROUNDS_PER_PURGE), database.purge()::purge);
     }
 
-    /** First to be closed: from then on no reconciler is asked. */
-    private void schedule(ReconciliationJob reconciliation, Background background) {
-        resources.add(0, reconciliation);
-        reconciliation.startOn(background);
-    }
-
-    private Optional<DocumentNumbers> numbers(Stores stores) {
+    private static Optional<DocumentNumbers> documentNumbers(Stores stores, CdiLookup server, Settings settings) {
         Optional<TenantResolver> tenants = server.bean(TenantResolver.class);
         return stores.database()
                 .map(database -> database.numbers(
                         () -> tenants.flatMap(TenantResolver::tenant),
                         settings.sql().numberBlock()));
-    }
-
-    private void refuseProblems() {
-        refuse(problems);
     }
 
     static void refuse(List<Problem> problems) {
@@ -229,124 +203,7 @@ final class Bootstrap {
         }
     }
 
-    private Stores stores() {
-        if (settings.isInMemory()) {
-            LOG.log(
-                    System.Logger.Level.WARNING,
-                    "idempotent.store=memory: records die with this process and bind no other one.");
-            MemoryStore memory = new MemoryStore(System::nanoTime);
-            return new Stores(
-                    Optional.empty(),
-                    Optional.of(memory),
-                    Optional.empty(),
-                    Optional.of(memory.doubts()),
-                    Optional.empty());
-        }
-        Optional<RedisBackend> backend = redis();
-        Optional<CircuitBreaker> redis = backend.map(this::watched);
-        // A caller that has the database does not wait for a Redis that hangs; any other has nothing else.
-        Optional<CircuitBreaker> inFront = redis.map(
-                breaker -> breaker.around(backend.orElseThrow().store().hurried()));
-        Optional<SqlStore> sql = settings.datasource().flatMap(this::sql);
-        Optional<IdempotencyStore> own = server.bean(IdempotencyStore.class);
-        if (sql.isEmpty() && redis.isEmpty() && own.isEmpty() && problems.isEmpty()) {
-            problem(
-                    "204",
-                    "idempotent.store",
-                    "there is no store; set idempotent.datasource, idempotent.redis.address, or both");
-        }
-        return new Stores(
-                sql.map(truth -> durable(truth, inFront)), own.or(() -> redis), sql, sql.map(SqlStore::doubts), redis);
-    }
-
-    private IdempotencyStore durable(SqlStore truth, Optional<CircuitBreaker> redis) {
-        return redis.<IdempotencyStore>map(fast -> new TieredStore(
-                        fast,
-                        truth.identity(),
-                        truth,
-                        truth.readingFirst(),
-                        settings.redis().retention(),
-                        System::nanoTime))
-                .orElseGet(truth::readingFirst);
-    }
-
-    private Optional<SqlStore> sql(String datasource) {
-        return SqlBackend.open(
-                server,
-                datasource,
-                settings.schema(),
-                settings.sql().maxNested(),
-                problem -> problem("202", "idempotent.datasource", problem));
-    }
-
-    private Optional<RedisBackend> redis() {
-        Settings.Redis wanted = settings.redis();
-        if (!ServerLookup.hasClass("org.redisson.api.RedissonClient")) {
-            if (wanted.isConfigured()) {
-                problem(
-                        "207",
-                        "idempotent.redis",
-                        "Redisson is not there; add org.redisson:redisson to the application");
-            }
-            return Optional.empty();
-        }
-        return RedisBackend.ofApplication(server, wanted).or(this::built);
-    }
-
-    private CircuitBreaker watched(RedisBackend backend) {
-        RedisProbe probe = backend.probe();
-        CircuitBreaker redis = new CircuitBreaker(backend.store(), probe.server(), Duration.ofSeconds(1), probe::ask);
-        resources.add(redis);
-        resources.add(backend);
-        backend.connect(redis::probe);
-        return redis;
-    }
-
-    private Optional<RedisBackend> built() {
-        if (!settings.redis().isConfigured()) {
-            return Optional.empty();
-        }
-        try {
-            return Optional.of(RedisBackend.built(settings.redis()));
-        } catch (IllegalArgumentException unusable) {
-            problem("203", "idempotent.redis", String.valueOf(unusable.getMessage()));
-            return Optional.empty();
-        }
-    }
-
-    private void problem(String id, String place, String text) {
-        problems.add(new Problem(id, place, text));
-    }
-
     private static void pause(Duration length) {
         LockSupport.parkNanos(length.toNanos());
-    }
-
-    /**
-     * The stores that the settings name. That an operation has the store that it needs is checked before it is asked for.
-     *
-     * @param durable keeps the truth in the database
-     * @param forgetful keeps records in Redis or in memory
-     * @param database the database itself, for what is not a store's work
-     * @param doubts the records in doubt, where the store keeps them
-     * @param redis the breaker in front of Redis
-     */
-    record Stores(
-            Optional<IdempotencyStore> durable,
-            Optional<IdempotencyStore> forgetful,
-            Optional<SqlStore> database,
-            Optional<InDoubtRecords> doubts,
-            Optional<CircuitBreaker> redis) {
-
-        /** Secrets belong into the database: what can read Redis shall not be able to sign. */
-        IdempotencyStore secrets() {
-            return database.<IdempotencyStore>map(SqlStore::readingFirst)
-                    .or(() -> forgetful)
-                    .orElseThrow();
-        }
-
-        IdempotencyStore of(boolean isDurable) {
-            return (isDurable ? durable : forgetful).orElseThrow();
-        }
     }
 }

@@ -50,7 +50,7 @@ import org.jspecify.annotations.Nullable;
 public class IdempotencyRuntime {
     private final Optional<Instance<Object>> beans;
     private final Optional<BeanContainer> container;
-    private volatile Bootstrap.@Nullable Started started;
+    private volatile @Nullable Bootstrap started;
 
     /** For client proxies. */
     protected IdempotencyRuntime() {
@@ -132,14 +132,14 @@ public class IdempotencyRuntime {
         return started().secrets();
     }
 
-    private Bootstrap.Started started() {
-        Bootstrap.Started known = started;
+    private Bootstrap started() {
+        Bootstrap known = started;
         return known != null ? known : startOnce();
     }
 
     /** Also where a call comes before the start event, as from another bean's start. */
-    private synchronized Bootstrap.Started startOnce() {
-        Bootstrap.Started known = started;
+    private synchronized Bootstrap startOnce() {
+        Bootstrap known = started;
         if (known == null) {
             known = Bootstrap.start(new CdiLookup(beans.orElseThrow(), container.orElseThrow()));
             started = known;
@@ -149,7 +149,7 @@ public class IdempotencyRuntime {
 
     @PreDestroy
     synchronized void stop() {
-        Bootstrap.Started known = started;
+        Bootstrap known = started;
         if (known != null) {
             known.close();
         }

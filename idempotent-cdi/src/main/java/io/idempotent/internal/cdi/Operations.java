@@ -49,7 +49,7 @@ final class Operations {
                     + " RECONCILE asks your Reconciler bean";
 
     private final Settings settings;
-    private final Bootstrap.Stores stores;
+    private final Stores stores;
     private final ResultCodec codec;
     private final Callers callers;
     private final Optional<AnswerFormat> answers;
@@ -59,7 +59,7 @@ final class Operations {
     private final Map<BeanMethod, Operation> methods = new ConcurrentHashMap<>();
     private final Map<String, Operation> reconciled = new ConcurrentHashMap<>();
 
-    Operations(Settings settings, Bootstrap.Stores stores, CdiLookup server, Supplier<Bytes> trace) {
+    Operations(Settings settings, Stores stores, CdiLookup server, Supplier<Bytes> trace) {
         this.trace = trace;
         this.settings = settings;
         this.stores = stores;

@@ -174,7 +174,7 @@ public class RequestAttempts implements Attempts {
         }
 
         private void serve(Optional<RequestAttempt> attempt) {
-            state.serve(new RequestState.Served(resource.method(), attempt));
+            state.serve(resource.method(), attempt);
         }
     }
 }

@@ -20,24 +20,11 @@ import org.jspecify.annotations.Nullable;
 /** Where the attempt of a request waits for the interceptor of the method that serves it. */
 @RequestScoped
 public class RequestState {
-    private volatile @Nullable Served served;
+    /** The method that serves the request. It is written after the attempt, and read before it. */
+    private volatile @Nullable Method serving;
 
-    /**
-     * What was decided for the present request.
-     *
-     * @param method the method that serves it
-     * @param attempt its attempt; empty where it needs none
-     */
-    record Served(Method method, Optional<RequestAttempt> attempt) {
-
-        /** On some runtimes the method is known as its interface declares it. */
-        boolean isServedBy(Method called) {
-            return called.getName().equals(method.getName())
-                    && Arrays.equals(called.getParameterTypes(), method.getParameterTypes())
-                    && (method.getDeclaringClass().isAssignableFrom(called.getDeclaringClass())
-                            || called.getDeclaringClass().isAssignableFrom(method.getDeclaringClass()));
-        }
-    }
+    /** Empty where the request needs no attempt. */
+    private volatile Optional<RequestAttempt> waiting = Optional.empty();
 
     /**
      * The attempt that a method which serves a request takes over; empty where it needs none: a request that only reads
@@ -46,9 +33,9 @@ public class RequestState {
      * @param state a client proxy, which may have no request behind it
      */
     static Optional<RequestAttempt> joined(RequestState state, Operation operation, Method called) {
-        Optional<Served> request = servedBy(state, called);
-        Optional<RequestAttempt> attempt = request.flatMap(Served::attempt).filter(RequestAttempt::join);
-        boolean passes = request.isPresent() && request.get().attempt().isEmpty();
+        boolean serves = isServedBy(state, called);
+        Optional<RequestAttempt> attempt = serves ? state.attempt().filter(RequestAttempt::join) : Optional.empty();
+        boolean passes = serves && state.attempt().isEmpty();
         if (attempt.isEmpty()
                 && !passes
                 && (operation.definition().isOnMethod()
@@ -63,28 +50,36 @@ public class RequestState {
         return attempt;
     }
 
-    private static Optional<Served> servedBy(RequestState state, Method called) {
+    private static boolean isServedBy(RequestState state, Method called) {
         try {
-            return state.servedBy(called);
+            return state.isServedBy(called);
         } catch (ContextNotActiveException noRequest) {
-            return Optional.empty();
+            return false;
         }
     }
 
-    void serve(Served request) {
-        served = request;
+    /** On some runtimes the method is known as its interface declares it. */
+    boolean isServedBy(Method called) {
+        Method method = serving;
+        return method != null
+                && called.getName().equals(method.getName())
+                && Arrays.equals(called.getParameterTypes(), method.getParameterTypes())
+                && (method.getDeclaringClass().isAssignableFrom(called.getDeclaringClass())
+                        || called.getDeclaringClass().isAssignableFrom(method.getDeclaringClass()));
     }
 
-    Optional<Served> servedBy(Method called) {
-        return Optional.ofNullable(served).filter(request -> request.isServedBy(called));
+    Optional<RequestAttempt> attempt() {
+        return waiting;
+    }
+
+    void serve(Method method, Optional<RequestAttempt> attempt) {
+        waiting = attempt;
+        serving = method;
     }
 
     /** The last moment: some runtimes show the answer of a failed request to no filter. */
     @PreDestroy
     void end() {
-        Served request = served;
-        if (request != null) {
-            request.attempt().ifPresent(RequestAttempt::unanswered);
-        }
+        waiting.ifPresent(RequestAttempt::unanswered);
     }
 }

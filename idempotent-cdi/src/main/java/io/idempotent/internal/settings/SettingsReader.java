@@ -2,9 +2,11 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.settings;
 
+import java.lang.reflect.Method;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.Collections;
 import java.util.HashSet;
@@ -15,9 +17,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 import java.util.stream.StreamSupport;
 
+import io.idempotent.Idempotent;
 import io.idempotent.spi.Bytes;
 import io.idempotent.spi.HttpSettings;
 import org.eclipse.microprofile.config.Config;
@@ -39,10 +41,13 @@ public final class SettingsReader {
     private static final Duration SHORTEST_PAUSE = Duration.ofSeconds(1);
     private static final int SHORTEST_SECRET = 32;
 
-    /** Of a member that configuration cannot override. */
-    private static final Pattern OVERRIDE =
-            Pattern.compile(".+/Idempotent/(?!(?:whenInProgress|whenSucceeded|durability|recovery"
-                    + "|lease|maximumHold|retention|retryAfter|waitLimit)$).*");
+    /** What configuration can override, as the end of a setting's name: durations and choices that do not identify a call. */
+    private static final List<String> OVERRIDES = Arrays.stream(Idempotent.class.getDeclaredMethods())
+            .filter(member -> member.getReturnType().isEnum() || member.getReturnType() == String.class)
+            .map(Method::getName)
+            .filter(member -> !member.equals("name") && !member.equals("type"))
+            .map(member -> "/Idempotent/" + member)
+            .toList();
 
     private final Function<String, Optional<String>> source;
     private final List<Problem> problems = new ArrayList<>();
@@ -69,7 +74,7 @@ public final class SettingsReader {
         return StreamSupport.stream(config.getPropertyNames().spliterator(), false)
                 .filter(name -> name.startsWith("idempotent.")
                         ? !known.contains(name.replace('-', '.'))
-                        : OVERRIDE.matcher(name).matches())
+                        : name.contains("/Idempotent/") && OVERRIDES.stream().noneMatch(name::endsWith))
                 .sorted()
                 .toList();
     }

@@ -1,0 +1,169 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.internal.cdi;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+import io.idempotent.internal.memory.MemoryStore;
+import io.idempotent.internal.reconcile.InDoubtRecords;
+import io.idempotent.internal.redis.RedisBackend;
+import io.idempotent.internal.redis.RedisProbe;
+import io.idempotent.internal.settings.Problem;
+import io.idempotent.internal.settings.ServerLookup;
+import io.idempotent.internal.settings.Settings;
+import io.idempotent.internal.sql.SqlBackend;
+import io.idempotent.internal.sql.SqlStore;
+import io.idempotent.internal.tiered.CircuitBreaker;
+import io.idempotent.internal.tiered.TieredStore;
+import io.idempotent.spi.IdempotencyStore;
+
+/** The stores that the settings name. Deployment checks that each operation has the store that it needs. */
+final class Stores {
+
+    private static final System.Logger LOG = System.getLogger("io.idempotent");
+
+    private final ServerLookup server;
+    private final Settings settings;
+    private final List<Problem> problems;
+    private final List<AutoCloseable> resources;
+
+    private final Optional<CircuitBreaker> redis;
+    private final Optional<SqlStore> database;
+    private final Optional<MemoryStore> memory;
+    private final Optional<IdempotencyStore> durable;
+    private final Optional<IdempotencyStore> forgetful;
+
+    /**
+     * Opens them.
+     *
+     * @param problems takes why a store cannot be opened
+     * @param resources takes what must be closed, in this order
+     */
+    Stores(ServerLookup server, Settings settings, List<Problem> problems, List<AutoCloseable> resources) {
+        this.server = server;
+        this.settings = settings;
+        this.problems = problems;
+        this.resources = resources;
+        memory = settings.isInMemory() ? Optional.of(inMemory()) : Optional.empty();
+        Optional<RedisBackend> backend = memory.isPresent() ? Optional.empty() : backend();
+        redis = backend.map(this::watched);
+        // A caller that has the database does not wait for a Redis that hangs; any other has nothing else.
+        Optional<CircuitBreaker> inFront = redis.map(
+                breaker -> breaker.around(backend.orElseThrow().store().hurried()));
+        database = settings.datasource().flatMap(this::sql);
+        durable = database.map(truth -> tiered(truth, inFront));
+        forgetful = memory.map(IdempotencyStore.class::cast)
+                .or(() -> server.bean(IdempotencyStore.class))
+                .or(this::redis);
+        if (durable.isEmpty() && forgetful.isEmpty() && problems.isEmpty()) {
+            problem(
+                    "204",
+                    "idempotent.store",
+                    "there is no store; set idempotent.datasource, idempotent.redis.address, or both");
+        }
+    }
+
+    /** Keeps the truth in the database. */
+    Optional<IdempotencyStore> durable() {
+        return durable;
+    }
+
+    /** Keeps records in Redis, in memory, or in the application's own store. */
+    Optional<IdempotencyStore> forgetful() {
+        return forgetful;
+    }
+
+    /** The database itself, for what is not a store's work. */
+    Optional<SqlStore> database() {
+        return database;
+    }
+
+    /** The breaker in front of Redis. */
+    Optional<CircuitBreaker> redis() {
+        return redis;
+    }
+
+    /** The records in doubt, where a store keeps them. */
+    Optional<InDoubtRecords> doubts() {
+        return database.map(SqlStore::doubts).or(() -> memory.map(MemoryStore::doubts));
+    }
+
+    /** Secrets belong into the database: what can read Redis shall not be able to sign. */
+    IdempotencyStore secrets() {
+        return database.<IdempotencyStore>map(SqlStore::readingFirst)
+                .or(() -> forgetful)
+                .orElseThrow();
+    }
+
+    IdempotencyStore of(boolean isDurable) {
+        return (isDurable ? durable : forgetful).orElseThrow();
+    }
+
+    private static MemoryStore inMemory() {
+        LOG.log(
+                System.Logger.Level.WARNING,
+                "idempotent.store=memory: records die with this process and bind no other one.");
+        return new MemoryStore(System::nanoTime);
+    }
+
+    private IdempotencyStore tiered(SqlStore truth, Optional<CircuitBreaker> redis) {
+        return redis.<IdempotencyStore>map(fast -> new TieredStore(
+                        fast,
+                        truth.identity(),
+                        truth,
+                        truth.readingFirst(),
+                        settings.redis().retention(),
+                        System::nanoTime))
+                .orElseGet(truth::readingFirst);
+    }
+
+    private Optional<SqlStore> sql(String datasource) {
+        return SqlBackend.open(
+                server,
+                datasource,
+                settings.schema(),
+                settings.sql().maxNested(),
+                problem -> problem("202", "idempotent.datasource", problem));
+    }
+
+    private Optional<RedisBackend> backend() {
+        Settings.Redis wanted = settings.redis();
+        if (!ServerLookup.hasClass("org.redisson.api.RedissonClient")) {
+            if (wanted.isConfigured()) {
+                problem(
+                        "207",
+                        "idempotent.redis",
+                        "Redisson is not there; add org.redisson:redisson to the application");
+            }
+            return Optional.empty();
+        }
+        return RedisBackend.ofApplication(server, wanted).or(this::built);
+    }
+
+    private CircuitBreaker watched(RedisBackend backend) {
+        RedisProbe probe = backend.probe();
+        CircuitBreaker redis = new CircuitBreaker(backend.store(), probe.server(), Duration.ofSeconds(1), probe::ask);
+        resources.add(redis);
+        resources.add(backend);
+        backend.connect(redis::probe);
+        return redis;
+    }
+
+    private Optional<RedisBackend> built() {
+        if (!settings.redis().isConfigured()) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(RedisBackend.built(settings.redis()));
+        } catch (IllegalArgumentException unusable) {
+            problem("203", "idempotent.redis", String.valueOf(unusable.getMessage()));
+            return Optional.empty();
+        }
+    }
+
+    private void problem(String id, String place, String text) {
+        problems.add(new Problem(id, place, text));
+    }
+}
