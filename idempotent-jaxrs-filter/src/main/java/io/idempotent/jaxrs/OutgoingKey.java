@@ -95,13 +95,13 @@ public final class OutgoingKey {
      * @return an executor that ends with the given one
      */
     public static ExecutorService executor(ExecutorService threads) {
-        return new Carrying(threads);
+        return new PropagatingExecutor(threads);
     }
 
-    private static final class Carrying extends AbstractExecutorService {
+    private static final class PropagatingExecutor extends AbstractExecutorService {
         private final ExecutorService threads;
 
-        Carrying(ExecutorService threads) {
+        PropagatingExecutor(ExecutorService threads) {
             this.threads = threads;
         }
 

@@ -39,7 +39,7 @@ final class Gate {
 
     private final Supplier<Optional<Transaction>> transactions;
     private final Renewals renewals;
-    private final Waiting waiting;
+    private final Waiters waiting;
     private final LongSupplier ticker;
     private final EventPublisher events;
     private final Clock clock = Clock.systemUTC();
@@ -55,7 +55,7 @@ final class Gate {
     Gate(
             Supplier<Optional<Transaction>> transactions,
             Renewals renewals,
-            Waiting waiting,
+            Waiters waiting,
             LongSupplier ticker,
             EventPublisher events) {
         this.transactions = transactions;

@@ -51,7 +51,7 @@ public final class Guard {
     public Guard(
             Supplier<Optional<Transaction>> transactions,
             Renewals renewals,
-            Waiting waiting,
+            Waiters waiting,
             Executor background,
             LongSupplier ticker,
             EventPublisher events) {

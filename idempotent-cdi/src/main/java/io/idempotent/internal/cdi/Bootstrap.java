@@ -22,7 +22,7 @@ import io.idempotent.internal.background.DaemonThreads;
 import io.idempotent.internal.call.EventPublisher;
 import io.idempotent.internal.call.Guard;
 import io.idempotent.internal.call.Renewals;
-import io.idempotent.internal.call.Waiting;
+import io.idempotent.internal.call.Waiters;
 import io.idempotent.internal.deployment.BeanClassCheck;
 import io.idempotent.internal.deployment.BeanMethod;
 import io.idempotent.internal.deployment.DefinitionCheck;
@@ -142,7 +142,7 @@ record Bootstrap(
             resources.add(0, job);
             job.startOn(background);
         });
-        Waiting waiting = new Waiting(MOST_WAITING, Bootstrap::pause, System::nanoTime);
+        Waiters waiting = new Waiters(MOST_WAITING, Bootstrap::pause, System::nanoTime);
         telemetry.ifPresent(told -> resources.addAll(told.observe(
                 () -> reconciliation.map(ReconciliationJob::inDoubt).orElse(List.of()),
                 waiting,

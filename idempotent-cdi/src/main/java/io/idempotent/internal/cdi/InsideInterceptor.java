@@ -11,7 +11,7 @@ import jakarta.interceptor.Interceptor;
 import jakarta.interceptor.InvocationContext;
 
 import io.idempotent.Idempotent;
-import io.idempotent.internal.cdi.OutsideInterceptor.Passage;
+import io.idempotent.internal.cdi.OutsideInterceptor.InvocationState;
 import org.jspecify.annotations.Nullable;
 
 /** Takes the commit point: inside {@code @Transactional} (PLATFORM_BEFORE + 200), outside {@code @Retry}. */
@@ -33,6 +33,6 @@ public class InsideInterceptor implements Serializable {
     @AroundInvoke
     @Nullable
     Object guard(InvocationContext invocation) throws Exception {
-        return Passage.of(invocation).inside(invocation);
+        return InvocationState.of(invocation).inside(invocation);
     }
 }

@@ -11,7 +11,7 @@ import jakarta.interceptor.Interceptor;
 import jakarta.interceptor.InvocationContext;
 
 import io.idempotent.Idempotent;
-import io.idempotent.internal.cdi.OutsideInterceptor.Passage;
+import io.idempotent.internal.cdi.OutsideInterceptor.InvocationState;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,6 +36,6 @@ public class MethodInterceptor implements Serializable {
     @AroundInvoke
     @Nullable
     Object guard(InvocationContext invocation) throws Exception {
-        return Passage.of(invocation).atMethod(invocation);
+        return InvocationState.of(invocation).atMethod(invocation);
     }
 }

@@ -66,11 +66,11 @@ public class OutsideInterceptor implements Serializable {
     @AroundInvoke
     @Nullable
     Object guard(InvocationContext invocation) throws Exception {
-        if (Passage.isUnderWay(invocation)) {
+        if (InvocationState.isUnderWay(invocation)) {
             return invocation.proceed();
         }
         if (MethodCheck.isOfPlatform(invocation.getMethod())) {
-            return Passage.proceed(runtime, invocation, Optional.empty(), false);
+            return InvocationState.proceed(runtime, invocation, Optional.empty(), false);
         }
         Operation operation =
                 runtime.operation(invocation.getMethod(), invocation.getTarget().getClass());
@@ -86,11 +86,11 @@ public class OutsideInterceptor implements Serializable {
     }
 
     private @Nullable Object guard(Operation operation, InvocationContext invocation) throws Exception {
-        Business business = attempt -> Passage.proceed(runtime, invocation, attempt, operation.isStaged());
+        Business business = attempt -> InvocationState.proceed(runtime, invocation, attempt, operation.isStaged());
         if (!operation.definition().isForRequests()) {
             Call call = runtime.callers().call(operation, invocation.getParameters());
             return runtime.guard().claimsInOwnTransaction(operation)
-                    ? Passage.proceedToClaim(runtime, invocation, call)
+                    ? InvocationState.proceedToClaim(runtime, invocation, call)
                     : runtime.guard().outside(call, business);
         }
         Optional<RequestAttempt> request = RequestState.joined(state, operation, invocation.getMethod());
@@ -108,7 +108,7 @@ public class OutsideInterceptor implements Serializable {
         CompletableFuture<@Nullable Object> recorded = new CompletableFuture<>();
         invocation.setParameters(request.format().watched(invocation.getParameters(), given, recorded));
         runtime.guard()
-                .joinedSuspended(request, attempt -> Passage.proceed(runtime, invocation, attempt, true), given)
+                .joinedSuspended(request, attempt -> InvocationState.proceed(runtime, invocation, attempt, true), given)
                 .whenComplete((answer, failure) -> {
                     if (failure == null) {
                         recorded.complete(answer);
@@ -123,8 +123,8 @@ public class OutsideInterceptor implements Serializable {
      * What this library's interceptors tell each other about one invocation. Where a server attaches an interceptor twice, the
      * second one does nothing. Thread-safe, since what lies between may go on with another thread.
      */
-    static final class Passage {
-        private static final String NAME = "io.idempotent.passage";
+    static final class InvocationState {
+        private static final String NAME = "io.idempotent.invocation";
 
         private final IdempotencyRuntime runtime;
         private final Optional<Call> toClaim;
@@ -134,7 +134,8 @@ public class OutsideInterceptor implements Serializable {
         private final AtomicBoolean isAtMethod = new AtomicBoolean();
         private volatile Optional<Attempt> attempt;
 
-        private Passage(IdempotencyRuntime runtime, Optional<Attempt> attempt, Optional<Call> toClaim, boolean staged) {
+        private InvocationState(
+                IdempotencyRuntime runtime, Optional<Attempt> attempt, Optional<Call> toClaim, boolean staged) {
             this.runtime = runtime;
             this.toClaim = toClaim;
             this.attempt = attempt;
@@ -143,7 +144,7 @@ public class OutsideInterceptor implements Serializable {
 
         /** Whether the outermost interceptor is already at work on an invocation. */
         static boolean isUnderWay(InvocationContext invocation) {
-            return invocation.getContextData().get(NAME) instanceof Passage passage && passage.isOutside.get();
+            return invocation.getContextData().get(NAME) instanceof InvocationState state && state.isOutside.get();
         }
 
         /**
@@ -155,7 +156,7 @@ public class OutsideInterceptor implements Serializable {
         static @Nullable Object proceed(
                 IdempotencyRuntime runtime, InvocationContext invocation, Optional<Attempt> attempt, boolean staged)
                 throws Exception {
-            return new Passage(runtime, attempt, Optional.empty(), staged).proceed(invocation);
+            return new InvocationState(runtime, attempt, Optional.empty(), staged).proceed(invocation);
         }
 
         private @Nullable Object proceed(InvocationContext invocation) throws Exception {
@@ -170,13 +171,13 @@ public class OutsideInterceptor implements Serializable {
         /** Goes on without an attempt: {@link #inside} begins one in each transaction. */
         static @Nullable Object proceedToClaim(IdempotencyRuntime runtime, InvocationContext invocation, Call call)
                 throws Exception {
-            Passage passage = new Passage(runtime, Optional.empty(), Optional.of(call), false);
-            return Guard.requiringCommit(() -> passage.proceed(invocation), () -> passage.attempt);
+            InvocationState state = new InvocationState(runtime, Optional.empty(), Optional.of(call), false);
+            return Guard.requiringCommit(() -> state.proceed(invocation), () -> state.attempt);
         }
 
-        static Passage of(InvocationContext invocation) {
-            if (invocation.getContextData().get(NAME) instanceof Passage passage) {
-                return passage;
+        static InvocationState of(InvocationContext invocation) {
+            if (invocation.getContextData().get(NAME) instanceof InvocationState state) {
+                return state;
             }
             throw new IdempotencyException(
                     Refusal.INVALID_OPERATION,

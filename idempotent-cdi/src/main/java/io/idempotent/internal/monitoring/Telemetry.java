@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 
 import io.idempotent.IdempotencyEvent;
 import io.idempotent.internal.call.Renewals;
-import io.idempotent.internal.call.Waiting;
+import io.idempotent.internal.call.Waiters;
 import io.idempotent.internal.settings.ServerLookup;
 import io.idempotent.internal.tiered.CircuitBreaker;
 import io.idempotent.spi.Bytes;
@@ -84,7 +84,7 @@ public final class Telemetry implements Consumer<IdempotencyEvent> {
      * @return what ends that, since a server may outlive the application
      */
     public List<AutoCloseable> observe(
-            Supplier<List<InDoubt>> inDoubt, Waiting waiting, Renewals renewals, Optional<CircuitBreaker> redis) {
+            Supplier<List<InDoubt>> inDoubt, Waiters waiting, Renewals renewals, Optional<CircuitBreaker> redis) {
         List<AutoCloseable> observed = new ArrayList<>();
         observed.add(meter.gaugeBuilder("idempotent.in_doubt.calls")
                 .ofLongs()

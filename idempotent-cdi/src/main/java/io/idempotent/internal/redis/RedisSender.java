@@ -71,7 +71,9 @@ final class RedisSender implements AutoCloseable {
     /** The same step with an answer to come: what the shared connection left open is asked by Redisson's own way. */
     CompletableFuture<@Nullable List<?>> settled(Step step, CompletableFuture<@Nullable List<?>> sent, long until)
             throws InterruptedException, ExecutionException, TimeoutException {
-        return sent instanceof SharedConnection.Waiting shared && shared.await(until) == null ? byScript(step) : sent;
+        return sent instanceof SharedConnection.PendingStep shared && shared.await(until) == null
+                ? byScript(step)
+                : sent;
     }
 
     /** Sends many steps at once. Each answer or failure is its own; their order is that of the steps. */

@@ -38,7 +38,7 @@ public final class RedisStore implements IdempotencyStore, AutoCloseable {
     private final RedisSender sender;
     private final int renewedTogether;
     private final Scripts scripts;
-    private final Renewing renewing;
+    private final RedisRenewal renewal;
     private final Duration patience;
 
     /**
@@ -62,7 +62,7 @@ public final class RedisStore implements IdempotencyStore, AutoCloseable {
         this(
                 new RedisSender(client, opening),
                 scripts,
-                client.getConfig().isClusterConfig() ? Renewing.ONE_SLOT_EACH : Renewing.MOST_IN_ONE_SCRIPT,
+                client.getConfig().isClusterConfig() ? RedisRenewal.ONE_SLOT_EACH : RedisRenewal.MOST_IN_ONE_SCRIPT,
                 patience);
     }
 
@@ -71,7 +71,7 @@ public final class RedisStore implements IdempotencyStore, AutoCloseable {
         this.scripts = scripts;
         this.renewedTogether = renewedTogether;
         this.patience = patience;
-        this.renewing = new Renewing(sender::sendAll, scripts, renewedTogether, patience);
+        this.renewal = new RedisRenewal(sender::sendAll, scripts, renewedTogether, patience);
     }
 
     /**
@@ -118,7 +118,7 @@ public final class RedisStore implements IdempotencyStore, AutoCloseable {
     @Override
     public List<Renewal.Answer> renew(List<Renewal> renewals) {
         try {
-            return renewing.renew(renewals);
+            return renewal.renew(renewals);
         } catch (Throwable failure) {
             RedisSender.debug("Leases could not be renewed", failure);
             return Collections.nCopies(renewals.size(), Renewal.Answer.UNKNOWN);

@@ -58,7 +58,7 @@ class SharedConnection extends ByteToMessageDecoder {
     private static final byte[] PING = Scripts.ascii("PING");
 
     final Queue<Flush> underWay = new ConcurrentLinkedQueue<>();
-    private final Queue<Waiting> unsent = new ConcurrentLinkedQueue<>();
+    private final Queue<PendingStep> unsent = new ConcurrentLinkedQueue<>();
     private final byte[] greeting = Scripts.ascii(UUID.randomUUID().toString());
     private final long lookNanos;
     private final long openingNanos;
@@ -138,10 +138,10 @@ class SharedConnection extends ByteToMessageDecoder {
     }
 
     /** A step that is sent and waited for. Its answer is null where there is none, or none that is clear. */
-    final class Waiting extends CompletableFuture<@Nullable List<?>> {
+    final class PendingStep extends CompletableFuture<@Nullable List<?>> {
         private final Step step;
 
-        Waiting(Step step) {
+        PendingStep(Step step) {
             this.step = step;
         }
 
@@ -173,16 +173,16 @@ class SharedConnection extends ByteToMessageDecoder {
 
     /** Steps that are sent together, and what came back so far. */
     static final class Flush {
-        private final List<Waiting> steps;
+        private final List<PendingStep> steps;
         private final byte[] number;
         private final int questions;
         private final List<@Nullable Object> answers;
 
-        Flush(List<Waiting> steps, long number) {
+        Flush(List<PendingStep> steps, long number) {
             this.steps = steps;
             this.number = Scripts.ascii(Long.toString(number));
             int sum = 0;
-            for (Waiting waiting : steps) {
+            for (PendingStep waiting : steps) {
                 sum += waiting.step.answers();
             }
             this.questions = sum;
@@ -190,7 +190,7 @@ class SharedConnection extends ByteToMessageDecoder {
         }
 
         void write(ByteBuf out) {
-            for (Waiting waiting : steps) {
+            for (PendingStep waiting : steps) {
                 waiting.step.write(out);
             }
             Resp.write(out, PING, number);
@@ -207,7 +207,7 @@ class SharedConnection extends ByteToMessageDecoder {
             }
             List<@Nullable List<?>> results = new ArrayList<>(steps.size());
             int from = 0;
-            for (Waiting waiting : steps) {
+            for (PendingStep waiting : steps) {
                 results.add(waiting.step.combined(answers, from));
                 from += waiting.step.answers();
             }
@@ -226,7 +226,7 @@ class SharedConnection extends ByteToMessageDecoder {
      *
      * @throws RejectedExecutionException if too many wait already
      */
-    final @Nullable Waiting send(Step step) {
+    final @Nullable PendingStep send(Step step) {
         Channel open = channel;
         if (open == null || !isGreeted || isOver) {
             return null;
@@ -235,7 +235,7 @@ class SharedConnection extends ByteToMessageDecoder {
             taken.decrementAndGet();
             throw new RejectedExecutionException("More than " + MOST_WAITING + " steps wait for Redis");
         }
-        Waiting waiting = new Waiting(step);
+        PendingStep waiting = new PendingStep(step);
         unsent.add(waiting);
         if (isOver) {
             waiting.complete(null);
@@ -275,9 +275,9 @@ class SharedConnection extends ByteToMessageDecoder {
         }
     }
 
-    private static List<Waiting> first(Queue<Waiting> unsent) {
-        List<Waiting> first = new ArrayList<>();
-        for (Waiting waiting : unsent) {
+    private static List<PendingStep> first(Queue<PendingStep> unsent) {
+        List<PendingStep> first = new ArrayList<>();
+        for (PendingStep waiting : unsent) {
             if (first.size() == MOST_TOGETHER) {
                 break;
             }

@@ -144,17 +144,17 @@ public final class SqlStore implements IdempotencyStore {
 
     @Override
     public Acquisition acquire(Reservation reservation) {
-        return new Acquiring(database, reservation).run(readFirst);
+        return new SqlAcquisition(database, reservation).run(readFirst);
     }
 
     @Override
     public Acquisition claim(Reservation reservation, Completion unlessTold) {
-        return new Claiming(database, known, reservation, unlessTold).run();
+        return new SqlClaim(database, known, reservation, unlessTold).run();
     }
 
     @Override
     public List<Renewal.Answer> renew(List<Renewal> renewals) {
-        return LeaseRenewal.inBatches(database, renewals);
+        return SqlRenewal.inBatches(database, renewals);
     }
 
     /**

@@ -38,7 +38,7 @@ class NothingLeftTest {
     private final Guard guard = new Guard(
             Optional::empty,
             renewals,
-            new Waiting(1, ticker::advance, ticker),
+            new Waiters(1, ticker::advance, ticker),
             Runnable::run,
             ticker,
             EventPublisher.NONE);

@@ -56,7 +56,7 @@ class NothingLeftWhileRenewedTest {
     private final Guard guard = new Guard(
             Optional::empty,
             renewals,
-            new Waiting(1, length -> {}, System::nanoTime),
+            new Waiters(1, length -> {}, System::nanoTime),
             Runnable::run,
             System::nanoTime,
             EventPublisher.NONE);

@@ -44,7 +44,7 @@ final class StagedApplication {
     private final Guard guard = new Guard(
             transactions,
             renewals,
-            new Waiting(4, ticker::advance, ticker),
+            new Waiters(4, ticker::advance, ticker),
             task -> backgroundExecutor.execute(task),
             ticker,
             new EventPublisher(Optional.of(events::add), ticker));

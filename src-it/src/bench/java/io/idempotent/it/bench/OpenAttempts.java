@@ -20,7 +20,7 @@ import io.idempotent.internal.call.Operation;
 import io.idempotent.internal.call.Renewals;
 import io.idempotent.internal.call.RequestAttempt;
 import io.idempotent.internal.call.Transaction;
-import io.idempotent.internal.call.Waiting;
+import io.idempotent.internal.call.Waiters;
 import io.idempotent.internal.key.KeyTemplate;
 import io.idempotent.internal.result.JsonbResultCodec;
 import io.idempotent.internal.result.OutcomeFormat;
@@ -40,7 +40,7 @@ final class OpenAttempts implements AutoCloseable {
     private final Guard guard = new Guard(
             Optional::empty,
             renewals,
-            new Waiting(1, length -> {}, System::nanoTime),
+            new Waiters(1, length -> {}, System::nanoTime),
             Runnable::run,
             System::nanoTime,
             EventPublisher.NONE);

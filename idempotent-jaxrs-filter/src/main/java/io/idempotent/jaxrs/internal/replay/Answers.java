@@ -43,7 +43,7 @@ public final class Answers {
     private final int maxBody;
     private final Optional<Providers> providers;
 
-    private final Learned learned;
+    private final AnswerProfile profile;
 
     /**
      * The answers of a method.
@@ -56,7 +56,7 @@ public final class Answers {
         this.resource = resource;
         this.maxBody = maxBody;
         this.providers = providers;
-        this.learned = new Learned(providers, resource);
+        this.profile = new AnswerProfile(providers, resource);
     }
 
     /**
@@ -96,7 +96,7 @@ public final class Answers {
                         known -> new ResultRenderer.Writing(known, resource.annotations(), operation.resultType())),
                 maxBody,
                 answer -> {
-                    StoredAnswer recorded = learned.isFinished(answer) ? answer.finished() : answer;
+                    StoredAnswer recorded = profile.isFinished(answer) ? answer.finished() : answer;
                     made.set(recorded);
                     return recorded;
                 },
@@ -127,7 +127,7 @@ public final class Answers {
                                 operation.replayStatuses(),
                                 operation.type(),
                                 maxBody,
-                                learned),
+                                profile),
                         pending,
                         end,
                         made(request)));
@@ -146,7 +146,7 @@ public final class Answers {
      * @param kept what was kept of the first answer
      */
     public void again(ContainerRequestContext request, KeyedOperation operation, Beginning kept) {
-        Replay replay = new Replay(operation, kept, resource, request.getAcceptableMediaTypes(), providers, learned);
+        Replay replay = new Replay(operation, kept, resource, request.getAcceptableMediaTypes(), providers, profile);
         request.setProperty(PROPERTY, replay);
         request.abortWith(replay.response());
     }

@@ -47,7 +47,7 @@ public final class FirstAnswer {
      * @param replayStatuses the failures that are results
      * @param key where the request's key comes from
      * @param maxBody how many bytes are kept at most
-     * @param learned learns from each answer
+     * @param profile learns from each answer
      */
     public record Expected(
             Resource resource,
@@ -55,7 +55,7 @@ public final class FirstAnswer {
             Set<Integer> replayStatuses,
             KeyType key,
             int maxBody,
-            Learned learned) {}
+            AnswerProfile profile) {}
 
     /**
      * The answer to a request.
@@ -78,7 +78,7 @@ public final class FirstAnswer {
             ownHeaders = response.getHeaders().keySet().stream()
                     .map(name -> name.toLowerCase(Locale.ROOT))
                     .collect(Collectors.toUnmodifiableSet());
-            expected.learned().made(response);
+            expected.profile().made(response);
         }
     }
 
@@ -192,7 +192,7 @@ public final class FirstAnswer {
 
     private boolean isRecorded(StoredAnswer sent) {
         StoredAnswer recorded = made.get();
-        return recorded != null && expected.learned().isRecorded(recorded, sent);
+        return recorded != null && expected.profile().isRecorded(recorded, sent);
     }
 
     /** Passes a body on and keeps a copy, also where the client has gone: it will come again. */

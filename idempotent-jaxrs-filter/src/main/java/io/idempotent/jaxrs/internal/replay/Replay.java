@@ -49,7 +49,7 @@ public final class Replay {
     private final Resource resource;
     private final List<MediaType> acceptable;
     private final Optional<Providers> writers;
-    private final Learned learned;
+    private final AnswerProfile profile;
     private final Type returned;
     private final Optional<StoredAnswer> stored;
     private final Response response;
@@ -66,7 +66,7 @@ public final class Replay {
      * @param resource the method that gave the first answer
      * @param acceptable the content types that the client accepts now
      * @param writers finds the runtime's writers
-     * @param learned knows what such answers are made of
+     * @param profile knows what such answers are made of
      * @throws IdempotencyException if nothing can be made of it
      */
     public Replay(
@@ -75,10 +75,10 @@ public final class Replay {
             Resource resource,
             List<MediaType> acceptable,
             Optional<Providers> writers,
-            Learned learned) {
+            AnswerProfile profile) {
         this.resource = resource;
         this.writers = writers;
-        this.learned = learned;
+        this.profile = profile;
         this.returned = operation.resultType();
         this.acceptable = acceptable;
         if (kept.content().isPresent()) {
@@ -130,7 +130,7 @@ public final class Replay {
                         .filter(type -> type.matches("[^;]*[/+]json *(;.*)?"))
                         .isPresent();
         return isJson
-                ? (answer.isFinished() ? Optional.empty() : learned.read(answer, returned))
+                ? (answer.isFinished() ? Optional.empty() : profile.read(answer, returned))
                         .or(() -> parsed(answer).filter(this::isWritable))
                         .orElseGet(() -> body(answer))
                 : body(answer);

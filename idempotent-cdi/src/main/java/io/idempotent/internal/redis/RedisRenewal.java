@@ -27,7 +27,7 @@ import org.redisson.client.RedisTimeoutException;
  * of several nodes, or runs it where only the first of them is. So whatever a group is refused, or told to be lost, is
  * asked once more by itself; and where that says otherwise there are no groups from then on. Thread-safe.
  */
-final class Renewing {
+final class RedisRenewal {
     /** Redis serves no other client while a script runs; this many records take it less than a millisecond. */
     static final int MOST_IN_ONE_SCRIPT = 200;
 
@@ -44,7 +44,7 @@ final class Renewing {
      *
      * @param groupSize how many leases a script prolongs at most
      */
-    Renewing(
+    RedisRenewal(
             BiFunction<List<Step>, Long, List<CompletableFuture<@Nullable List<?>>>> sender,
             Scripts scripts,
             int groupSize,
@@ -121,7 +121,7 @@ final class Renewing {
         }
         try {
             return Objects.requireNonNull(reply.join()).stream()
-                    .map(Renewing::answer)
+                    .map(RedisRenewal::answer)
                     .toList();
         } catch (RuntimeException failure) {
             return Collections.nCopies(

@@ -32,7 +32,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 @OnDatabases
-class AcquiringTest extends OnDatabase {
+class SqlAcquisitionTest extends OnDatabase {
     private static final Duration BOUND = Duration.ofSeconds(5);
 
     @Test

@@ -32,11 +32,11 @@ import io.idempotent.spi.Renewal;
  * so that it sees a renewal that is under way. The lease row that a late first renewal may leave behind names the former
  * owner and counts for nothing.
  */
-final class LeaseRenewal {
+final class SqlRenewal {
     /** Four statements for as many leases, and fewer parameters than any database allows. */
     private static final int BATCH = 1000;
 
-    private LeaseRenewal() {}
+    private SqlRenewal() {}
 
     /** Each batch in a transaction of its own; the trouble of one batch, or of one lease in it, is kept from the others. */
     static List<Renewal.Answer> inBatches(SqlDatabase database, List<Renewal> renewals) {
@@ -143,7 +143,7 @@ final class LeaseRenewal {
     private static void prolong(Session session, List<Renewal> own) throws SQLException {
         Map<Duration, List<Long>> byLease = own.stream()
                 .collect(Collectors.groupingBy(
-                        Renewal::lease, Collectors.mapping(LeaseRenewal::row, Collectors.toList())));
+                        Renewal::lease, Collectors.mapping(SqlRenewal::row, Collectors.toList())));
         for (Map.Entry<Duration, List<Long>> group : byLease.entrySet()) {
             List<Object> values = new ArrayList<>(List.of(group.getKey()));
             values.addAll(group.getValue());
@@ -168,7 +168,7 @@ final class LeaseRenewal {
     }
 
     private static List<Long> rows(List<Renewal> renewals) {
-        return renewals.stream().map(LeaseRenewal::row).toList();
+        return renewals.stream().map(SqlRenewal::row).toList();
     }
 
     private static long row(Renewal renewal) {

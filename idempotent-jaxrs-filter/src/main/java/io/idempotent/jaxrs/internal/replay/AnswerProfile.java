@@ -24,7 +24,7 @@ import io.idempotent.spi.Bytes;
  * answer, which no record has: so an answer that the filters have yet to see is read again as what the method made it of.
  * Thread-safe.
  */
-final class Learned {
+final class AnswerProfile {
     private final Optional<Providers> providers;
     private final Annotation[] annotations;
 
@@ -37,7 +37,7 @@ final class Learned {
     /** Whether the application's layers have left all answers as they were made. */
     private final Map<Integer, Boolean> leftAlone = new ConcurrentHashMap<>();
 
-    Learned(Optional<Providers> providers, Resource resource) {
+    AnswerProfile(Optional<Providers> providers, Resource resource) {
         this.providers = providers;
         this.annotations = resource.annotations();
     }

@@ -25,7 +25,7 @@ import io.idempotent.spi.Reservation;
  * <p>No statement waits for another transaction: the caller holds a connection, and maybe what the other one needs. An error
  * of the database ends the caller's transaction, which is never repeated from within.
  */
-final class Claiming {
+final class SqlClaim {
     private static final int ROUNDS = 3;
     private static final int TRIES = 3;
 
@@ -37,7 +37,7 @@ final class Claiming {
     private final Reservation reservation;
     private final Completion unlessTold;
 
-    Claiming(SqlDatabase database, Set<Digest> known, Reservation reservation, Completion unlessTold) {
+    SqlClaim(SqlDatabase database, Set<Digest> known, Reservation reservation, Completion unlessTold) {
         this.database = database;
         this.known = known;
         this.reservation = reservation;
@@ -69,7 +69,7 @@ final class Claiming {
                 return unseen();
             }
             if (row.isPresent() && !row.get().absent()) {
-                return Acquiring.live(row.get(), reservation);
+                return SqlAcquisition.live(row.get(), reservation);
             }
             if (row.isPresent() && !discarded(session, row.get())) {
                 return new Acquisition.InProgress(A_WHILE);
@@ -106,7 +106,7 @@ final class Claiming {
         if (row.state() == State.IN_PROGRESS && session.has(SqlStatement.ADD_ENDED_LEASE)) {
             session.update(SqlStatement.ADD_ENDED_LEASE, row.fence().row(), row.owner());
         }
-        return Acquiring.change(session, row, SqlStatement.DISCARD, Acquiring.seen(row));
+        return SqlAcquisition.change(session, row, SqlStatement.DISCARD, SqlAcquisition.seen(row));
     }
 
     /**

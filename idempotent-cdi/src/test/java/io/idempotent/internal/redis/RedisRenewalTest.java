@@ -21,9 +21,9 @@ import static io.idempotent.spi.Renewal.Answer.UNKNOWN;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Renewals at a Redis that hides more than one node behind its address, and at one that does not answer. */
-class RenewingTest {
+class RedisRenewalTest {
     private static final List<Renewal> THREE =
-            Stream.generate(RenewingTest::renewal).limit(3).toList();
+            Stream.generate(RedisRenewalTest::renewal).limit(3).toList();
 
     private static final Object OWNER = new byte[16];
 
@@ -33,8 +33,8 @@ class RenewingTest {
         return Samples.renewal(Samples.hold());
     }
 
-    private Renewing over(Function<Step, CompletableFuture<List<?>>> redis) {
-        return new Renewing(
+    private RedisRenewal over(Function<Step, CompletableFuture<List<?>>> redis) {
+        return new RedisRenewal(
                 (steps, until) -> steps.stream()
                         .map(step -> {
                             sizes.add(step.names().size());
@@ -42,7 +42,7 @@ class RenewingTest {
                         })
                         .toList(),
                 Scripts.load("test:"),
-                Renewing.MOST_IN_ONE_SCRIPT,
+                RedisRenewal.MOST_IN_ONE_SCRIPT,
                 Duration.ofSeconds(30));
     }
 
@@ -52,7 +52,7 @@ class RenewingTest {
 
     @Test
     void scriptsThatAreRefusedAsAGroup_areSentOneByOneFromThenOn() throws Exception {
-        Renewing renewing = over(step -> step.names().size() > 1
+        RedisRenewal renewing = over(step -> step.names().size() > 1
                 ? CompletableFuture.failedFuture(new RedisException("CROSSSLOT Keys don't hash to the same slot"))
                 : answers(OWNER));
 
@@ -65,7 +65,7 @@ class RenewingTest {
 
     @Test
     void groupThatRunsWhereOnlyItsFirstRecordIs_losesNothing() throws Exception {
-        Renewing renewing = over(step -> step.names().size() > 1 ? answers(OWNER, 0L, 0L) : answers(OWNER));
+        RedisRenewal renewing = over(step -> step.names().size() > 1 ? answers(OWNER, 0L, 0L) : answers(OWNER));
 
         assertThat(renewing.renew(THREE)).containsExactly(CONFIRMED, CONFIRMED, CONFIRMED);
         assertThat(renewing.renew(THREE)).containsExactly(CONFIRMED, CONFIRMED, CONFIRMED);
@@ -74,7 +74,7 @@ class RenewingTest {
 
     @Test
     void whatIsReallyLost_isLost_andGroupsStay() throws Exception {
-        Renewing renewing = over(step -> step.names().size() > 1 ? answers(OWNER, 0L, 2L) : answers(0L));
+        RedisRenewal renewing = over(step -> step.names().size() > 1 ? answers(OWNER, 0L, 2L) : answers(0L));
 
         assertThat(renewing.renew(THREE)).containsExactly(CONFIRMED, LOST, UNKNOWN);
         assertThat(renewing.renew(THREE)).containsExactly(CONFIRMED, LOST, UNKNOWN);
@@ -83,7 +83,7 @@ class RenewingTest {
 
     @Test
     void noAnswer_isNotAskedAgain() throws Exception {
-        Renewing renewing = over(step -> CompletableFuture.failedFuture(new RedisTimeoutException("no answer")));
+        RedisRenewal renewing = over(step -> CompletableFuture.failedFuture(new RedisTimeoutException("no answer")));
 
         assertThat(renewing.renew(THREE)).containsExactly(UNKNOWN, UNKNOWN, UNKNOWN);
         assertThat(sizes).containsExactly(3);

@@ -15,13 +15,13 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-class WaitingTest {
+class WaitersTest {
     private static final Duration LIMIT = Duration.ofSeconds(2);
 
     private final ManualTicker ticker = new ManualTicker();
     private final List<Duration> pauses = new ArrayList<>();
     private final AtomicInteger asked = new AtomicInteger();
-    private final Waiting waiting = new Waiting(1, this::pause, ticker);
+    private final Waiters waiting = new Waiters(1, this::pause, ticker);
 
     private void pause(Duration length) {
         pauses.add(length);
@@ -100,7 +100,7 @@ class WaitingTest {
 
     @Test
     void interrupted_theFirstAnswerCounts_andTheThreadStaysInterrupted() {
-        Waiting interruptible = new Waiting(1, length -> LockSupport.parkNanos(length.toNanos()), ticker);
+        Waiters interruptible = new Waiters(1, length -> LockSupport.parkNanos(length.toNanos()), ticker);
         Acquisition first = inProgress();
         for (int round = 0; round < 3; round++) {
             Thread.currentThread().interrupt();

@@ -22,7 +22,7 @@ import io.idempotent.spi.Reservation;
  * One call of acquire: insert if absent, else read, both in one transaction; else take over, in a second one. An affected row
  * decides, never what was read. A call that finds the record changed meanwhile begins anew.
  */
-final class Acquiring {
+final class SqlAcquisition {
     private static final int ROUNDS = 5;
 
     /** More than a statement that has looked at the clock can wait. */
@@ -33,7 +33,7 @@ final class Acquiring {
     private final AtomicBoolean wrote = new AtomicBoolean();
     private final AtomicBoolean isExpired = new AtomicBoolean();
 
-    Acquiring(SqlDatabase database, Reservation reservation) {
+    SqlAcquisition(SqlDatabase database, Reservation reservation) {
         this.database = database;
         this.reservation = reservation;
     }

@@ -15,7 +15,7 @@ import io.idempotent.spi.Acquisition;
  * Duplicates that wait for another attempt's end. They ask the store again with growing, jittered pauses, so that no
  * lost notification can leave them waiting; every wait has a limit, and only so many threads wait at once. Thread-safe.
  */
-public final class Waiting {
+public final class Waiters {
     private static final Duration FIRST_PAUSE = Duration.ofMillis(20);
     private static final Duration LONGEST_PAUSE = Duration.ofMillis(200);
 
@@ -31,7 +31,7 @@ public final class Waiting {
      * @param pause lets about this time pass; ends early where the thread is interrupted, and leaves it so
      * @param ticker the clock of limits
      */
-    public Waiting(int places, Consumer<Duration> pause, LongSupplier ticker) {
+    public Waiters(int places, Consumer<Duration> pause, LongSupplier ticker) {
         this.most = places;
         this.places = new Semaphore(places);
         this.pause = pause;
