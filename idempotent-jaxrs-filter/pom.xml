@@ -14,6 +14,10 @@
   <name>Idempotent for Jakarta EE: JAX-RS filter</name>
   <description>The Idempotency-Key header and one-time tokens for JAX-RS resources.</description>
 
+  <properties>
+    <tests.without-server>**/internal/**/*Test.java, ArchitectureTest, DocumentedApiTest, RefusalTest, TokensTest</tests.without-server>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.idempotent</groupId>
@@ -222,23 +226,36 @@
         <configuration>
           <!-- The classes of a process share one server. -->
           <forkCount>2</forkCount>
+          <classpathDependencyExcludes>
+            <classpathDependencyExclude>org.jboss.resteasy:resteasy-cdi</classpathDependencyExclude>
+            <classpathDependencyExclude>org.jboss.resteasy:resteasy-core</classpathDependencyExclude>
+            <classpathDependencyExclude>org.jboss.resteasy:resteasy-core-spi</classpathDependencyExclude>
+            <classpathDependencyExclude>org.jboss.resteasy:resteasy-json-binding-provider</classpathDependencyExclude>
+            <classpathDependencyExclude>org.jboss.resteasy:resteasy-multipart-provider</classpathDependencyExclude>
+            <classpathDependencyExclude>org.jboss.resteasy:resteasy-undertow-cdi</classpathDependencyExclude>
+          </classpathDependencyExcludes>
         </configuration>
         <executions>
           <execution>
             <id>default-test</id>
+            <configuration>
+              <forkCount>1</forkCount>
+              <includes>
+                <include>${tests.without-server}</include>
+              </includes>
+            </configuration>
+          </execution>
+          <execution>
+            <id>on-jersey</id>
+            <phase>integration-test</phase>
             <goals>
               <goal>test</goal>
             </goals>
             <configuration>
               <reportsDirectory>${project.build.directory}/on-jersey</reportsDirectory>
-              <classpathDependencyExcludes>
-                <classpathDependencyExclude>org.jboss.resteasy:resteasy-cdi</classpathDependencyExclude>
-                <classpathDependencyExclude>org.jboss.resteasy:resteasy-core</classpathDependencyExclude>
-                <classpathDependencyExclude>org.jboss.resteasy:resteasy-core-spi</classpathDependencyExclude>
-                <classpathDependencyExclude>org.jboss.resteasy:resteasy-json-binding-provider</classpathDependencyExclude>
-                <classpathDependencyExclude>org.jboss.resteasy:resteasy-multipart-provider</classpathDependencyExclude>
-                <classpathDependencyExclude>org.jboss.resteasy:resteasy-undertow-cdi</classpathDependencyExclude>
-              </classpathDependencyExcludes>
+              <excludes>
+                <exclude>${tests.without-server}, **/*$*</exclude>
+              </excludes>
             </configuration>
           </execution>
           <execution>
@@ -253,7 +270,7 @@
               <excludes>
                 <exclude>ArchitectureTest, DocumentedApiTest, **/*$*</exclude>
               </excludes>
-              <classpathDependencyExcludes>
+              <classpathDependencyExcludes combine.self="override">
                 <classpathDependencyExclude>org.glassfish.jersey.containers:jersey-container-grizzly2-http</classpathDependencyExclude>
                 <classpathDependencyExclude>org.glassfish.jersey.core:jersey-client</classpathDependencyExclude>
                 <classpathDependencyExclude>org.glassfish.jersey.core:jersey-common</classpathDependencyExclude>

@@ -5,7 +5,6 @@ package io.idempotent.calls;
 import java.math.BigDecimal;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -155,15 +154,16 @@ final class ChaosRun implements AutoCloseable {
                 }
             }
         });
-        List<String> violations = new ArrayList<>();
+
         for (String event : answers.keySet()) {
             deliver(event);
             long rows = application.bean(Ledger.class).rows(event);
             if (rows != 1 || answers.get(event).size() != 1) {
-                violations.add(event + ": " + rows + " bookings, answers " + answers.get(event));
+                // The first is enough: without a guard, each further delivery is a booking that may take seconds.
+                return List.of(event + ": " + rows + " bookings, answers " + answers.get(event));
             }
         }
-        return violations;
+        return List.of();
     }
 
     private void troubleRedis() {

@@ -26,6 +26,7 @@ import io.idempotent.testing.JtaServer;
 import io.idempotent.testing.OnDatabases;
 import io.idempotent.testing.RedisProcess;
 import io.idempotent.testing.TestDatabase;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.Parameter;
 
@@ -34,6 +35,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /** Locks that last and pools that are small: every wait has a bound, and no connection is held through it for nothing. */
 @OnDatabases
+@Tag("slow")
 class ContentionTest {
     private static final BigDecimal AMOUNT = BigDecimal.TEN;
     private static final Map<String, String> SQL_ALONE = Map.of("idempotent.datasource", "default");

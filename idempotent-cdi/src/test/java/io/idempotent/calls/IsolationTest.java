@@ -16,6 +16,7 @@ import io.idempotent.testing.Eventually;
 import io.idempotent.testing.JtaServer;
 import io.idempotent.testing.OnDatabases;
 import io.idempotent.testing.TestDatabase;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -27,6 +28,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * MariaDB is told to behave as it does by default from 11.6 on ({@code innodb_snapshot_isolation}).
  */
 @OnDatabases
+@Tag("slow")
 class IsolationTest {
     @Parameter
     TestDatabase database;

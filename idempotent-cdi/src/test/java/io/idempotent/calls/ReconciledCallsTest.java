@@ -44,6 +44,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
  * An effect that no rollback reaches happens once, whatever becomes of the attempt: the reconciler, and nobody else, frees
  * its key or gives it a result. The job runs as it does in an application; no call has to come for it.
  */
+@Tag("slow")
 class ReconciledCallsTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
