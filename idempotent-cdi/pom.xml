@@ -212,7 +212,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <!-- While one test waits for a lease, others run. Each further process warms up and starts databases again. -->
-          <forkCount>3</forkCount>
+          <forkCount>4</forkCount>
         </configuration>
         <executions>
           <execution>

@@ -10,8 +10,8 @@ import io.idempotent.spi.StoreContract;
 import io.idempotent.testing.RedisProcess;
 
 /** The contract against a real Redis. A lease that has ended is an absent key, so deleting the key ends it. */
-abstract class RedisStoreContract extends StoreContract {
-    static final String PREFIX = "idempotent:";
+public abstract class RedisStoreContract extends StoreContract {
+    protected static final String PREFIX = "idempotent:";
 
     static String name(Digest digest) {
         return new String(Scripts.load(PREFIX).name(digest), StandardCharsets.US_ASCII);
@@ -20,7 +20,7 @@ abstract class RedisStoreContract extends StoreContract {
     private final RedisProcess redis;
     private final IdempotencyStore store;
 
-    RedisStoreContract(RedisProcess redis, IdempotencyStore store) {
+    protected RedisStoreContract(RedisProcess redis, IdempotencyStore store) {
         this.redis = redis;
         this.store = store;
     }

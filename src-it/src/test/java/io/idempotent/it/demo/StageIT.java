@@ -13,6 +13,7 @@ import io.idempotent.it.SharedInstallation;
 import io.idempotent.it.browser.WithBrowser;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.ResourceLock;
@@ -69,7 +70,9 @@ class StageIT extends WithBrowser {
         picture("console");
     }
 
+    /** It starts the server a second time. */
     @Test
+    @Tag("matrix")
     void chargeDuringWhichTheServerIsKilled_isInDoubt_andNotRepeated() {
         stage.invite();
 

@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.internal.redis;
+package io.idempotent.calls;
 
 import java.io.IOException;
 import java.time.Duration;
 
+import io.idempotent.internal.redis.LossyClient;
+import io.idempotent.internal.redis.RedisStore;
+import io.idempotent.internal.redis.RedisStoreContract;
 import io.idempotent.testing.RedisProcess;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -13,15 +16,15 @@ import org.junit.jupiter.api.Tag;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** The contract when every script is run twice because its first answer got lost: nobody may meet himself. */
+/** The contract when every script is run twice because its first answer got lost: no owner may take itself for another call. */
 @Tag("slow")
-class RedisStoreLostReplyTest extends RedisStoreContract {
+class LossyRedisStoreTest extends RedisStoreContract {
     private static final RedisProcess REDIS = RedisProcess.started();
     private static final LossyClient LOSSY = LossyClient.thatSendsAgain(REDIS);
 
     private int before;
 
-    RedisStoreLostReplyTest() {
+    LossyRedisStoreTest() {
         super(REDIS, new RedisStore(LOSSY.client(), PREFIX, Duration.ofMinutes(4)));
     }
 
