@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  *
  * <p>Where a request waits for the attempt, its answer is the third end: see {@link RequestAttempt}. The {@link OutcomeRecorder}
- * takes the step.
+ * takes the step. A claim needs no table: its record commits or rolls back with its transaction.
  */
 final class AttemptCompletion {
     private static final System.Logger LOG = System.getLogger("io.idempotent");
@@ -219,25 +219,10 @@ final class AttemptCompletion {
         }
     }
 
-    /** The transaction has the record, or took it away: only the faster parts of the store are to be told. */
-    private boolean endClaimed(Attempt attempt, End transaction) {
-        attempt.business().close();
-        if (transaction == End.COMMITTED) {
-            Completion completion =
-                    attempt.completion().orElseGet(() -> attempt.call().gone());
-            attempt.store().committed(attempt.hold(), completion);
-            events.completed(attempt, completion);
-            return true;
-        }
-        attempt.store().rolledBack(attempt.hold());
-        events.ended(attempt, transaction == End.ROLLED_BACK ? Outcome.FREED : Outcome.UNKNOWN);
-        return false;
-    }
-
     /** Takes the step of the table; tells whether the call is done. */
     private boolean end(Attempt attempt, End transaction, MethodEnd method, Supplier<Completion> outcome) {
         if (attempt.isClaimed()) {
-            return endClaimed(attempt, transaction);
+            return recorder.finishClaim(attempt, transaction);
         }
         Step step = step(transaction, method);
         if (step == Step.RELEASE) {

@@ -11,6 +11,7 @@ import io.idempotent.IdempotencyEvent.Outcome;
 import io.idempotent.IdempotencyException;
 import io.idempotent.Refusal;
 import io.idempotent.internal.call.AttemptCompletion.Step;
+import io.idempotent.internal.call.Transaction.End;
 import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Completion;
 import io.idempotent.spi.Doubt;
@@ -45,10 +46,29 @@ final class OutcomeRecorder {
         }
     }
 
-    /** Its lease is not prolonged any more, and a business that has not begun does not begin any more. */
+    /** Every attempt ends here. Its lease is not prolonged any more, and a business that has not begun does not begin. */
     void close(Attempt attempt) {
         renewals.remove(attempt);
         attempt.business().close();
+    }
+
+    /**
+     * The transaction has the record, or took it away: only the faster parts of the store are to be told.
+     *
+     * @return whether the call is done
+     */
+    boolean finishClaim(Attempt attempt, End transaction) {
+        close(attempt);
+        if (transaction == End.COMMITTED) {
+            Completion completion =
+                    attempt.completion().orElseGet(() -> attempt.call().gone());
+            attempt.store().committed(attempt.hold(), completion);
+            events.completed(attempt, completion);
+            return true;
+        }
+        attempt.store().rolledBack(attempt.hold());
+        events.ended(attempt, transaction == End.ROLLED_BACK ? Outcome.FREED : Outcome.UNKNOWN);
+        return false;
     }
 
     /** Method, transaction and answer, where there are such, have ended. */
