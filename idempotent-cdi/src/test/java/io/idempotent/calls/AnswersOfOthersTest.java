@@ -16,6 +16,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
 import jakarta.annotation.Priority;
@@ -30,14 +31,17 @@ import jakarta.transaction.Transactional;
 import jakarta.transaction.UserTransaction;
 
 import io.idempotent.IdempotencyEvent.Outcome;
+import io.idempotent.IdempotencyException;
 import io.idempotent.Idempotent;
 import io.idempotent.Recovery;
+import io.idempotent.Refusal;
 import io.idempotent.testing.Application;
 import io.idempotent.testing.LogBook;
 import io.idempotent.testing.OtherThread;
 import org.eclipse.microprofile.faulttolerance.Asynchronous;
 import org.eclipse.microprofile.faulttolerance.CircuitBreaker;
 import org.eclipse.microprofile.faulttolerance.Fallback;
+import org.eclipse.microprofile.faulttolerance.Timeout;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -118,6 +122,17 @@ class AnswersOfOthersTest {
         @Idempotent(name = "fallback", key = "#{order}")
         public String pay(String order) throws Exception {
             return paid(order);
+        }
+
+        @Transactional
+        @Timeout(100)
+        @Fallback(fallbackMethod = "later")
+        @Idempotent(name = "overrun", key = "#{order}")
+        public String payPastTheTimeout(String order) {
+            while (!Thread.currentThread().isInterrupted()) {
+                LockSupport.park();
+            }
+            return "paid";
         }
 
         public String later(String order) {
@@ -216,6 +231,18 @@ class AnswersOfOthersTest {
             assertThat(desk.pay(order)).isEqualTo("paid");
             assertThat(rows(application, order)).isOne();
             assertThat(watch.outcomes()).containsExactly(Outcome.FREED, Outcome.EXECUTED, Outcome.REPLAYED);
+        });
+    }
+
+    @Test
+    void fallbackForAMethodThatReturnsTooLate_isNotGivenToDuplicates() throws Exception {
+        at(BY_DEFAULT, (application, desk, watch) -> {
+            assertThat(desk.payPastTheTimeout(order)).isEqualTo("try again later");
+
+            assertThatThrownBy(() -> desk.payPastTheTimeout(order))
+                    .isInstanceOfSatisfying(
+                            IdempotencyException.class,
+                            done -> assertThat(done.refusal()).isEqualTo(Refusal.ANSWER_GONE));
         });
     }
 

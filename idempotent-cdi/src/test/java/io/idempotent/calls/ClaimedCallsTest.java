@@ -221,6 +221,17 @@ class ClaimedCallsTest {
     }
 
     @Test
+    void sameCallBetweenCommitPointAndCommit_isADuplicate() throws Exception {
+        once("commit " + order, () -> till.claimed(order, 1));
+        till.claimed(order, 1);
+        assertThat(bookings(order)).isOne();
+
+        once("commit " + order, () -> till.reserved(order));
+        till.reserved(order);
+        assertThat(bookings(order)).isEqualTo(2);
+    }
+
+    @Test
     void silentRollbackAfterTheCommitPoint_givesNoResult() throws Exception {
         once("commit " + order, transaction::setRollbackOnly);
 

@@ -3,12 +3,14 @@
 package io.idempotent.internal.call;
 
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 
 import io.idempotent.IdempotencyException;
 import io.idempotent.Refusal;
@@ -44,6 +46,7 @@ public final class Attempt {
     /** The transaction in which a run of the business threw last. */
     private volatile @Nullable CompletableFuture<End> failedIn;
 
+    private volatile Predicate<@Nullable Object> isOwnResult = any -> true;
     private volatile boolean isClaimed;
     private volatile @Nullable Completion completion;
     private volatile @Nullable Object result;
@@ -148,8 +151,17 @@ public final class Attempt {
      */
     public @Nullable Object run(Callable<? extends @Nullable Object> work) throws Exception {
         Object result = begun(work);
+        isOwnResult = Thread.currentThread().isInterrupted() ? given -> Objects.equals(given, result) : any -> true;
         business.gaveResult();
         return result;
+    }
+
+    /**
+     * How a normal return is recorded. A method can return although a time-out has interrupted it, and a fallback then answers in its
+     * place. The effect is there, and duplicates must not get the fallback's answer.
+     */
+    Completion success(@Nullable Object given) {
+        return isOwnResult.test(given) ? call.success(given) : call.gone();
     }
 
     /** As {@link #run} for a business whose result comes later. */

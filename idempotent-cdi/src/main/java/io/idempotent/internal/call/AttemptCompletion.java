@@ -283,7 +283,7 @@ final class AttemptCompletion {
     /** The effect is there already: a result that cannot be kept must not make it look undone. */
     private static Completion successOrGone(Attempt attempt, @Nullable Object result) {
         try {
-            return attempt.call().success(result);
+            return attempt.success(result);
         } catch (ResultNotStorableException unstorable) {
             LOG.log(
                     System.Logger.Level.WARNING,

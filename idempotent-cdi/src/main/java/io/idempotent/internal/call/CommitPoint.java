@@ -170,7 +170,7 @@ final class CommitPoint {
                             + " mp.fault.tolerance.interceptor.priority=180");
         }
         orRollBack(transaction, () -> {
-            record(attempt, attempt.call().success(result));
+            record(attempt, attempt.success(result));
             if (attempt.outcomes().holdEntities()) {
                 Object snapshot = snapshot(result);
                 transaction.beforeCommit(() -> amend(attempt, snapshot));
@@ -189,7 +189,7 @@ final class CommitPoint {
     /** JPA gives entities their numbers, versions and times when it writes them: just before the commit. */
     private static void amend(Attempt attempt, @Nullable Object result) {
         try {
-            Completion latest = attempt.call().success(result);
+            Completion latest = attempt.success(result);
             if (latest.outcome().isPresent() && !attempt.completion().equals(Optional.of(latest))) {
                 attempt.record(latest);
                 if (attempt.store().completesInTransaction()) {

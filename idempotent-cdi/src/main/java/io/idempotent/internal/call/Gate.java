@@ -125,7 +125,10 @@ final class Gate {
         }
         Optional<Attempt> held =
                 transaction.flatMap(found -> found.get(call.digest())).map(Attempt.class::cast);
+        // After the commit point, as from an observer before the commit, the same call is a duplicate.
         Optional<Attempt> around = running(call.digest())
+                .filter(attempt ->
+                        attempt.completion().flatMap(Completion::outcome).isEmpty())
                 .filter(attempt -> joins ? held.equals(Optional.of(attempt)) : !attempt.isInTransaction());
         if (around.isPresent()) {
             requireSameFingerprint(call, around.get());
