@@ -49,6 +49,7 @@
     <jakarta.jms-api.version>3.1.0</jakarta.jms-api.version>
     <jakarta.json-api.version>2.1.3</jakarta.json-api.version>
     <jakarta.json.bind-api.version>3.0.1</jakarta.json.bind-api.version>
+    <jakarta.persistence-api.version>3.1.0</jakarta.persistence-api.version>
     <jakarta.servlet-api.version>6.0.0</jakarta.servlet-api.version>
     <jakarta.transaction-api.version>2.0.1</jakarta.transaction-api.version>
     <jakarta.ws.rs-api.version>3.1.0</jakarta.ws.rs-api.version>
@@ -183,6 +184,11 @@
         <groupId>jakarta.json.bind</groupId>
         <artifactId>jakarta.json.bind-api</artifactId>
         <version>${jakarta.json.bind-api.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>jakarta.persistence</groupId>
+        <artifactId>jakarta.persistence-api</artifactId>
+        <version>${jakarta.persistence-api.version}</version>
       </dependency>
       <dependency>
         <groupId>jakarta.servlet</groupId>

@@ -318,8 +318,13 @@ final class Comparison {
         return !Modifier.isStatic(modifiers)
                 && !field.isSynthetic()
                 && !(Modifier.isTransient(modifiers) && field.getType() == int.class)
-                && !field.getName().startsWith("_persistence_")
+                && !isWoven(field)
                 && !field.getName().startsWith("$");
+    }
+
+    /** Whether EclipseLink or Hibernate has added the field to an entity. */
+    static boolean isWoven(Field field) {
+        return field.getName().startsWith("_persistence_") || field.getName().startsWith("$$_hibernate_");
     }
 
     /** By name: an application need not have JPA. */

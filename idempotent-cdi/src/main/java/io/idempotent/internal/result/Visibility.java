@@ -49,7 +49,7 @@ enum Visibility implements PropertyVisibilityStrategy {
     ALL {
         @Override
         public boolean isVisible(Field field) {
-            return Modifier.isPublic(field.getModifiers()) || isOfApplication(field);
+            return (Modifier.isPublic(field.getModifiers()) || isOfApplication(field)) && !Comparison.isWoven(field);
         }
 
         @Override

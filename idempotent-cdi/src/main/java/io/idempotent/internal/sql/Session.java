@@ -60,6 +60,10 @@ final class Session implements AutoCloseable {
         putBack = dialect.withoutWaiting(connection);
     }
 
+    boolean isAutoCommit() throws SQLException {
+        return connection.getAutoCommit();
+    }
+
     int isolation() throws SQLException {
         return connection.getTransactionIsolation();
     }

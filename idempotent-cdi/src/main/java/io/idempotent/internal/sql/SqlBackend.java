@@ -58,6 +58,8 @@ public final class SqlBackend {
     public static Optional<SqlStore> open(
             ServerLookup server, String datasource, SchemaMode schema, int maxNested, Consumer<String> problems) {
         Optional<SqlDatabase> database = database(server, datasource, maxNested, problems);
+        database.ifPresent(
+                opened -> viewOfJpa(server, datasource, opened.source()).ifPresent(opened::joinBy));
         List<String> found = database.map(opened -> problems(opened, schema)).orElse(List.of());
         found.forEach(problems);
         return database.filter(any -> found.isEmpty()).map(SqlStore::new);
@@ -93,6 +95,17 @@ public final class SqlBackend {
             return server.jndi(DataSource.class, datasource);
         }
         return datasource.equals("default") ? server.bean(DataSource.class) : server.bean(DataSource.class, datasource);
+    }
+
+    /**
+     * Once a commit has begun, Payara and GlassFish enlist only connections from the view of a pool that they give to JPA. The library
+     * writes then, too: for entities that JPA has just changed, and for calls from observers. Only pools of the server have that view.
+     */
+    private static Optional<DataSource> viewOfJpa(ServerLookup server, String datasource, DataSource source) {
+        String name = datasource.equals("java:comp/DefaultDataSource") ? "jdbc/__default" : datasource;
+        return source.getClass().getName().startsWith("com.sun.gjc.")
+                ? server.jndi(DataSource.class, name + "__pm")
+                : Optional.empty();
     }
 
     private static List<String> problems(SqlDatabase database, SchemaMode schema) {
@@ -138,6 +151,11 @@ public final class SqlBackend {
                         "Connections that one transaction takes one after the other do not see each other's work, so"
                                 + " that a call could not complete in its caller's transaction. Let the datasource give a transaction"
                                 + " the same connection again (not shareable=false, no routing between servers).");
+            }
+            if (!database.apart(
+                    () -> database.inCallers(Session::isAutoCommit) || database.inCallers(Session::isAutoCommit))) {
+                // Asked of the first and of a later connection: some pools report auto-commit for enlisted ones.
+                database.refuseAutoCommit();
             }
             Optional<String> refused = database.inNew(session -> session.has(SqlStatement.ENDS_BY_TIME_OUT)
                     ? session.first(SqlStatement.ENDS_BY_TIME_OUT, row -> row.getString(1))

@@ -31,6 +31,10 @@ import io.idempotent.spi.Owner;
 /** The application's database, and in which transaction work is done there. Thread-safe. */
 public final class SqlDatabase {
     private static final int TRIES = 5;
+    private static final String NOT_ENLISTED =
+            "idempotent.datasource gave a connection outside of the transaction, as Payara does during a commit."
+                    + " Name a JDBC resource of the server there; or flush() before a guarded method returns an entity,"
+                    + " and call no guarded method from a BEFORE_COMPLETION observer.";
 
     private final DataSource source;
     private final TransactionSynchronizationRegistry registry;
@@ -44,6 +48,10 @@ public final class SqlDatabase {
     private final AtomicLong mostClaims = new AtomicLong();
     private final AtomicInteger isolation = new AtomicInteger();
 
+    // Both are set at the start, before any call.
+    private volatile DataSource sourceOfCallers;
+    private volatile boolean refusesAutoCommit;
+
     SqlDatabase(
             DataSource source,
             ContainerTransactions transactions,
@@ -52,6 +60,7 @@ public final class SqlDatabase {
             Options options,
             IntConsumer backoff) {
         this.source = source;
+        this.sourceOfCallers = source;
         this.transactions = transactions;
         this.registry = registry;
         this.nested = new Semaphore(options.maxNested());
@@ -203,14 +212,29 @@ public final class SqlDatabase {
             if (registry.getTransactionStatus() != Status.STATUS_ACTIVE) {
                 throw new IllegalStateException("This thread is in no transaction that can still commit");
             }
+            if (refusesAutoCommit && session.isAutoCommit()) {
+                // Also logged: a client is only told to repeat, which does not help.
+                System.getLogger("io.idempotent").log(System.Logger.Level.WARNING, NOT_ENLISTED);
+                throw new IllegalStateException(NOT_ENLISTED);
+            }
             return work.apply(session);
         }
+    }
+
+    /** Work in transactions of callers takes its connections from another view of the same pool. */
+    void joinBy(DataSource view) {
+        sourceOfCallers = view;
+    }
+
+    /** For a pool whose enlisted connections report no auto-commit: one that reports it is outside of the transaction. */
+    void refuseAutoCommit() {
+        refusesAutoCommit = true;
     }
 
     /** A pool tells of connections, never of rows, so that its own words may be shown. */
     private Connection connectionOfCallers() {
         try {
-            return source.getConnection();
+            return sourceOfCallers.getConnection();
         } catch (SQLException refused) {
             List<SQLException> reasons = DatabaseRefusal.databaseErrors(refused);
             throw new IllegalStateException("The transaction gets no connection of idempotent.datasource ("

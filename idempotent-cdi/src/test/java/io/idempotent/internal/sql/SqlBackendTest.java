@@ -14,6 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 class SqlBackendTest {
     private SqlFixture fixture;
@@ -80,6 +81,24 @@ class SqlBackendTest {
         assertThat(SqlBackend.enlistmentProblem(over(forgetful(fixture.server())))
                         .orElseThrow())
                 .contains("do not see each other's work");
+    }
+
+    /** As Payara's do once a commit has begun. A claim would stay after the rollback. */
+    @Test
+    void aConnectionOutsideOfAnActiveTransaction_isNotUsed() throws Exception {
+        JdbcDataSource plain = new JdbcDataSource();
+        plain.setURL(fixture.server().url());
+        SqlDatabase probed = over(fixture.server().dataSource());
+        SqlDatabase unprobed = over(fixture.server().dataSource());
+        assertThat(SqlBackend.enlistmentProblem(probed)).isEmpty();
+        probed.joinBy(plain);
+        unprobed.joinBy(plain);
+
+        assertThatThrownBy(() -> probed.apart(() -> probed.inCallers(Session::isAutoCommit)))
+                .hasMessageContaining("outside of the transaction");
+        assertThat(unprobed.apart(() -> unprobed.inCallers(Session::isAutoCommit)))
+                .as("without the check")
+                .isTrue();
     }
 
     /** MariaDB and MySQL can be told to; here the database only says so. */

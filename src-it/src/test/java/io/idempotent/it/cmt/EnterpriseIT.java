@@ -147,6 +147,23 @@ class EnterpriseIT {
     }
 
     @Test
+    void wovenEntity_isReplayedAsTheCommitHasWrittenIt() {
+        String path = "purchases/" + UUID.randomUUID();
+
+        assertThat(post(path)).endsWith("version 1, stored").isEqualTo(post(path));
+    }
+
+    @Test
+    void callFromAnObserverOfTheCommit_rollsBackWithIt() {
+        String key = UUID.randomUUID().toString();
+
+        assertThat(post("purchases/" + key + "/observed")).isEqualTo("rolled back");
+
+        assertThat(get("state/" + key)).isEmpty();
+        assertThat(post("purchases/" + key)).endsWith("stored");
+    }
+
+    @Test
     void node_isReady_andCountsItsCalls_asThePageOfOperatorsSays() {
         String path = "alone/REQUIRED/COMMIT/counted-" + UUID.randomUUID();
         post(path);

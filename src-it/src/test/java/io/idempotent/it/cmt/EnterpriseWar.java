@@ -22,6 +22,16 @@ final class EnterpriseWar {
     private static final String CLASSES = "WEB-INF/classes/";
     private static final String SETTINGS = "idempotent.datasource=java:comp/DefaultDataSource\n";
 
+    private static final String PERSISTENCE = """
+            <persistence xmlns="https://jakarta.ee/xml/ns/persistence" version="3.0">
+              <persistence-unit name="purchases">
+                <properties>
+                  <property name="jakarta.persistence.schema-generation.database.action" value="create"/>
+                </properties>
+              </persistence-unit>
+            </persistence>
+            """;
+
     private EnterpriseWar() {}
 
     static Path write(Path sample, Path documented, Path war) {
@@ -29,6 +39,7 @@ final class EnterpriseWar {
                 ZipFile from = new ZipFile(sample.toFile())) {
             entry(out, "WEB-INF/beans.xml", "".getBytes(StandardCharsets.UTF_8));
             entry(out, CLASSES + "META-INF/microprofile-config.properties", SETTINGS.getBytes(StandardCharsets.UTF_8));
+            entry(out, CLASSES + "META-INF/persistence.xml", PERSISTENCE.getBytes(StandardCharsets.UTF_8));
             for (ZipEntry library : libraries(from)) {
                 entry(out, library.getName(), content(from, library));
             }

@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.it.cmt.app;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.transaction.TransactionalException;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+
+/** Calls {@link Purchases}. */
+@Path("purchases/{key}")
+@ApplicationScoped
+public class PurchaseResource {
+
+    @Inject
+    Purchases purchases;
+
+    @POST
+    public String buy(@PathParam("key") String key) {
+        Purchase purchase = purchases.buy(key);
+        return purchase.getId() + ", version " + purchase.getVersion()
+                + (purchases.exists(purchase) ? ", stored" : ", lost");
+    }
+
+    @POST
+    @Path("observed")
+    public String buyInAnObserver(@PathParam("key") String key) {
+        try {
+            purchases.duringFailingCommit(() -> purchases.buy(key));
+            return "committed";
+        } catch (TransactionalException failed) {
+            return "rolled back";
+        }
+    }
+}
