@@ -98,7 +98,7 @@ public final class SqlBackend {
     }
 
     /**
-     * Once a commit has begun, Payara and GlassFish enlist only connections from the view of a pool that they give to JPA. The library
+     * Once a commit has begun, Payara enlists only connections from the view of a pool that it gives to JPA. The library
      * writes then, too: for entities that JPA has just changed, and for calls from observers. Only pools of the server have that view.
      */
     private static Optional<DataSource> viewOfJpa(ServerLookup server, String datasource, DataSource source) {
@@ -152,9 +152,7 @@ public final class SqlBackend {
                                 + " that a call could not complete in its caller's transaction. Let the datasource give a transaction"
                                 + " the same connection again (not shareable=false, no routing between servers).");
             }
-            if (!database.apart(
-                    () -> database.inCallers(Session::isAutoCommit) || database.inCallers(Session::isAutoCommit))) {
-                // Asked of the first and of a later connection: some pools report auto-commit for enlisted ones.
+            if (!reportsAutoCommit(database)) {
                 database.refuseAutoCommit();
             }
             Optional<String> refused = database.inNew(session -> session.has(SqlStatement.ENDS_BY_TIME_OUT)
@@ -173,6 +171,14 @@ public final class SqlBackend {
         } catch (Exception failure) {
             return Optional.of("The datasource cannot be used to reserve: " + failure.getMessage());
         }
+    }
+
+    /** Some pools report it for enlisted connections, too: for the first one of a transaction, or for a later one. */
+    private static boolean reportsAutoCommit(SqlDatabase database) throws Exception {
+        return database.apart(() -> {
+            boolean first = database.inCallers(Session::isAutoCommit);
+            return first || database.inCallers(Session::isAutoCommit);
+        });
     }
 
     private static boolean survivesRollback(SqlDatabase database) throws Exception {
