@@ -17,7 +17,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 
 import io.idempotent.testing.Eventually;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -31,11 +35,18 @@ import static org.assertj.core.api.Assertions.assertThat;
  * of a success, of an exception and of a refusal, or where another filter aborts. The attempt always ends, the effect
  * is there once, and the next request gets the right answer.
  */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class CutOffTest extends OnServer {
     private static final Duration BOUND = Duration.ofSeconds(20);
 
     /** Now and then Jersey notices that the client has gone only when it answers, and says so at length. */
     private static final String OF_JERSEY = "Error while closing the output stream in order to commit response.";
+
+    /** The last test kills Redis. The client repeats its write seconds later, which no other test must find. */
+    @AfterAll
+    static void leaveNoServer() {
+        stop();
+    }
 
     /** A client that can leave without a word. */
     private static Socket begun(String path, String key, String body, int announced) throws IOException {
@@ -210,6 +221,7 @@ class CutOffTest extends OnServer {
      */
     @ParameterizedTest
     @CsvSource({"cuts/created, 201", "cuts/plain, 200", "cuts/text, 200"})
+    @Order(Integer.MAX_VALUE)
     void answerThatRedisNeverGot_isRenderedFromTheResult(String path, int status) throws Exception {
         long before = effects("cuts");
         Cuts.Gate gate = Cuts.close(Cuts.Point.BEFORE_ANSWER);
