@@ -34,6 +34,7 @@ DEFAULT = dict(
     settle_waits=True, tx_ends_attempt=True, take_lease=True, take_allowed=True, take_fence=True, rel_keeps_fence=True,
     doubt_on_rollback=True, look_after_doubt=True, verdict_cas='STATE',   # 'STATE' owner+fence+state | 'OWNER' | 'NONE'
     replica_lag=False,
+    async_commit=False, # a crash of the database can lose a reservation; fences are read only from those that it cannot lose
     # purge / reuse
     purge=None,         # None | 'R' released rows | 'S' succeeded rows after retention
     fence_seed='ONE',   # 'ONE' | 'GROW' (new row starts above every fence ever given)
@@ -423,6 +424,10 @@ def succ(s, c, live=None):
             yield 'LATE Redis %s of %s arrives' % (m[0], 'ABCDE'[m[1]]), base(R=apply_msg(R, m, c), net=net[:j] + net[j+1:]), None, None
         if v2 and c['purge'] == 'S' and F > 0 and T and lock is None:
             yield 'retention ends, success purged', base(T=None, F=F-1, led=0, A=aged(A), ep=(ep[0]+1, ep[1])), None, None
+        if c['async_commit'] and F > 0 and W and W[0] == 'P':
+            # Open transactions roll back, and the owner's lease ends with its row.
+            A2 = tuple((a[0], 6 if a[1] in (2, 3, 4, 7, 8, 9, 10) else a[1], a[2], a[3] + 100 if j == W[1] and a[3] < 100 else a[3]) for j, a in enumerate(A))
+            yield 'the database crashes and loses the reservation', base(W=None, F=F-1, A=A2), None, None
         if c['purge'] and F > 0 and W and lock is None:
             if c['purge'] == 'R' and W[0] == 'R':
                 yield 'purge deletes the RELEASED row', base(W=None, F=F-1), None, None

@@ -39,7 +39,9 @@ public interface IdempotencyContext {
      * The fence of the attempt: a number that only grows from attempt to attempt of one key. A remote system that
      * remembers the highest fence it has seen can refuse an owner that wakes up too late.
      *
-     * @return the fence; empty for {@link Durability#VOLATILE}
+     * @return the fence; empty for {@link Durability#VOLATILE} and for a claimed key
+     * @throws IdempotencyException if PostgreSQL does not confirm the reservation. It is asked only where earlier calls of
+     *     the operation have not read their fences
      * @throws IllegalStateException if no attempt runs on this thread
      */
     OptionalLong fence();

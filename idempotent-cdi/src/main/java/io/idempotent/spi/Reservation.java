@@ -22,6 +22,8 @@ import io.idempotent.Recovery;
  * @param usableUntil until when the key may be reserved, by the clock of a store that keeps the truth in a database; for
  *     all other stores the protocol looks at the node's clock once they have answered. What is finished is kept for longer
  *     than that. Empty for keys that do not expire
+ * @param commitsAsync whether a database may answer before the reservation is on its disk. It must be there once a renewal is
+ *     confirmed or the completion has committed
  */
 public record Reservation(
         Digest digest,
@@ -31,7 +33,32 @@ public record Reservation(
         Duration retention,
         Origin origin,
         Recovery recovery,
-        Optional<Instant> usableUntil) {
+        Optional<Instant> usableUntil,
+        boolean commitsAsync) {
+
+    /**
+     * A reservation that waits for the disk.
+     *
+     * @param digest which record
+     * @param fingerprint what must not change under the key
+     * @param owner the attempt's own id
+     * @param lease how long the attempt is protected without renewal, positive
+     * @param retention how long a finished record is kept, positive
+     * @param origin where the call comes from, for people who look into the store
+     * @param recovery what happens when the lease ends
+     * @param usableUntil until when the key may be reserved
+     */
+    public Reservation(
+            Digest digest,
+            Fingerprint fingerprint,
+            Owner owner,
+            Duration lease,
+            Duration retention,
+            Origin origin,
+            Recovery recovery,
+            Optional<Instant> usableUntil) {
+        this(digest, fingerprint, owner, lease, retention, origin, recovery, usableUntil, false);
+    }
 
     /**
      * A reservation for a key that does not expire.

@@ -3,8 +3,10 @@
 package io.idempotent.internal.call;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -14,6 +16,7 @@ import java.util.function.Predicate;
 
 import io.idempotent.IdempotencyException;
 import io.idempotent.Refusal;
+import io.idempotent.StoreUnavailableException;
 import io.idempotent.internal.call.AttemptCompletion.Step;
 import io.idempotent.internal.call.Renewals.Lease;
 import io.idempotent.internal.call.Transaction.End;
@@ -48,6 +51,7 @@ public final class Attempt {
 
     private volatile Predicate<@Nullable Object> isOwnResult = any -> true;
     private volatile boolean isClaimed;
+    private volatile boolean isRenewed;
     private volatile @Nullable Completion completion;
     private volatile @Nullable Object result;
     private volatile boolean hasReturned;
@@ -82,6 +86,34 @@ public final class Attempt {
     public boolean isOwner() {
         CompletableFuture<End> claiming = transaction;
         return (isClaimed && claiming != null) ? !claiming.isDone() : lease.isHeld();
+    }
+
+    /** The fence, once no crash of the database can give it to another attempt. */
+    public OptionalLong fence() {
+        call.operation().asyncCommit().fenceRead();
+        if (call.commitsAsync() && !isClaimed && !isRenewed && !hasCommitted()) {
+            flushReservation();
+        }
+        return hold.fence();
+    }
+
+    /** A renewal waits for the disk, which then has the reservation, too. */
+    private void flushReservation() {
+        List<Renewal> asked = List.of(new Renewal(hold, call.definition().lease()));
+        Renewal.Answer answer = store().renew(asked).get(0);
+        if (answer == Renewal.Answer.UNKNOWN) {
+            // The regular renewal may have held the lease's row.
+            answer = store().renew(asked).get(0);
+        }
+        switch (answer) {
+            case CONFIRMED -> isRenewed = true;
+            case LOST -> throw new IdempotencyException(Refusal.LEASE_LOST, operationName());
+            case UNKNOWN ->
+                throw new StoreUnavailableException(
+                        operationName(),
+                        call.definition().retryAfter(),
+                        new IllegalStateException("The database did not confirm the fence"));
+        }
     }
 
     IdempotencyStore store() {
@@ -344,7 +376,10 @@ public final class Attempt {
 
     void renewed(Renewal.Answer answer, long askedAt) {
         switch (answer) {
-            case CONFIRMED -> lease.confirmed(askedAt);
+            case CONFIRMED -> {
+                isRenewed = true;
+                lease.confirmed(askedAt);
+            }
             case LOST -> lease.lose();
             case UNKNOWN -> {
                 // The lease ends when it was last confirmed to end; the next round asks again.

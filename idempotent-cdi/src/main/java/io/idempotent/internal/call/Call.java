@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param origin where it comes from, for people
  * @param retention how long its outcome is kept
  * @param usableUntil until when its key may be used for the first time; empty for keys that do not expire
+ * @param commitsAsync what {@link AsyncCommit} said when the call began
  */
 public record Call(
         Operation operation,
@@ -32,7 +33,26 @@ public record Call(
         Fingerprint fingerprint,
         Reservation.Origin origin,
         Duration retention,
-        Optional<Instant> usableUntil) {
+        Optional<Instant> usableUntil,
+        boolean commitsAsync) {
+
+    /** A call that begins now. */
+    public Call(
+            Operation operation,
+            Digest digest,
+            Fingerprint fingerprint,
+            Reservation.Origin origin,
+            Duration retention,
+            Optional<Instant> usableUntil) {
+        this(
+                operation,
+                digest,
+                fingerprint,
+                origin,
+                retention,
+                usableUntil,
+                operation.asyncCommit().isOn());
+    }
 
     /**
      * A call whose outcome is kept as long as the operation says.
@@ -59,7 +79,8 @@ public record Call(
                 retention,
                 origin,
                 operation.definition().recovery(),
-                usableUntil);
+                usableUntil,
+                commitsAsync);
     }
 
     // How its end is recorded.

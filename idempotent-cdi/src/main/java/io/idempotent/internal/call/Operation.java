@@ -17,6 +17,7 @@ import io.idempotent.spi.IdempotencyStore;
  * @param transaction in which transaction its business runs
  * @param keys how its key is read from the arguments of its method; {@link KeyTemplate#none()} where each call names its key
  * @param isStaged whether its method returns before its result is there
+ * @param asyncCommit whether its reservations wait for the disk
  */
 public record Operation(
         Definition definition,
@@ -24,7 +25,8 @@ public record Operation(
         OutcomeFormat outcomes,
         Transaction.Attribute transaction,
         KeyTemplate keys,
-        boolean isStaged) {
+        boolean isStaged,
+        AsyncCommit asyncCommit) {
 
     /** Its stable name. */
     public String name() {
@@ -34,7 +36,7 @@ public record Operation(
     /** The same for one request, whose answer is kept instead of the method's result. */
     public Operation answeredBy(AnswerFormat answers) {
         OutcomeFormat kept = outcomes.withAnswers(answers, definition.replayStatuses());
-        return new Operation(definition, store, kept, transaction, keys, isStaged);
+        return new Operation(definition, store, kept, transaction, keys, isStaged, asyncCommit);
     }
 
     /** Whether only a reconciler can tell what became of an attempt that did not succeed. */

@@ -101,6 +101,7 @@ final class OutcomeRecorder {
             return;
         }
         Completion latest = answeredOr(attempt, recorded.get(), answer);
+        attempt.call().operation().asyncCommit().businessCommitted();
         boolean isKnownInFront = announce(attempt, latest);
         if (attempt.store().completesInTransaction()
                 && latest.outcome().isPresent()

@@ -250,7 +250,7 @@ public class IdempotencyRuntime {
 
         @Override
         public OptionalLong fence() {
-            return present().hold().fence();
+            return present().fence();
         }
 
         @Override

@@ -14,9 +14,11 @@ import java.util.stream.Collectors;
 
 import io.idempotent.IdempotencyException;
 import io.idempotent.KeyType;
+import io.idempotent.Recovery;
 import io.idempotent.Refusal;
 import io.idempotent.TransactionBoundary;
 import io.idempotent.WhenSucceeded;
+import io.idempotent.internal.call.AsyncCommit;
 import io.idempotent.internal.call.Definition;
 import io.idempotent.internal.call.Operation;
 import io.idempotent.internal.call.Transaction;
@@ -32,6 +34,7 @@ import io.idempotent.internal.result.ResultTypes;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.settings.Settings;
 import io.idempotent.internal.settings.SettingsReader;
+import io.idempotent.internal.sql.SqlStore;
 import io.idempotent.spi.AnswerFormat;
 import io.idempotent.spi.Binding;
 import io.idempotent.spi.Bytes;
@@ -202,8 +205,19 @@ final class Operations {
         // One token runs one operation once, so all that take tokens ask the same store.
         boolean isDurable = definition.isDurable()
                 || (definition.type() == KeyType.TOKEN && stores.durable().isPresent());
+        boolean allowsAsyncCommit = definition.isDurable()
+                && transaction.isTransactional()
+                && !isStaged
+                && definition.recovery() != Recovery.RECONCILE
+                && stores.database().filter(SqlStore::hasAsyncCommit).isPresent();
         return new Operation(
-                definition, stores.of(isDurable), outcomes(definition, result), transaction, keys, isStaged);
+                definition,
+                stores.of(isDurable),
+                outcomes(definition, result),
+                transaction,
+                keys,
+                isStaged,
+                new AsyncCommit(allowsAsyncCommit));
     }
 
     private Operation noted(Operation operation) {

@@ -12,14 +12,17 @@ import java.util.Optional;
 final class PostgresDialect extends Dialect {
     /**
      * The transaction's time: at every isolation level it is not later than what a statement sees, so a renewal that is
-     * too young to be seen was committed after the lease had ended.
+     * too young to be seen was committed after the lease had ended. Not EXTRACT, which computes in slow decimals.
      */
-    private static final String NOW = "CAST(FLOOR(EXTRACT(EPOCH FROM now()) * 1000) AS BIGINT)";
+    private static final String NOW = "CAST(FLOOR(date_part('epoch', now()) * 1000) AS BIGINT)";
 
-    private static final String PRESENT = "CAST(FLOOR(EXTRACT(EPOCH FROM clock_timestamp()) * 1000) AS BIGINT)";
+    private static final String PRESENT = "CAST(FLOOR(date_part('epoch', clock_timestamp()) * 1000) AS BIGINT)";
 
     /** What a text has where a condition that sets bounds can stand; others end with their conditions. */
     private static final String ROOM_FOR_BOUNDS = "WHERE TRUE";
+
+    /** The setting ends with the transaction: the connection goes back to the application's pool. */
+    private static final String ASYNC_COMMIT = " AND set_config('synchronous_commit', 'off', TRUE) IS NOT NULL";
 
     private static final String RESERVE = """
             INSERT INTO idempotency_reservation
@@ -160,6 +163,9 @@ final class PostgresDialect extends Dialect {
     Map<SqlStatement, String> statements() {
         Map<SqlStatement, String> texts = common(NOW, PRESENT);
         texts.put(SqlStatement.RESERVE, RESERVE.replace("{now}", NOW));
+        texts.put(
+                SqlStatement.RESERVE_ASYNC,
+                RESERVE.replace("{now}", NOW).replace(ROOM_FOR_BOUNDS, ROOM_FOR_BOUNDS + ASYNC_COMMIT));
         texts.put(SqlStatement.CLAIM, CLAIM.replace("{now}", NOW));
         texts.put(SqlStatement.MOST_CLAIMS, MOST_CLAIMS);
         texts.put(SqlStatement.RENEW, RENEW.replace("{now}", NOW).replace("{unfinished}", SqlStatement.UNFINISHED));

@@ -32,6 +32,7 @@ final class Session implements AutoCloseable {
     private final Connection connection;
     private final Dialect dialect;
     private final Map<SqlStatement, String> statements;
+    private final Map<SqlStatement, String> boundedStatements;
     private final SqlDatabase.Options options;
     private boolean needsBounds;
     private String putBack = "";
@@ -40,17 +41,20 @@ final class Session implements AutoCloseable {
      * Uses a connection.
      *
      * @param statements what it is told, in the words of its database
+     * @param boundedStatements those that can carry their own bounds, with them
      * @param ours whether the transaction is our own: the bounds of another one are not ours to set
      */
     Session(
             Connection connection,
             Dialect dialect,
             Map<SqlStatement, String> statements,
+            Map<SqlStatement, String> boundedStatements,
             SqlDatabase.Options options,
             boolean ours) {
         this.connection = connection;
         this.dialect = dialect;
         this.statements = statements;
+        this.boundedStatements = boundedStatements;
         this.options = options;
         this.needsBounds = ours;
     }
@@ -101,9 +105,9 @@ final class Session implements AutoCloseable {
     private String text(SqlStatement step) throws SQLException {
         String text = wording(step);
         if (needsBounds) {
-            Optional<String> bounded = dialect.bounded(step, text, options);
-            if (bounded.isPresent()) {
-                return bounded.get();
+            String bounded = boundedStatements.get(step);
+            if (bounded != null) {
+                return bounded;
             }
             putBack = dialect.bound(connection, options);
             needsBounds = false;

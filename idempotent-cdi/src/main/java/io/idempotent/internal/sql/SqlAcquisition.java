@@ -110,7 +110,9 @@ final class SqlAcquisition {
         }
         try {
             OptionalLong id = session.insert(
-                    SqlStatement.RESERVE,
+                    reservation.commitsAsync() && session.has(SqlStatement.RESERVE_ASYNC)
+                            ? SqlStatement.RESERVE_ASYNC
+                            : SqlStatement.RESERVE,
                     Columns.of(reservation, reservation.lease(), reservation.retention(), keptAtLeast()));
             wrote.compareAndSet(false, id.isPresent());
             return id;

@@ -5,6 +5,7 @@ package io.idempotent.internal.sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,6 +44,7 @@ public final class SqlDatabase {
     private final Dialect dialect;
     private final Map<SqlStatement, String> statements;
     private final Map<SqlStatement, String> statementsOfCallers;
+    private final Map<SqlStatement, String> boundedStatements = new EnumMap<>(SqlStatement.class);
     private final Options options;
     private final IntConsumer backoff;
     private final AtomicLong mostClaims = new AtomicLong();
@@ -69,6 +71,8 @@ public final class SqlDatabase {
         this.statementsOfCallers = dialect.statementsOfCallers();
         this.options = options;
         this.backoff = backoff;
+        statements.forEach((step, text) ->
+                dialect.bounded(step, text, options).ifPresent(bounded -> boundedStatements.put(step, bounded)));
     }
 
     /**
@@ -208,7 +212,7 @@ public final class SqlDatabase {
      */
     <T> T inCallers(SqlFunction<Session, T> work) throws SQLException {
         try (Connection connection = connectionOfCallers();
-                Session session = new Session(connection, dialect, statementsOfCallers, options, false)) {
+                Session session = new Session(connection, dialect, statementsOfCallers, Map.of(), options, false)) {
             if (registry.getTransactionStatus() != Status.STATUS_ACTIVE) {
                 throw new IllegalStateException("This thread is in no transaction that can still commit");
             }
@@ -311,9 +315,14 @@ public final class SqlDatabase {
 
     private <T> T onConnection(SqlFunction<Session, T> work) throws SQLException {
         try (Connection connection = source.getConnection();
-                Session session = new Session(connection, dialect, statements, options, true)) {
+                Session session = new Session(connection, dialect, statements, boundedStatements, options, true)) {
             return work.apply(session);
         }
+    }
+
+    /** Whether the database has a statement. */
+    boolean has(SqlStatement step) {
+        return !statements.getOrDefault(step, "").isEmpty();
     }
 
     Fault fault(Exception failure) {

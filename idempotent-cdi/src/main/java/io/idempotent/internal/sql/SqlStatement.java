@@ -31,6 +31,9 @@ enum SqlStatement {
                state, attempt, reserved_at, lease_until, expires_at)
             VALUES (?, ?, ?, ?, ?, ?, ?, 'P', 1, {now}, {now} + ?, GREATEST({now} + ?, ?))"""),
 
+    /** The same, and its transaction commits without waiting for the disk. Empty where a transaction cannot choose that. */
+    RESERVE_ASYNC(""),
+
     /**
      * Digest, tenant, operation, key, owner, fingerprint, recovery, state, result, retention. In the caller's transaction; waits
      * for no other one. Changes nothing, or fails, where there is a row or one that has yet to commit.

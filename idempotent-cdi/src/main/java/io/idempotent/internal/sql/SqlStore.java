@@ -142,6 +142,11 @@ public final class SqlStore implements IdempotencyStore {
         return new SqlRecords(database, inFront, reconciled, events);
     }
 
+    /** Whether the database takes notice of {@link Reservation#commitsAsync}. */
+    public boolean hasAsyncCommit() {
+        return database.has(SqlStatement.RESERVE_ASYNC);
+    }
+
     @Override
     public Acquisition acquire(Reservation reservation) {
         return new SqlAcquisition(database, reservation).run(readFirst);

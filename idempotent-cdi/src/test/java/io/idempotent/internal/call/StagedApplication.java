@@ -133,7 +133,8 @@ final class StagedApplication {
                         operation.outcomes(),
                         transaction,
                         operation.keys(),
-                        false),
+                        false,
+                        new AsyncCommit(false)),
                 call.digest(),
                 call.fingerprint(),
                 call.origin());
@@ -148,7 +149,8 @@ final class StagedApplication {
                         operation.outcomes(),
                         operation.transaction(),
                         operation.keys(),
-                        true),
+                        true,
+                        new AsyncCommit(false)),
                 call.digest(),
                 call.fingerprint(),
                 call.origin());

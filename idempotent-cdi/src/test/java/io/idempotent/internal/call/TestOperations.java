@@ -32,6 +32,7 @@ public final class TestOperations {
         said.put("name", name);
         Definition definition = Definition.ofProgram(
                 "a test", said, SettingsReader.read(setting -> Optional.empty()), new ArrayList<>());
-        return new Operation(definition, store, outcomes, transaction, KeyTemplate.none(), false);
+        return new Operation(
+                definition, store, outcomes, transaction, KeyTemplate.none(), false, new AsyncCommit(false));
     }
 }

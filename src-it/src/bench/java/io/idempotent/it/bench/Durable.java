@@ -22,6 +22,7 @@ import jakarta.transaction.TransactionSynchronizationRegistry;
 import io.agroal.api.AgroalDataSource;
 import io.agroal.api.configuration.supplier.AgroalDataSourceConfigurationSupplier;
 import io.agroal.narayana.NarayanaTransactionIntegration;
+import io.idempotent.Recovery;
 import io.idempotent.internal.settings.SchemaMode;
 import io.idempotent.internal.sql.ContainerTransactions;
 import io.idempotent.internal.sql.Schema;
@@ -195,6 +196,10 @@ final class Durable implements AutoCloseable {
     }
 
     static Reservation fresh() {
+        return fresh(false);
+    }
+
+    static Reservation fresh(boolean commitsAsync) {
         byte[] digest = ByteBuffer.allocate(Digest.LENGTH)
                 .putLong(ThreadLocalRandom.current().nextLong())
                 .putLong(DIGESTS.incrementAndGet())
@@ -205,7 +210,10 @@ final class Durable implements AutoCloseable {
                 Owner.fresh(),
                 Duration.ofSeconds(30),
                 Duration.ofDays(7),
-                new Reservation.Origin(Optional.empty(), "order", "0123456789-0123456789-0123456789-0123"));
+                new Reservation.Origin(Optional.empty(), "order", "0123456789-0123456789-0123456789-0123"),
+                Recovery.RETRY,
+                Optional.empty(),
+                commitsAsync);
     }
 
     @Override

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import io.idempotent.internal.background.DaemonThreads;
+import io.idempotent.internal.call.AsyncCommit;
 import io.idempotent.internal.call.Call;
 import io.idempotent.internal.call.Definition;
 import io.idempotent.internal.call.EventPublisher;
@@ -59,7 +60,8 @@ final class OpenAttempts implements AutoCloseable {
                 new OutcomeFormat("open", new JsonbResultCodec(), String.class, 1000, List.of()),
                 Transaction.Attribute.SUPPORTS,
                 KeyTemplate.none(),
-                false);
+                false,
+                new AsyncCommit(false));
     }
 
     void begin(int count) throws Exception {

@@ -30,6 +30,7 @@ final class Postgres {
                     .setPGStartupWait(PATIENCE)
                     .setServerConfig("max_connections", "400")
                     .setServerConfig("fsync", "off")
+                    .setServerConfig("synchronous_commit", "on")
                     .start();
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);

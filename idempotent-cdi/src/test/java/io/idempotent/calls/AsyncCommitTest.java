@@ -1,0 +1,225 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.calls;
+
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.transaction.Transactional;
+
+import io.idempotent.Idempotency;
+import io.idempotent.IdempotencyContext;
+import io.idempotent.IdempotencyException;
+import io.idempotent.Idempotent;
+import io.idempotent.IdempotentOperation;
+import io.idempotent.Reconciles;
+import io.idempotent.Recovery;
+import io.idempotent.Refusal;
+import io.idempotent.spi.DoubtfulAttempt;
+import io.idempotent.spi.Reconciler;
+import io.idempotent.spi.Verdict;
+import io.idempotent.testing.Application;
+import io.idempotent.testing.OtherThread;
+import io.idempotent.testing.TestDatabase;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.fail;
+
+/** Which commits wait for PostgreSQL's disk. A trigger notes the setting that each transaction commits with. */
+@Tag("databases")
+class AsyncCommitTest {
+    private static final String WAITS = "reservation on, completion on";
+    private static final String ASYNC = "reservation off, completion on";
+
+    private static Application application;
+
+    private final Till till = application.bean(Till.class);
+    private final IdempotencyContext context = application.bean(IdempotencyContext.class);
+    private final IdempotentOperation<Long> operation =
+            application.bean(Idempotency.class).operation(fresh(), Long.class).build();
+
+    @ApplicationScoped
+    public static class Till {
+        @Inject
+        Ledger ledger;
+
+        @Transactional
+        @Idempotent(key = "#{order}")
+        public long book(String order) throws Exception {
+            return ledger.add(order);
+        }
+
+        @Transactional
+        @Idempotent(name = "charge", key = "#{order}", recovery = Recovery.RECONCILE)
+        public long charge(String order) throws Exception {
+            return ledger.add(order);
+        }
+
+        @Idempotent(key = "#{order}", recovery = Recovery.RETRY)
+        public long mail(String order) throws Exception {
+            return ledger.add(order);
+        }
+    }
+
+    @ApplicationScoped
+    @Reconciles("charge")
+    public static class Charges implements Reconciler {
+        @Override
+        public Verdict reconcile(DoubtfulAttempt attempt) {
+            return Verdict.unknown("no test leaves a doubt");
+        }
+    }
+
+    @BeforeAll
+    static void start() {
+        application = Application.start(
+                TestDatabase.POSTGRESQL,
+                Map.of("idempotent.datasource", "default", "idempotent.lease", "PT1H"),
+                Till.class,
+                Charges.class,
+                Ledger.class);
+        application.execute(Ledger.table(TestDatabase.POSTGRESQL));
+        application.execute("""
+                CREATE TABLE commits (id SERIAL, step TEXT);
+                CREATE FUNCTION note() RETURNS TRIGGER LANGUAGE plpgsql AS $$ BEGIN
+                  INSERT INTO commits (step) VALUES (TG_NAME || ' ' || current_setting('synchronous_commit'));
+                  RETURN NULL;
+                END $$""");
+        note("reservation", "INSERT ON idempotency_reservation");
+        note("renewal", "INSERT OR UPDATE ON idempotency_lease");
+        note("completion", "UPDATE ON idempotency_reservation");
+    }
+
+    private static void note(String name, String event) {
+        application.execute("CREATE CONSTRAINT TRIGGER " + name + " AFTER " + event
+                + " INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION note()");
+    }
+
+    @AfterAll
+    static void stop() {
+        application.close();
+    }
+
+    private static String fresh() {
+        return UUID.randomUUID().toString();
+    }
+
+    private static String commits(Callable<?> call) throws Exception {
+        application.execute("DELETE FROM commits");
+        call.call();
+        return application.text("SELECT string_agg(step, ', ' ORDER BY id) FROM commits");
+    }
+
+    private String commitsAround(Callable<Long> business) throws Exception {
+        return commits(() -> operation.key(fresh()).call(business));
+    }
+
+    private long fence() {
+        return context.fence().orElseThrow();
+    }
+
+    /** Leaves what a crash of the database leaves of a reservation that was not on its disk. */
+    private static void lose(String order) throws Exception {
+        try (OtherThread other = new OtherThread()) {
+            other.does(
+                    () -> application.execute("DELETE FROM idempotency_reservation WHERE key_text = '" + order + "'"));
+        }
+    }
+
+    private static void assertRefused(Refusal why, Callable<?> call) {
+        assertThatExceptionOfType(IdempotencyException.class)
+                .isThrownBy(call::call)
+                .extracting(IdempotencyException::refusal)
+                .isEqualTo(why);
+    }
+
+    @Test
+    void afterTheFirstCall_onlyTheBusinessWaits() throws Exception {
+        assertThat(commits(() -> till.book(fresh()))).isEqualTo(WAITS);
+        assertThat(commits(() -> till.book(fresh()))).isEqualTo(ASYNC);
+    }
+
+    @Test
+    void whatARollbackDoesNotUndo_alwaysWaits() throws Exception {
+        for (int i = 0; i < 2; i++) {
+            assertThat(commits(() -> till.charge(fresh()))).isEqualTo(WAITS);
+            assertThat(commits(() -> till.mail(fresh()))).isEqualTo(WAITS);
+        }
+    }
+
+    @Test
+    void operationThatReadsFences_alwaysWaits() throws Exception {
+        assertThat(commitsAround(this::fence)).isEqualTo(WAITS);
+        assertThat(commitsAround(this::fence)).isEqualTo(WAITS);
+    }
+
+    @Test
+    void fenceThatALaterCallReads_isOnTheDiskFirst() throws Exception {
+        commitsAround(() -> 1L);
+
+        assertThat(commitsAround(() -> fence() + fence())).isEqualTo("reservation off, renewal on, completion on");
+        assertThat(commitsAround(() -> 1L)).isEqualTo(WAITS);
+    }
+
+    @Test
+    void fenceThatIsReadAfterTheCommit_isGiven() throws Exception {
+        commitsAround(() -> 1L);
+        IdempotencyContext[] captured = new IdempotencyContext[1];
+
+        assertThat(commitsAround(() -> {
+                    captured[0] = context.capture();
+                    return 1L;
+                }))
+                .isEqualTo(ASYNC);
+        assertThat(captured[0].fence()).isPresent();
+    }
+
+    @Test
+    void fenceOfALostReservation_isNotGiven() throws Exception {
+        commitsAround(() -> 1L);
+        String order = fresh();
+
+        assertRefused(
+                Refusal.LEASE_LOST,
+                () -> operation.key(order).call(() -> {
+                    lose(order);
+                    return fail("Got fence " + fence());
+                }));
+    }
+
+    @Test
+    void fenceThatTheDatabaseDoesNotConfirm_isNotGiven() throws Exception {
+        commitsAround(() -> 1L);
+        application.execute("ALTER TABLE idempotency_lease ADD CONSTRAINT refuses CHECK (FALSE) NOT VALID");
+        try {
+            assertRefused(Refusal.UNAVAILABLE, () -> commitsAround(this::fence));
+        } finally {
+            application.execute("ALTER TABLE idempotency_lease DROP CONSTRAINT refuses");
+        }
+    }
+
+    @Test
+    void businessOfALostReservation_rollsBack() throws Exception {
+        commitsAround(() -> 1L);
+        String order = fresh();
+        Ledger ledger = application.bean(Ledger.class);
+
+        assertRefused(
+                Refusal.LEASE_LOST,
+                () -> operation.key(order).call(() -> {
+                    lose(order);
+                    return ledger.add(order);
+                }));
+        operation.key(order).call(() -> ledger.add(order));
+
+        assertThat(ledger.rows(order)).isOne();
+    }
+}
