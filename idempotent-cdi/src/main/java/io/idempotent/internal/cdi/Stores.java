@@ -49,11 +49,9 @@ final class Stores {
         memory = settings.isInMemory() ? Optional.of(inMemory()) : Optional.empty();
         Optional<RedisBackend> backend = memory.isPresent() ? Optional.empty() : backend();
         redis = backend.map(this::watched);
-        // A caller that has the database does not wait for a Redis that hangs; any other has nothing else.
-        Optional<CircuitBreaker> inFront = redis.map(
-                breaker -> breaker.around(backend.orElseThrow().store().hurried()));
+
         database = settings.datasource().flatMap(this::sql);
-        durable = database.map(truth -> tiered(truth, inFront));
+        durable = database.map(truth -> backend.map(fast -> tiered(fast, truth)).orElseGet(truth::readingFirst));
         forgetful = memory.map(IdempotencyStore.class::cast)
                 .or(() -> server.bean(IdempotencyStore.class))
                 .or(this::redis);
@@ -108,15 +106,10 @@ final class Stores {
         return new MemoryStore(System::nanoTime);
     }
 
-    private IdempotencyStore tiered(SqlStore truth, Optional<CircuitBreaker> redis) {
-        return redis.<IdempotencyStore>map(fast -> new TieredStore(
-                        fast,
-                        truth.identity(),
-                        truth,
-                        truth.readingFirst(),
-                        settings.redis().retention(),
-                        System::nanoTime))
-                .orElseGet(truth::readingFirst);
+    private IdempotencyStore tiered(RedisBackend backend, SqlStore truth) {
+        CircuitBreaker fast = redis.orElseThrow().around(backend.store().inFrontOf(truth.identity()));
+        return new TieredStore(
+                fast, truth, truth.readingFirst(), settings.redis().retention(), System::nanoTime);
     }
 
     private Optional<SqlStore> sql(String datasource) {

@@ -11,7 +11,6 @@ import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Fingerprint;
 import io.idempotent.spi.Hold;
-import io.idempotent.spi.Owner;
 import io.idempotent.spi.Transition;
 
 /**
@@ -45,15 +44,11 @@ final class PackedRecord {
 
     private PackedRecord() {}
 
-    static byte[] inProgress(Fingerprint fingerprint, Owner owner) {
-        return begun(IN_PROGRESS_VERSION, IN_PROGRESS, fingerprint, OWNER_LENGTH)
-                .putLong(owner.id().getMostSignificantBits())
-                .putLong(owner.id().getLeastSignificantBits())
-                .array();
-    }
-
     static byte[] inProgress(Hold hold) {
-        return inProgress(hold.fingerprint(), hold.owner());
+        return begun(IN_PROGRESS_VERSION, IN_PROGRESS, hold.fingerprint(), OWNER_LENGTH)
+                .putLong(hold.owner().id().getMostSignificantBits())
+                .putLong(hold.owner().id().getLeastSignificantBits())
+                .array();
     }
 
     static byte[] succeeded(Hold hold, Bytes outcome) {

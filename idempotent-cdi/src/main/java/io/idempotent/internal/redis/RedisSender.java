@@ -10,7 +10,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 
 import io.idempotent.internal.redis.Scripts.Step;
 import io.netty.util.concurrent.FastThreadLocal;
@@ -36,14 +36,14 @@ final class RedisSender implements AutoCloseable {
     private static final int MOST_REPEATS = 10;
 
     private final RScript scripts;
-    private final Function<RedisClient, SharedConnection> opening;
+    private final BiFunction<RedisClient, String, SharedConnection> opening;
     private final Map<RedisClient, SharedConnection> connections = new ConcurrentHashMap<>();
     private volatile @Nullable ConnectionManager nodes;
 
     /** Set by the first answer: only Redisson's own way connects the client. */
     private volatile boolean isConnected;
 
-    RedisSender(RedissonClient client, Function<RedisClient, SharedConnection> opening) {
+    RedisSender(RedissonClient client, BiFunction<RedisClient, String, SharedConnection> opening) {
         this.scripts = client.getScript(ByteArrayCodec.INSTANCE);
         this.opening = opening;
         this.nodes = nodes(client);
@@ -131,7 +131,7 @@ final class RedisSender implements AutoCloseable {
                         RScript.Mode.READ_WRITE,
                         step.script().text(),
                         RScript.ReturnType.VALUE,
-                        step.keys(),
+                        List.copyOf(step.names()),
                         step.arguments().toArray())
                 .toCompletableFuture();
     }
@@ -142,9 +142,9 @@ final class RedisSender implements AutoCloseable {
             return null;
         }
         try {
-            MasterSlaveEntry entry =
-                    manager.getWriteEntry(manager.calcSlot(step.names().get(0)));
-            return entry == null ? null : connection(entry.getClient());
+            String name = step.names().get(0);
+            MasterSlaveEntry entry = manager.getWriteEntry(manager.calcSlot(name));
+            return entry == null ? null : connection(entry.getClient(), name);
         } catch (LinkageError other) {
             nodes = null;
             debug("Callers share no connection to Redis", other);
@@ -152,7 +152,7 @@ final class RedisSender implements AutoCloseable {
         }
     }
 
-    private SharedConnection connection(RedisClient node) {
+    private SharedConnection connection(RedisClient node, String name) {
         SharedConnection present = connections.get(node);
         if (present != null && !present.isToBeReplaced()) {
             return present;
@@ -165,7 +165,7 @@ final class RedisSender implements AutoCloseable {
             if (latest != null) {
                 latest.end();
             }
-            return opening.apply(node);
+            return opening.apply(node, name);
         });
     }
 

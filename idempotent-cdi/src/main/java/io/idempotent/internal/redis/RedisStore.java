@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -16,6 +17,7 @@ import io.idempotent.internal.redis.Scripts.Step;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Completion;
+import io.idempotent.spi.Digest;
 import io.idempotent.spi.Hold;
 import io.idempotent.spi.IdempotencyStore;
 import io.idempotent.spi.Renewal;
@@ -26,7 +28,7 @@ import org.redisson.api.RedissonClient;
 import org.redisson.client.RedisClient;
 
 /**
- * Records in Redis, one packed string each; every step is one script in one round trip. Redis may forget: nothing here
+ * Records in Redis, one packed string each; every step is one round trip. Redis may forget: nothing here
  * survives the loss of its data, and there is no fence. Thread-safe.
  *
  * <p>The client that it is given is never shut down here. It may go on trying after its caller has given up: a step can
@@ -51,14 +53,14 @@ public final class RedisStore implements IdempotencyStore, AutoCloseable {
      * @throws IllegalArgumentException if the prefix has other characters
      */
     public RedisStore(RedissonClient client, String keyPrefix, Duration patience) {
-        this(client, Scripts.load(keyPrefix), patience, node -> SharedConnection.to(node, patience));
+        this(client, Scripts.load(keyPrefix), patience, (node, name) -> SharedConnection.to(node, name, patience));
     }
 
     RedisStore(
             RedissonClient client,
             Scripts scripts,
             Duration patience,
-            Function<RedisClient, SharedConnection> opening) {
+            BiFunction<RedisClient, String, SharedConnection> opening) {
         this(
                 new RedisSender(client, opening),
                 scripts,
@@ -75,19 +77,24 @@ public final class RedisStore implements IdempotencyStore, AutoCloseable {
     }
 
     /**
-     * The same records for callers that can do without Redis, and so wait for it for 0.4 s at most.
+     * The records of one database. Their callers can do without Redis, and so wait for it for 0.4 s at most.
      *
+     * @param identity tells the database from others that share this Redis
      * @return a store that lives as long as this one
      */
-    public RedisStore hurried() {
-        return new RedisStore(sender, scripts, renewedTogether, patience.compareTo(HURRY) < 0 ? patience : HURRY);
+    public RedisStore inFrontOf(Digest identity) {
+        return new RedisStore(
+                sender,
+                scripts.ofDatabase(identity),
+                renewedTogether,
+                patience.compareTo(HURRY) < 0 ? patience : HURRY);
     }
 
     @Override
     public Acquisition acquire(Reservation reservation) {
         Hold hold =
                 new Hold(reservation.digest(), reservation.fingerprint(), reservation.owner(), OptionalLong.empty());
-        Step step = scripts.acquire(reservation);
+        Step step = scripts.acquire(hold, reservation.lease());
         return take(
                 step,
                 answer -> PackedRecord.acquisition(answer, step.arguments().get(0), hold),

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.handler.codec.CorruptedFrameException;
 import org.jspecify.annotations.Nullable;
 
@@ -25,10 +26,15 @@ final class Resp {
 
     private Resp() {}
 
-    static void write(ByteBuf out, byte[]... command) {
+    /** Writes a command whose words are bytes, or texts in ASCII. */
+    static void write(ByteBuf out, Object... command) {
         begin(out, command.length);
-        for (byte[] word : command) {
-            word(out, word);
+        for (Object word : command) {
+            if (word instanceof byte[] bytes) {
+                word(out, bytes);
+            } else {
+                word(out, (String) word);
+            }
         }
     }
 
@@ -40,6 +46,12 @@ final class Resp {
     static void word(ByteBuf out, byte[] word) {
         length(out, '$', word.length);
         end(out.writeBytes(word));
+    }
+
+    static void word(ByteBuf out, String ascii) {
+        length(out, '$', ascii.length());
+        ByteBufUtil.writeAscii(out, ascii);
+        end(out);
     }
 
     private static void length(ByteBuf out, char type, int length) {

@@ -14,14 +14,18 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReferenceArray;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Digest;
 import io.idempotent.spi.Hold;
 import io.idempotent.spi.Renewal;
-import io.idempotent.spi.Reservation;
 import io.netty.buffer.ByteBuf;
 import org.jspecify.annotations.Nullable;
 
@@ -30,16 +34,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A record's name is a fixed prefix and 24 bytes of the digest in 32 letters, digits, hyphens and underscores
  * (base64url), so that no client chooses a name or a cluster slot. That is as short as the whole digest in raw bytes, which
- * may be braces and cannot be typed; two digests that agree in 192 bits are not to be found.
- *
- * @param prefix what the name of every record begins with
- * @param acquire reserves
- * @param complete stores an outcome
- * @param amend stores another outcome of a success
- * @param release frees
- * @param renew prolongs leases
+ * may be braces and cannot be typed; two digests that agree in 192 bits are not to be found. Thread-safe.
  */
-record Scripts(String prefix, Script acquire, Script complete, Script amend, Script release, Script renew) {
+final class Scripts {
     /** No braces, which would put all records into one cluster slot, and nothing that a pattern gives a meaning to. */
     private static final Pattern ALLOWED = Pattern.compile("[A-Za-z0-9:._-]{1,64}");
 
@@ -49,8 +46,55 @@ record Scripts(String prefix, Script acquire, Script complete, Script amend, Scr
     /** Redis adds a TTL to its clock and refuses what overflows; nothing real lasts longer than this. */
     private static final Duration LONGEST = Duration.ofDays(36_500);
 
-    Scripts {
+    private static final Digest NO_IDENTITY = new Digest(Bytes.of(new byte[Digest.LENGTH]));
+    private static final int RECENT_NAMES = 1024;
+
+    private final String prefix;
+    private final Digest identity;
+    private final Map<String, Script> scripts;
+
+    /** The steps of a call share one name. A call whose name another one has displaced encodes it again. */
+    private final AtomicReferenceArray<Map.Entry<Digest, String>> recentNames =
+            new AtomicReferenceArray<>(RECENT_NAMES);
+
+    /**
+     * The scripts for records under a prefix.
+     *
+     * @param source gives the text of a script by its name
+     */
+    Scripts(String prefix, UnaryOperator<String> source) {
+        this(
+                prefix,
+                NO_IDENTITY,
+                Stream.of("acquire", "complete", "amend", "release", "renew")
+                        .collect(Collectors.toUnmodifiableMap(name -> name, name -> Script.of(source.apply(name)))));
+    }
+
+    private Scripts(String prefix, Digest identity, Map<String, Script> scripts) {
         requirePrefix(prefix);
+        this.prefix = prefix;
+        this.identity = identity;
+        this.scripts = scripts;
+    }
+
+    static Scripts load(String prefix) {
+        return new Scripts(prefix, Scripts::read);
+    }
+
+    static String read(String name) {
+        try (InputStream text = Scripts.class.getResourceAsStream(name + ".lua")) {
+            return new String(Objects.requireNonNull(text, name).readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
+    }
+
+    /**
+     * The same for the records of a database, whose identity is a part of each name. Two databases give one name to two keys only
+     * where the digests differ by exactly what the identities differ by. That is as unlikely as two equal digests.
+     */
+    Scripts ofDatabase(Digest database) {
+        return new Scripts(prefix, database, scripts);
     }
 
     static void requirePrefix(String prefix) {
@@ -66,70 +110,59 @@ record Scripts(String prefix, Script acquire, Script complete, Script amend, Scr
      * @param text the script itself
      * @param sha1 what Redis calls it, in hexadecimal
      */
-    @SuppressWarnings("ArrayRecordComponent") // sent as it is, compared by nothing
-    record Script(String text, byte[] sha1) {
+    record Script(String text, String sha1) {
         static Script of(String text) {
             try {
                 byte[] digest = MessageDigest.getInstance("SHA-1").digest(text.getBytes(StandardCharsets.UTF_8));
-                return new Script(text, ascii(HexFormat.of().formatHex(digest)));
+                return new Script(text, HexFormat.of().formatHex(digest));
             } catch (NoSuchAlgorithmException missing) {
                 throw new IllegalStateException(missing);
-            }
-        }
-
-        private static Script read(String name) {
-            try (InputStream text = Scripts.class.getResourceAsStream(name + ".lua")) {
-                return of(new String(Objects.requireNonNull(text, name).readAllBytes(), StandardCharsets.UTF_8));
-            } catch (IOException failure) {
-                throw new UncheckedIOException(failure);
             }
         }
     }
 
     /**
-     * One step of the protocol as Redis gets it. What lets an attempt go on names its owner, so that an answer to another
-     * attempt's step is never taken for a yes.
+     * One step of the protocol as Redis gets it. A script's yes names the owner, so that it is never taken for another
+     * attempt's.
      *
      * @param script what it does
      * @param isReservation whether the record is written only where there is none, for which plain commands do, too
      * @param names the records that it looks at; in a cluster all of one slot
      * @param arguments what the script takes: for each record first the record as its attempt holds it
      */
-    record Step(Script script, boolean isReservation, List<byte[]> names, List<byte[]> arguments) {
-        private static final byte[] EVALSHA = ascii("EVALSHA");
-        private static final byte[] SET = ascii("SET");
-        private static final byte[] NX = ascii("NX");
-        private static final byte[] PX = ascii("PX");
-        private static final byte[] GET = ascii("GET");
-        private static final byte[] PTTL = ascii("PTTL");
+    record Step(Script script, boolean isReservation, List<String> names, List<byte[]> arguments) {
 
-        /** The names as Redisson takes them. */
-        List<Object> keys() {
-            List<Object> keys = new ArrayList<>(names.size());
-            names.forEach(name -> keys.add(new String(name, StandardCharsets.US_ASCII)));
-            return keys;
-        }
-
-        /** Writes the script by its name, or plain commands that do the same and cost Redis half. */
-        void write(ByteBuf out) {
+        /**
+         * Writes the script by its name, or plain commands that do the same and cost Redis half.
+         *
+         * @param hasSetGet whether the node has {@code SET … NX GET}
+         */
+        void write(ByteBuf out, boolean hasSetGet) {
             if (isReservation) {
-                byte[] name = names.get(0);
-                Resp.write(out, SET, name, arguments.get(0), NX, PX, arguments.get(1));
-                Resp.write(out, GET, name);
-                Resp.write(out, PTTL, name);
+                String name = names.get(0);
+                if (hasSetGet) {
+                    Resp.write(out, "SET", name, arguments.get(0), "NX", "GET", "PX", arguments.get(1));
+                } else {
+                    Resp.write(out, "SET", name, arguments.get(0), "NX", "PX", arguments.get(1));
+                    Resp.write(out, "GET", name);
+                }
+                Resp.write(out, "PTTL", name);
                 return;
             }
             Resp.begin(out, 3 + names.size() + arguments.size());
-            Resp.word(out, EVALSHA);
+            Resp.word(out, "EVALSHA");
             Resp.word(out, script.sha1());
-            Resp.word(out, ascii(Integer.toString(names.size())));
+            Resp.word(out, Integer.toString(names.size()));
             names.forEach(name -> Resp.word(out, name));
             arguments.forEach(argument -> Resp.word(out, argument));
         }
 
         /** How many answers there are to what it writes. */
-        int answers() {
-            return isReservation ? 3 : 1;
+        int answers(boolean hasSetGet) {
+            if (!isReservation) {
+                return 1;
+            }
+            return hasSetGet ? 2 : 3;
         }
 
         /**
@@ -140,8 +173,9 @@ record Scripts(String prefix, Script acquire, Script complete, Script amend, Scr
          * @throws IllegalStateException if they are not answers to this step
          */
         @Nullable
-        List<?> combined(List<@Nullable Object> all, int first) {
-            for (int i = first; i < first + answers(); i++) {
+        List<?> combined(List<@Nullable Object> all, int first, boolean hasSetGet) {
+            int end = first + answers(hasSetGet);
+            for (int i = first; i < end; i++) {
                 if (all.get(i) == Resp.ERROR) {
                     return null;
                 }
@@ -149,9 +183,10 @@ record Scripts(String prefix, Script acquire, Script complete, Script amend, Scr
             if (!isReservation) {
                 return checked(all.get(first));
             }
-            // Whether SET wrote does not matter: GET tells whose record is there.
-            Object record = all.get(first + 1);
-            Object remaining = all.get(first + 2);
+            // GET tells whose record is there. As a part of SET it tells the former one, and none where SET wrote.
+            Object found = all.get(end - 2);
+            Object record = found == null && hasSetGet ? arguments.get(0) : found;
+            Object remaining = all.get(end - 1);
             boolean isGone = record == null || Long.valueOf(-2).equals(remaining);
             return isGone ? null : checked(Arrays.asList(record, remaining));
         }
@@ -182,70 +217,66 @@ record Scripts(String prefix, Script acquire, Script complete, Script amend, Scr
         }
     }
 
-    static Scripts load(String prefix) {
-        return new Scripts(
-                prefix,
-                Script.read("acquire"),
-                Script.read("complete"),
-                Script.read("amend"),
-                Script.read("release"),
-                Script.read("renew"));
-    }
-
     static byte[] ascii(String text) {
         return text.getBytes(StandardCharsets.US_ASCII);
     }
 
-    byte[] name(Digest digest) {
-        byte[] encoded = ENCODER.encode(digest.value().toArray(0, DIGEST_BYTES));
-        byte[] name = Arrays.copyOf(ascii(prefix), prefix.length() + encoded.length);
-        System.arraycopy(encoded, 0, name, prefix.length(), encoded.length);
+    String name(Digest digest) {
+        int slot = Math.floorMod(
+                (digest.value().byteAt(0) << Byte.SIZE) ^ digest.value().byteAt(1), RECENT_NAMES);
+        Map.Entry<Digest, String> recent = recentNames.get(slot);
+        if (recent != null && recent.getKey().equals(digest)) {
+            return recent.getValue();
+        }
+        byte[] bytes = digest.value().toArray(0, DIGEST_BYTES);
+        for (int i = 0; i < bytes.length; i++) {
+            bytes[i] ^= identity.value().byteAt(i);
+        }
+        String name = prefix + ENCODER.encodeToString(bytes);
+        recentNames.lazySet(slot, Map.entry(digest, name));
         return name;
     }
 
-    Step acquire(Reservation reservation) {
+    private Script script(String name) {
+        return Objects.requireNonNull(scripts.get(name));
+    }
+
+    Step acquire(Hold hold, Duration lease) {
         return new Step(
-                acquire,
+                script("acquire"),
                 true,
-                List.of(name(reservation.digest())),
-                List.of(
-                        PackedRecord.inProgress(reservation.fingerprint(), reservation.owner()),
-                        millis(reservation.lease())));
+                List.of(name(hold.digest())),
+                List.of(PackedRecord.inProgress(hold), millis(lease)));
     }
 
     Step complete(Hold hold, Bytes outcome, Duration retention) {
-        return new Step(
-                complete,
-                false,
-                List.of(name(hold.digest())),
+        return transition(
+                "complete",
+                hold,
                 List.of(PackedRecord.inProgress(hold), PackedRecord.succeeded(hold, outcome), millis(retention)));
     }
 
     Step amend(Hold hold, Bytes outcome) {
-        return new Step(
-                amend,
-                false,
-                List.of(name(hold.digest())),
-                List.of(PackedRecord.inProgress(hold), PackedRecord.succeeded(hold, outcome)));
+        return transition("amend", hold, List.of(PackedRecord.inProgress(hold), PackedRecord.succeeded(hold, outcome)));
     }
 
     Step release(Hold hold) {
-        return new Step(
-                release,
-                false,
-                List.of(name(hold.digest())),
-                List.of(PackedRecord.inProgress(hold), PackedRecord.succeededHead(hold)));
+        return transition("release", hold, List.of(PackedRecord.inProgress(hold), PackedRecord.succeededHead(hold)));
+    }
+
+    private Step transition(String script, Hold hold, List<byte[]> arguments) {
+        return new Step(script(script), false, List.of(name(hold.digest())), arguments);
     }
 
     Step renew(List<Renewal> renewals) {
-        List<byte[]> names = new ArrayList<>(renewals.size());
+        List<String> names = new ArrayList<>(renewals.size());
         List<byte[]> arguments = new ArrayList<>(2 * renewals.size());
         for (Renewal renewal : renewals) {
             names.add(name(renewal.hold().digest()));
             arguments.add(PackedRecord.inProgress(renewal.hold()));
             arguments.add(millis(renewal.lease()));
         }
-        return new Step(renew, false, names, arguments);
+        return new Step(script("renew"), false, names, arguments);
     }
 
     /** Whole milliseconds, at least one: a TTL of nothing would be refused. */

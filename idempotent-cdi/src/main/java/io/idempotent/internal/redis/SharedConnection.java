@@ -55,7 +55,7 @@ class SharedConnection extends ByteToMessageDecoder {
     private static final Duration LONGEST_LOOK = Duration.ofMillis(100);
     private static final Duration RETRY = Duration.ofSeconds(1);
 
-    private static final byte[] PING = Scripts.ascii("PING");
+    private static final byte[] PROBE = Scripts.ascii("probe");
 
     final Queue<Flush> underWay = new ConcurrentLinkedQueue<>();
     private final Queue<PendingStep> unsent = new ConcurrentLinkedQueue<>();
@@ -72,6 +72,7 @@ class SharedConnection extends ByteToMessageDecoder {
     private final Runnable flush = this::flush;
     private volatile @Nullable Channel channel;
     private volatile boolean isGreeted;
+    private volatile boolean hasSetGet;
     private volatile boolean isOver;
 
     /**
@@ -87,25 +88,30 @@ class SharedConnection extends ByteToMessageDecoder {
     }
 
     /** A connection that will be open soon, or over. Its callers look a few times within their patience. */
-    static SharedConnection to(RedisClient node, Duration patience) {
+    static SharedConnection to(RedisClient node, String name, Duration patience) {
         Duration look = patience.dividedBy(LOOKS_OF_A_CALLER);
-        return new SharedConnection(look.compareTo(LONGEST_LOOK) < 0 ? look : LONGEST_LOOK, RETRY).connected(node);
+        return new SharedConnection(look.compareTo(LONGEST_LOOK) < 0 ? look : LONGEST_LOOK, RETRY)
+                .connected(node, name);
     }
 
-    /** Connects on a thread of Redisson's, since Netty leaves classes of the application with the thread that connects. */
-    final SharedConnection connected(RedisClient node) {
+    /**
+     * Connects on a thread of Redisson's, since Netty leaves classes of the application with the thread that connects.
+     *
+     * @param name that of any record which belongs to the node
+     */
+    final SharedConnection connected(RedisClient node, String name) {
         try {
-            node.getConfig().getGroup().execute(() -> connect(node));
+            node.getConfig().getGroup().execute(() -> connect(node, name));
         } catch (RejectedExecutionException stopped) {
             end();
         }
         return this;
     }
 
-    private void connect(RedisClient node) {
+    private void connect(RedisClient node, String name) {
         CompletionStage<?> unused = node.connectAsync().whenComplete((made, failure) -> {
             if (failure == null) {
-                take(made.getChannel());
+                take(made.getChannel(), name);
             } else {
                 end();
             }
@@ -113,23 +119,36 @@ class SharedConnection extends ByteToMessageDecoder {
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // nothing is left to do when it is closed
-    private void take(Channel made) {
+    private void take(Channel made, String name) {
         channel = made;
         if (isOver) {
             made.close();
         } else {
-            made.eventLoop().execute(() -> greet(made));
+            made.eventLoop().execute(() -> greet(made, name));
         }
     }
 
     /** The answers to whatever the former handlers have sent come before the one to the greeting. */
-    private void greet(Channel made) {
+    private void greet(Channel made, String name) {
         List<ChannelHandler> former = List.copyOf(made.pipeline().toMap().values());
         made.pipeline().addLast(this);
         former.stream().filter(handler -> !(handler instanceof SslHandler)).forEach(made.pipeline()::remove);
         ByteBuf out = made.alloc().buffer();
-        Resp.write(out, PING, greeting);
+        probeSetGet(out, name);
+        Resp.write(out, "PING", greeting);
         made.writeAndFlush(out).addListener(ChannelFutureListener.CLOSE_ON_FAILURE);
+    }
+
+    /**
+     * Lets the node show that {@code SET … NX GET} tells the record which is there. Redis 6.2 refuses the command. A server that
+     * answered nothing would let every duplicate run.
+     */
+    private static void probeSetGet(ByteBuf out, String name) {
+        // The same prefix for access rules, and the same slot of a cluster.
+        String key = name + ":probe:{" + name + "}";
+        Resp.write(out, "SET", key, PROBE, "PX", "1000");
+        Resp.write(out, "SET", key, "", "NX", "GET", "PX", "1000");
+        Resp.write(out, "DEL", key);
     }
 
     /** Whether it is time to open another one: this one is over or does not get open, and was not begun just now. */
@@ -175,15 +194,17 @@ class SharedConnection extends ByteToMessageDecoder {
     static final class Flush {
         private final List<PendingStep> steps;
         private final byte[] number;
+        private final boolean hasSetGet;
         private final int questions;
         private final List<@Nullable Object> answers;
 
-        Flush(List<PendingStep> steps, long number) {
+        Flush(List<PendingStep> steps, long number, boolean hasSetGet) {
+            this.hasSetGet = hasSetGet;
             this.steps = steps;
             this.number = Scripts.ascii(Long.toString(number));
             int sum = 0;
             for (PendingStep waiting : steps) {
-                sum += waiting.step.answers();
+                sum += waiting.step.answers(hasSetGet);
             }
             this.questions = sum;
             this.answers = new ArrayList<>(sum + 1);
@@ -191,9 +212,9 @@ class SharedConnection extends ByteToMessageDecoder {
 
         void write(ByteBuf out) {
             for (PendingStep waiting : steps) {
-                waiting.step.write(out);
+                waiting.step.write(out, hasSetGet);
             }
-            Resp.write(out, PING, number);
+            Resp.write(out, "PING", number);
         }
 
         boolean isWhole() {
@@ -208,8 +229,8 @@ class SharedConnection extends ByteToMessageDecoder {
             List<@Nullable List<?>> results = new ArrayList<>(steps.size());
             int from = 0;
             for (PendingStep waiting : steps) {
-                results.add(waiting.step.combined(answers, from));
-                from += waiting.step.answers();
+                results.add(waiting.step.combined(answers, from, hasSetGet));
+                from += waiting.step.answers(hasSetGet);
             }
             for (int i = 0; i < results.size(); i++) {
                 steps.get(i).complete(results.get(i));
@@ -258,7 +279,7 @@ class SharedConnection extends ByteToMessageDecoder {
         isFlushComing.set(false);
         Channel open = channel;
         while (open != null && !isOver && !unsent.isEmpty()) {
-            Flush next = new Flush(first(unsent), flushes.incrementAndGet());
+            Flush next = new Flush(first(unsent), flushes.incrementAndGet(), hasSetGet);
             underWay.add(next);
             for (int i = 0; i < next.steps.size(); i++) {
                 unsent.remove();
@@ -298,8 +319,11 @@ class SharedConnection extends ByteToMessageDecoder {
         }
         if (isGreeted) {
             answered(answer);
-        } else {
-            isGreeted = answer instanceof byte[] text && Arrays.equals(text, greeting);
+        } else if (answer instanceof byte[] text) {
+            if (Arrays.equals(text, PROBE)) {
+                hasSetGet = true;
+            }
+            isGreeted = Arrays.equals(text, greeting);
         }
     }
 

@@ -292,7 +292,9 @@ public final class OutcomeFormat {
 
     /** How a call ended that is recorded like this. */
     public Outcome ending(Completion completion) {
-        return completion.outcome().map(OutcomeKind::of).map(OutcomeKind::event).orElse(Outcome.EXECUTED);
+        return completion.outcome().isPresent()
+                ? OutcomeKind.of(completion.outcome().get()).event()
+                : Outcome.EXECUTED;
     }
 
     /** The outcome of a success whose result cannot be given again. */

@@ -13,7 +13,6 @@ import java.util.function.LongSupplier;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Completion;
-import io.idempotent.spi.Digest;
 import io.idempotent.spi.Doubt;
 import io.idempotent.spi.Hold;
 import io.idempotent.spi.IdempotencyStore;
@@ -32,7 +31,7 @@ public final class TieredStore implements IdempotencyStore {
     private static final int MOST_REMEMBERED = 10_000;
 
     private final CircuitBreaker fast;
-    private final Digest identity;
+
     private final IdempotencyStore truth;
     private final IdempotencyStore truthAlone;
     private final Duration fastRetention;
@@ -43,7 +42,6 @@ public final class TieredStore implements IdempotencyStore {
      * Two stores as one.
      *
      * @param fast may forget, and is left alone while there is a doubt whether it answers
-     * @param identity of the truth, which is a part of each name in the fast store: others may have their records there
      * @param truth decides
      * @param truthAlone the same truth, asked where the fast store gives no answer: it must stand many duplicates
      * @param fastRetention how long the fast store keeps an outcome at most
@@ -51,13 +49,12 @@ public final class TieredStore implements IdempotencyStore {
      */
     public TieredStore(
             CircuitBreaker fast,
-            Digest identity,
             IdempotencyStore truth,
             IdempotencyStore truthAlone,
             Duration fastRetention,
             LongSupplier ticker) {
         this.fast = fast;
-        this.identity = identity;
+
         this.truth = truth;
         this.truthAlone = truthAlone;
         this.fastRetention = fastRetention;
@@ -94,13 +91,13 @@ public final class TieredStore implements IdempotencyStore {
 
     @Override
     public void rolledBack(Hold hold) {
-        releaseInFront(fastHold(hold));
+        releaseInFront(hold);
     }
 
     /** Only the truth keeps doubts: in the fast store the record just ends with its lease. */
-    private Reservation forgettable(Reservation reservation) {
+    private static Reservation forgettable(Reservation reservation) {
         return new Reservation(
-                inFront(reservation.digest()),
+                reservation.digest(),
                 reservation.fingerprint(),
                 reservation.owner(),
                 reservation.lease(),
@@ -143,25 +140,8 @@ public final class TieredStore implements IdempotencyStore {
         return Completion.keep(done.outcome(), shorter(done.remainingRetention()), Optional.empty());
     }
 
-    private Hold fastHold(Reservation reservation) {
-        return new Hold(
-                inFront(reservation.digest()), reservation.fingerprint(), reservation.owner(), OptionalLong.empty());
-    }
-
-    private Hold fastHold(Hold hold) {
-        return new Hold(inFront(hold.digest()), hold.fingerprint(), hold.owner(), OptionalLong.empty());
-    }
-
-    /**
-     * The name of a record in the fast store. Two databases give one name to two keys only where two digests differ by
-     * exactly what their identities differ by, which is as unlikely as two equal digests.
-     */
-    private Digest inFront(Digest digest) {
-        byte[] name = digest.value().toArray();
-        for (int i = 0; i < name.length; i++) {
-            name[i] ^= identity.value().byteAt(i);
-        }
-        return new Digest(Bytes.of(name));
+    private static Hold fastHold(Reservation reservation) {
+        return new Hold(reservation.digest(), reservation.fingerprint(), reservation.owner(), OptionalLong.empty());
     }
 
     /** Half of what is left in the truth: however late this is carried out, it does not outlive the true record. */
@@ -178,9 +158,7 @@ public final class TieredStore implements IdempotencyStore {
     @Override
     public void renewed(List<Renewal> confirmed) {
         if (fast.isClosed()) {
-            fast.renew(confirmed.stream()
-                    .map(renewal -> new Renewal(fastHold(renewal.hold()), renewal.lease()))
-                    .toList());
+            fast.renew(confirmed);
         }
     }
 
@@ -198,7 +176,7 @@ public final class TieredStore implements IdempotencyStore {
     public Transition amendApart(Hold hold, Bytes outcome) {
         Transition answer = truth.amendApart(hold, outcome);
         if (answer == Transition.APPLIED && fast.isClosed()) {
-            fast.amendApart(fastHold(hold), outcome);
+            fast.amendApart(hold, outcome);
         }
         return answer;
     }
@@ -211,7 +189,7 @@ public final class TieredStore implements IdempotencyStore {
     @Override
     public boolean committed(Hold hold, Completion completion) {
         truth.committed(hold, completion);
-        return completeInFront(fastHold(hold), capped(completion));
+        return completeInFront(hold, capped(completion));
     }
 
     private Completion capped(Completion completion) {
@@ -231,7 +209,7 @@ public final class TieredStore implements IdempotencyStore {
 
     private Transition freedInFront(Hold hold, Transition answer) {
         if (answer == Transition.APPLIED || answer == Transition.NOT_OWNER) {
-            releaseInFront(fastHold(hold));
+            releaseInFront(hold);
         }
         return answer;
     }

@@ -7,7 +7,7 @@
 -- Answers {record, remaining}: what the key holds now, and the milliseconds until it ends. It is ARGV[1] for the owner, now
 -- and whenever it asks again; a second run does not prolong the lease, which the caller counts from before the first one.
 --
--- SET with NX, GET and PTTL, one after the other, answer the same and cost Redis half. This script is for what they leave open.
+-- Plain commands answer the same and cost Redis half. This script is for what they leave open.
 local present = redis.call('GET', KEYS[1])
 if not present then
   redis.call('SET', KEYS[1], ARGV[1], 'PX', ARGV[2])

@@ -30,18 +30,16 @@ class BrokenScriptsTest {
 
     private static final class Contract extends RedisStoreContract {
         Contract(RedissonClient client, Scripts scripts) {
-            super(REDIS, new RedisStore(client, scripts, PATIENCE, byScriptsAlone -> null));
+            super(REDIS, new RedisStore(client, scripts, PATIENCE, (node, name) -> null)); // by scripts alone
         }
     }
 
     /** A script without one condition; fails if the condition is not there to be taken away. */
-    private static Scripts.Script without(Scripts.Script script, String condition, String instead) {
-        assertThat(script.text()).contains(condition);
-        return Scripts.Script.of(script.text().replace(condition, instead));
-    }
-
-    private static Scripts acquiring(Scripts.Script acquire) {
-        return new Scripts(GOOD.prefix(), acquire, GOOD.complete(), GOOD.amend(), GOOD.release(), GOOD.renew());
+    private static Scripts without(String script, String condition, String instead) {
+        assertThat(Scripts.read(script)).contains(condition);
+        return new Scripts(
+                RedisStoreContract.PREFIX,
+                name -> name.equals(script) ? Scripts.read(name).replace(condition, instead) : Scripts.read(name));
     }
 
     @Test
@@ -63,27 +61,21 @@ class BrokenScriptsTest {
 
     @Test
     void acquireThatWritesOverOthers_isCaught() {
-        Scripts broken = acquiring(without(GOOD.acquire(), "if not present then", "if true then"));
+        Scripts broken = without("acquire", "if not present then", "if true then");
 
         ContractRun.assertCaught(new Contract(CLIENT.client(), broken), "held_isInProgressForOthers");
     }
 
     @Test
     void acquireThatMeetsItself_isCaughtByALostReplyAlone() {
-        Scripts broken = acquiring(without(GOOD.acquire(), "return {present", "return {'x' .. present"));
+        Scripts broken = without("acquire", "return {present", "return {'x' .. present");
 
         ContractRun.assertCaught(new Contract(LOSSY.client(), broken), "absent_isAcquired");
     }
 
     @Test
     void completeThatAsksForNoOwner_isCaught() {
-        Scripts broken = new Scripts(
-                GOOD.prefix(),
-                GOOD.acquire(),
-                without(GOOD.complete(), "if not present or present == ARGV[1] then", "if true then"),
-                GOOD.amend(),
-                GOOD.release(),
-                GOOD.renew());
+        Scripts broken = without("complete", "if not present or present == ARGV[1] then", "if true then");
         Contract contract = new Contract(CLIENT.client(), broken);
 
         ContractRun.assertCaught(contract, "complete_byAStranger_changesNothing");
@@ -93,26 +85,14 @@ class BrokenScriptsTest {
 
     @Test
     void amendThatAsksForNoOwner_isCaught() {
-        Scripts broken = new Scripts(
-                GOOD.prefix(),
-                GOOD.acquire(),
-                GOOD.complete(),
-                without(GOOD.amend(), "string.sub(present, 1, 22) ~= string.sub(ARGV[2], 1, 22)", "false"),
-                GOOD.release(),
-                GOOD.renew());
+        Scripts broken = without("amend", "string.sub(present, 1, 22) ~= string.sub(ARGV[2], 1, 22)", "false");
 
         ContractRun.assertCaught(new Contract(CLIENT.client(), broken), "amended_isSucceededWithTheOtherOutcome");
     }
 
     @Test
     void releaseThatAsksForNoOwner_isCaught() {
-        Scripts broken = new Scripts(
-                GOOD.prefix(),
-                GOOD.acquire(),
-                GOOD.complete(),
-                GOOD.amend(),
-                without(GOOD.release(), "if present == ARGV[1] then", "if true then"),
-                GOOD.renew());
+        Scripts broken = without("release", "if present == ARGV[1] then", "if true then");
         Contract contract = new Contract(CLIENT.client(), broken);
 
         ContractRun.assertCaught(contract, "release_byAStranger_changesNothing");
@@ -121,13 +101,7 @@ class BrokenScriptsTest {
 
     @Test
     void renewThatAsksForNoOwner_isCaught() {
-        Scripts broken = new Scripts(
-                GOOD.prefix(),
-                GOOD.acquire(),
-                GOOD.complete(),
-                GOOD.amend(),
-                GOOD.release(),
-                without(GOOD.renew(), "elseif present ~= ARGV[2 * i - 1] then", "elseif false then"));
+        Scripts broken = without("renew", "elseif present ~= ARGV[2 * i - 1] then", "elseif false then");
 
         ContractRun.assertCaught(new Contract(CLIENT.client(), broken), "formerOwner_canDoNothing");
     }

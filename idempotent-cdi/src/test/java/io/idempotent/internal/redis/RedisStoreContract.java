@@ -2,8 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.redis;
 
-import java.nio.charset.StandardCharsets;
-
 import io.idempotent.spi.Digest;
 import io.idempotent.spi.IdempotencyStore;
 import io.idempotent.spi.StoreContract;
@@ -14,7 +12,7 @@ public abstract class RedisStoreContract extends StoreContract {
     protected static final String PREFIX = "idempotent:";
 
     static String name(Digest digest) {
-        return new String(Scripts.load(PREFIX).name(digest), StandardCharsets.US_ASCII);
+        return Scripts.load(PREFIX).name(digest);
     }
 
     private final RedisProcess redis;

@@ -131,6 +131,18 @@ class RedisStoreTest extends RedisStoreContract {
                 .allMatch(name -> name.matches("idempotent:[A-Za-z0-9_-]{32}"));
     }
 
+    /** Names are a stored format, too. These digests begin alike, so that one name displaces the other. */
+    @Test
+    void names_followDigestAndDatabase() {
+        Digest one = new Digest(Bytes.of(HexFormat.of().parseHex("00".repeat(32))));
+        Digest other = new Digest(Bytes.of(HexFormat.of().parseHex("000000" + "ff".repeat(29))));
+        Scripts scripts = Scripts.load(PREFIX);
+
+        assertThat(scripts.name(one)).isEqualTo(PREFIX + "A".repeat(32)).isSameAs(scripts.name(one));
+        assertThat(scripts.name(other)).isEqualTo(PREFIX + "AAAA" + "_".repeat(28));
+        assertThat(scripts.ofDatabase(other).name(other)).isEqualTo(scripts.name(one));
+    }
+
     @Test
     void anotherPrefix_isAnotherWorld() {
         Hold hold = acquired(anyDigest());

@@ -3,11 +3,13 @@
 package io.idempotent.internal.redis;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
-import java.util.function.Function;
 
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Bytes;
@@ -16,12 +18,16 @@ import io.idempotent.spi.Hold;
 import io.idempotent.spi.Owner;
 import io.idempotent.spi.Transition;
 import io.idempotent.testing.Crowd;
+import io.idempotent.testing.Eventually;
 import io.idempotent.testing.FaultyWire;
 import io.idempotent.testing.FaultyWire.Fault;
+import io.idempotent.testing.Proxy;
 import io.idempotent.testing.RedisProcess;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.redisson.client.RedisClient;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -61,7 +67,7 @@ class SharedConnectionTest {
     }
 
     private static void callUntil(
-            BooleanSupplier isEnough, FaultyWire wire, Function<RedisClient, SharedConnection> opening)
+            BooleanSupplier isEnough, FaultyWire wire, BiFunction<RedisClient, String, SharedConnection> opening)
             throws Exception {
         try (RedisBackend client = RedisBackend.built(Samples.settings(wire.address(), PATIENCE));
                 RedisStore store = new RedisStore(client.client(), Scripts.load("idempotent:"), PATIENCE, opening)) {
@@ -75,8 +81,8 @@ class SharedConnectionTest {
         }
     }
 
-    private static SharedConnection impatient(RedisClient node) {
-        return new SharedConnection(LOOK, Duration.ZERO).connected(node);
+    private static SharedConnection impatient(RedisClient node, String name) {
+        return new SharedConnection(LOOK, Duration.ZERO).connected(node, name);
     }
 
     @Test
@@ -94,6 +100,61 @@ class SharedConnectionTest {
     private static void spoil(int bytes) throws Exception {
         try (FaultyWire wire = FaultyWire.before(REDIS, 10 * LOOK.toMillis(), Fault.values())) {
             callUntil(() -> wire.hurt() > bytes * Fault.values().length, wire, SharedConnectionTest::impatient);
+        }
+    }
+
+    /** Redis 6.2 refuses the command, as any Redis does with an unknown option. With NX twice, Redis ignores the GET. */
+    @ParameterizedTest
+    @CsvSource({"GET, 0", "UNKNOWN, 1", "NX, 1"})
+    void reservation_usesSetWithGet_onlyWhereTheNodeHasShownThatItWorks(String understood, long gets) {
+        try (Proxy node = SetOption.readAs(understood);
+                RedisBackend client = RedisBackend.built(Samples.settings(node.address(), PATIENCE))) {
+            Eventually.holds(PATIENCE, () -> {
+                long scriptsBefore = REDIS.scriptCalls();
+                long getsBefore = REDIS.calls("get");
+                client.store().acquire(Samples.reservation(Samples.hold()));
+                return REDIS.scriptCalls() == scriptsBefore && REDIS.calls("get") == getsBefore + gets;
+            });
+            checkAnswers(client.store(), understood);
+        }
+    }
+
+    /** A node that reads the option GET of SET as another word. */
+    private static final class SetOption extends Proxy {
+        private final String understood;
+
+        private SetOption(String understood) {
+            this.understood = understood;
+        }
+
+        static Proxy readAs(String understood) {
+            return listening(new SetOption(understood));
+        }
+
+        @Override
+        protected int serverPort() {
+            return REDIS.port();
+        }
+
+        @Override
+        protected Passage passage(Socket client, Socket redis) {
+            return new Passage() {
+                @Override
+                public void toServer() throws IOException {
+                    InputStream in = client.getInputStream();
+                    byte[] chunk = new byte[8192];
+                    for (int length = in.read(chunk); length >= 0; length = in.read(chunk)) {
+                        String commands = new String(chunk, 0, length, StandardCharsets.ISO_8859_1)
+                                .replace("NX\r\n$3\r\nGET", "NX\r\n$" + understood.length() + "\r\n" + understood);
+                        redis.getOutputStream().write(commands.getBytes(StandardCharsets.ISO_8859_1));
+                    }
+                }
+
+                @Override
+                public void toClient() throws IOException {
+                    redis.getInputStream().transferTo(client.getOutputStream());
+                }
+            };
         }
     }
 
@@ -115,7 +176,7 @@ class SharedConnectionTest {
     @Test
     void connectionThatGoesOnAfterItFellOutOfStep_isCaught() throws IOException {
         try (FaultyWire wire = FaultyWire.before(REDIS, 10 * LOOK.toMillis(), Fault.DELAY)) {
-            assertThatThrownBy(() -> callUntil(() -> false, wire, node -> new GoingOn().connected(node)))
+            assertThatThrownBy(() -> callUntil(() -> false, wire, (node, name) -> new GoingOn().connected(node, name)))
                     .hasCauseInstanceOf(AssertionError.class);
         }
     }

@@ -34,8 +34,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** Two in-process stores as one: what the fast one forgets, refuses or invents must not matter. */
 class TieredStoreTest extends DoubtingStoreContract {
-    /** Leaves names as they are, so that tests find them. */
-    private static final Digest NO_IDENTITY = new Digest(Bytes.of(new byte[Digest.LENGTH]));
 
     private final AtomicLong now = new AtomicLong();
     private final ControllableStore fast = new ControllableStore(new MemoryStore(now::get));
@@ -62,8 +60,7 @@ class TieredStoreTest extends DoubtingStoreContract {
     private IdempotencyStore tiered(IdempotencyStore decides) {
         CircuitBreaker breaker = new CircuitBreaker(fast, "The fast store", Duration.ofMillis(1), fast::ask);
         breakers.add(breaker);
-        return variant.of(
-                new TieredStore(breaker, NO_IDENTITY, decides, decides, Duration.ofHours(24), now::get), fast, decides);
+        return variant.of(new TieredStore(breaker, decides, decides, Duration.ofHours(24), now::get), fast, decides);
     }
 
     @AfterEach

@@ -21,8 +21,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 public final class FaultyWire extends Proxy {
     private static final int CHUNK = 8192;
 
-    /** So many bytes of the answer to the greeting are spared. */
-    private static final int GREETING = 40;
+    /** So many bytes of the answers to the probe and the greeting are spared. */
+    private static final int GREETING = 60;
 
     /** A connection that took no harm is hurt again after so many answers. */
     private static final int BETWEEN_FAULTS = 100;
