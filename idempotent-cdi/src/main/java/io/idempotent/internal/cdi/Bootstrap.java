@@ -30,6 +30,7 @@ import io.idempotent.internal.deployment.DeploymentChecks;
 import io.idempotent.internal.deployment.GuardedClasses;
 import io.idempotent.internal.monitoring.NodeMonitoring;
 import io.idempotent.internal.monitoring.Telemetry;
+import io.idempotent.internal.reconcile.InDoubtRecords;
 import io.idempotent.internal.reconcile.ReconciliationJob;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.settings.ServerLookup;
@@ -128,15 +129,15 @@ record Bootstrap(
         Background background = Background.of(server);
         resources.add(0, background);
         stores.database().ifPresent(database -> schedulePurge(database, background, settings));
-        NodeMonitoring monitoring = new NodeMonitoring(
-                settings.isInMemory() ? "memory" : "database", stores.doubts(), stores.redis(), CLOCK);
+        Optional<InDoubtRecords> inDoubt = stores.doubts();
+        NodeMonitoring monitoring =
+                new NodeMonitoring(settings.isInMemory() ? "memory" : "database", inDoubt, stores.redis(), CLOCK);
         List<Consumer<IdempotencyEvent>> monitors = new ArrayList<>();
         settings.http().operatorsRole().ifPresent(role -> monitors.add(monitoring));
         telemetry.ifPresent(monitors::add);
         EventPublisher events = server.events(monitors);
-        Optional<ReconciliationJob> reconciliation = stores.doubts()
-                .map(doubts -> new ReconciliationJob(
-                        doubts, operations.reconciled(), server::reconcile, events, settings.reconcile()));
+        Optional<ReconciliationJob> reconciliation = inDoubt.map(doubts -> new ReconciliationJob(
+                doubts, operations.reconciled(), server::reconcile, events, settings.reconcile()));
         reconciliation.ifPresent(job -> {
             // First to be closed: from then on no reconciler is asked.
             resources.add(0, job);

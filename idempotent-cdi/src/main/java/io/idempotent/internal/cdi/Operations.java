@@ -86,7 +86,7 @@ final class Operations {
 
     /** The records, where they are in this process only. */
     Optional<MemoryStore> memory() {
-        return stores.forgetful().filter(MemoryStore.class::isInstance).map(MemoryStore.class::cast);
+        return stores.memory();
     }
 
     /** Those whose attempts can be in doubt. */

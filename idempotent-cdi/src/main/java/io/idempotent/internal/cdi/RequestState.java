@@ -20,11 +20,11 @@ import org.jspecify.annotations.Nullable;
 /** Where the attempt of a request waits for the interceptor of the method that serves it. */
 @RequestScoped
 public class RequestState {
-    /** The method that serves the request. It is written after the attempt, and read before it. */
-    private volatile @Nullable Method serving;
+    /** The method that serves the request. */
+    private @Nullable Method serving;
 
     /** Empty where the request needs no attempt. */
-    private volatile Optional<RequestAttempt> waiting = Optional.empty();
+    private Optional<RequestAttempt> waiting = Optional.empty();
 
     /**
      * The attempt that a method which serves a request takes over; empty where it needs none: a request that only reads
@@ -33,13 +33,21 @@ public class RequestState {
      * @param state a client proxy, which may have no request behind it
      */
     static Optional<RequestAttempt> joined(RequestState state, Operation operation, Method called) {
-        boolean serves = isServedBy(state, called);
-        Optional<RequestAttempt> attempt = serves ? state.attempt().filter(RequestAttempt::join) : Optional.empty();
-        boolean passes = serves && state.attempt().isEmpty();
-        if (attempt.isEmpty()
-                && !passes
-                && (operation.definition().isOnMethod()
-                        || new BeanMethod(called, called.getDeclaringClass()).needsKey())) {
+        try {
+            return state.join(operation, called);
+        } catch (ContextNotActiveException noRequest) {
+            return withoutRequest(operation, called);
+        }
+    }
+
+    synchronized Optional<RequestAttempt> join(Operation operation, Method called) {
+        return isServedBy(called) && (waiting.isEmpty() || waiting.get().join())
+                ? waiting
+                : withoutRequest(operation, called);
+    }
+
+    private static Optional<RequestAttempt> withoutRequest(Operation operation, Method called) {
+        if (operation.definition().isOnMethod() || new BeanMethod(called, called.getDeclaringClass()).needsKey()) {
             throw new IdempotencyException(
                     Refusal.INVALID_OPERATION,
                     operation.name(),
@@ -47,19 +55,11 @@ public class RequestState {
                             + " its key from arguments.",
                     null);
         }
-        return attempt;
-    }
-
-    private static boolean isServedBy(RequestState state, Method called) {
-        try {
-            return state.isServedBy(called);
-        } catch (ContextNotActiveException noRequest) {
-            return false;
-        }
+        return Optional.empty();
     }
 
     /** On some runtimes the method is known as its interface declares it. */
-    boolean isServedBy(Method called) {
+    private boolean isServedBy(Method called) {
         Method method = serving;
         return method != null
                 && called.getName().equals(method.getName())
@@ -68,11 +68,11 @@ public class RequestState {
                         || called.getDeclaringClass().isAssignableFrom(method.getDeclaringClass()));
     }
 
-    Optional<RequestAttempt> attempt() {
+    private synchronized Optional<RequestAttempt> attempt() {
         return waiting;
     }
 
-    void serve(Method method, Optional<RequestAttempt> attempt) {
+    synchronized void serve(Method method, Optional<RequestAttempt> attempt) {
         waiting = attempt;
         serving = method;
     }
@@ -80,6 +80,6 @@ public class RequestState {
     /** The last moment: some runtimes show the answer of a failed request to no filter. */
     @PreDestroy
     void end() {
-        waiting.ifPresent(RequestAttempt::unanswered);
+        attempt().ifPresent(RequestAttempt::unanswered);
     }
 }

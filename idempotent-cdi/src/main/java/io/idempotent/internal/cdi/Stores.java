@@ -78,6 +78,11 @@ final class Stores {
         return database;
     }
 
+    /** The records, where they are in this process only. */
+    Optional<MemoryStore> memory() {
+        return memory;
+    }
+
     /** The breaker in front of Redis. */
     Optional<CircuitBreaker> redis() {
         return redis;
