@@ -18,7 +18,7 @@ import io.idempotent.spi.Reservation;
 import io.idempotent.spi.Transition;
 
 /**
- * Figure 7: whole durable calls whose business inserts one row, against the same business without a guard. A key is reserved
+ * Figure 7: durable calls at the store, whose business inserts one row, against the same business without a guard. A key is reserved
  * in a transaction of its own, or claimed in that of the business.
  */
 final class DurablePart implements Part {
@@ -27,6 +27,7 @@ final class DurablePart implements Part {
     private static final int BESIDE_A_REPORT = 8;
     private static final String UNGUARDED = "unguarded";
     private static final String RESERVED = "reserved";
+    private static final String WAITING = "reserved with a wait for the disk";
     private static final String CLAIMED = "claimed";
     private static final String RESERVATION = "a reservation alone";
     private static final Completion DONE =
@@ -41,10 +42,11 @@ final class DurablePart implements Part {
             SqlStore store = new SqlStore(durable.database());
             Map<String, Load.Work> ways = new LinkedHashMap<>();
             ways.put(UNGUARDED, (caller, number) -> durable.inTransaction(durable::insertPlainRow));
-            ways.put(RESERVED, (caller, number) -> reserved(durable, store));
+            ways.put(RESERVED, (caller, number) -> reserved(durable, store, true));
+            ways.put(WAITING, (caller, number) -> reserved(durable, store, false));
             ways.put(CLAIMED, (caller, number) -> claimed(durable, store));
             ways.put(RESERVATION, (caller, number) -> held(store.acquire(Durable.fresh())));
-            Duration slice = setting.length().slice(14, (CALLERS.size() + 2) * ways.size());
+            Duration slice = setting.length().slice(18, (CALLERS.size() + 2) * ways.size());
             for (int callers : CALLERS) {
                 round(ways, callers, slice, "");
             }
@@ -75,8 +77,8 @@ final class DurablePart implements Part {
                 .add(sum / 2));
     }
 
-    private static void reserved(Durable durable, SqlStore store) throws Exception {
-        Hold hold = held(store.acquire(Durable.fresh()));
+    private static void reserved(Durable durable, SqlStore store, boolean commitsAsync) throws Exception {
+        Hold hold = held(store.acquire(Durable.fresh(commitsAsync)));
         durable.inTransaction(() -> {
             durable.insertPlainRow();
             requireApplied(store.complete(hold, DONE));
@@ -127,16 +129,8 @@ final class DurablePart implements Part {
                     0.95,
                     BESIDE_A_REPORT + " callers; shares " + busy.text()));
         }
-        for (int callers : CALLERS) {
-            Series gain = new Series(rates.get(CLAIMED + callers)).over(new Series(rates.get(RESERVED + callers)));
-            report.add(Figure.atLeast(
-                    7,
-                    "durable calls on PostgreSQL, claimed, to reserved ones, by callers",
-                    String.valueOf(callers),
-                    gain.median(),
-                    1.8,
-                    "ratios " + gain.text()));
-        }
+        CALLERS.forEach(callers -> tellGain(report, RESERVED, callers, callers < 32 ? 1.25 : 1.15));
+        CALLERS.forEach(callers -> tellGain(report, CLAIMED, callers, 1.8));
         Series alone = share(RESERVATION, "32");
         report.add(Figure.atLeast(
                 7,
@@ -147,7 +141,7 @@ final class DurablePart implements Part {
                 "ratios " + alone.text()));
         report.table(
                 "Durable calls a second",
-                List.of("callers", UNGUARDED, RESERVED, CLAIMED, RESERVATION),
+                List.of("callers", UNGUARDED, RESERVED, WAITING, CLAIMED, RESERVATION),
                 rates.keySet().stream()
                         .filter(name -> name.startsWith(UNGUARDED))
                         .map(name -> name.substring(UNGUARDED.length()))
@@ -155,9 +149,21 @@ final class DurablePart implements Part {
                                 when,
                                 new Series(rates.get(UNGUARDED + when)).text(),
                                 new Series(rates.get(RESERVED + when)).text(),
+                                new Series(rates.get(WAITING + when)).text(),
                                 new Series(rates.get(CLAIMED + when)).text(),
                                 new Series(rates.get(RESERVATION + when)).text()))
                         .toList());
+    }
+
+    private void tellGain(Report report, String way, int callers, double asked) {
+        Series gain = new Series(rates.get(way + callers)).over(new Series(rates.get(WAITING + callers)));
+        report.add(Figure.atLeast(
+                7,
+                "durable calls on PostgreSQL, " + way + ", to those " + WAITING + ", by callers",
+                String.valueOf(callers),
+                gain.median(),
+                asked,
+                "ratios " + gain.text()));
     }
 
     private Series share(String way, String when) {

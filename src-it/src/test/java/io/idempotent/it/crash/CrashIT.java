@@ -54,6 +54,16 @@ class CrashIT {
         assertRight(round("kill -9 of a node " + point, CommitPointVariant.AS_IT_IS, round -> round.killNodeAt(point)));
     }
 
+    @ParameterizedTest(name = "{0}")
+    @EnumSource(names = {"BEFORE_COMMIT", "AFTER_COMMIT"})
+    void nodeKilledWithClaimedKeys_leavesNothingDoubledAndNothingLost(Point point) throws Exception {
+        assertRight(round(
+                "kill -9 of a node with claimed keys " + point,
+                CommitPointVariant.AS_IT_IS,
+                new Traffic.Plan("joined/callbacks", nextChannel(), NOTIFICATIONS, TIMES),
+                round -> round.killNodeAt(point)));
+    }
+
     @Test
     void nodeKilledDuringARenewal_leavesNothingDoubledAndNothingLost() throws Exception {
         assertRight(round(

@@ -137,7 +137,10 @@ abstract class ServerSuite implements Reported {
     @DisplayName("duplicate while running")
     void duplicateWhileRunning() {
         String key = fresh();
-        String path = "parameter/HELD/" + key + "?amount=1";
+        assertRunsOnceBesideADuplicate(key, "parameter/HELD/" + key + "?amount=1");
+    }
+
+    private void assertRunsOnceBesideADuplicate(String key, String path) {
         CompletableFuture<HttpResponse<byte[]>> first = http().callLater(path);
         http().awaitGate(key, first);
         HttpResponse<byte[]> duplicate = http().call(path);
@@ -386,13 +389,7 @@ abstract class ServerSuite implements Reported {
         assertThat(http().call("parameter/UNCHECKED_FIRST/" + key + "/claimed?amount=1")
                         .statusCode())
                 .isGreaterThanOrEqualTo(500);
-        CompletableFuture<HttpResponse<byte[]>> first = http().callLater(path + 1);
-        http().awaitGate(key, first);
-        HttpResponse<byte[]> duplicate = http().call(path + 1);
-        http().openGate(key);
-
-        assertProblem(duplicate, 409, "in-progress");
-        assertSameAnswer(first.join(), http().call(path + 1), 200);
+        assertRunsOnceBesideADuplicate(key, path + 1);
         assertProblem(http().call(path + 2), 422, "key-reused");
         assertEffects(key, 1);
     }
