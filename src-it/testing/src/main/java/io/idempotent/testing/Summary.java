@@ -7,6 +7,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -43,6 +44,8 @@ public final class Summary {
             if (!reports.isEmpty()) {
                 print(reports);
             }
+            Duration time = Duration.between(Instant.parse(arguments[1]), Instant.now());
+            System.out.printf("Total time: %d:%02d min%n", time.toMinutes(), time.toSecondsPart());
         }
     }
 
