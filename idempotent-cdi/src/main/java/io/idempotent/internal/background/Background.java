@@ -82,7 +82,7 @@ public final class Background implements AutoCloseable {
 
     /** For what takes as long as the application takes; with a thread for each task where the server has that many. */
     public Executor questions() {
-        return questions;
+        return questions::offer;
     }
 
     /**
@@ -96,7 +96,7 @@ public final class Background implements AutoCloseable {
     public void repeat(String name, Duration interval, NonOverlappingTask.Round round) {
         NonOverlappingTask task = new NonOverlappingTask(name, round);
         rounds.add(clock.scheduleWithFixedDelay(
-                () -> task.begin(upkeep), interval.toMillis(), interval.toMillis(), TimeUnit.MILLISECONDS));
+                () -> task.begin(upkeep::offer), interval.toMillis(), interval.toMillis(), TimeUnit.MILLISECONDS));
     }
 
     @Override
@@ -124,15 +124,6 @@ public final class Background implements AutoCloseable {
         }
     }
 
-    /** The application stops, so that no more work is taken. Unlike an executor that refuses work, this is no failure. */
-    static final class Stopping extends RejectedExecutionException {
-        private static final long serialVersionUID = 1L;
-
-        Stopping() {
-            super("The application stops");
-        }
-    }
-
     /** Work that goes to other threads, counted, so that it can be waited for when the application stops. Thread-safe. */
     static final class HandOffs implements Executor {
         private final Executor threads;
@@ -147,7 +138,16 @@ public final class Background implements AutoCloseable {
 
         @Override
         public void execute(Runnable task) {
-            begin();
+            if (!offer(task)) {
+                throw new RejectedExecutionException("The application stops");
+            }
+        }
+
+        /** Drops the task, and returns false, once the application stops. */
+        boolean offer(Runnable task) {
+            if (!begin()) {
+                return false;
+            }
             AtomicBoolean isOver = new AtomicBoolean();
             Runnable end = () -> {
                 if (isOver.compareAndSet(false, true)) {
@@ -166,15 +166,17 @@ public final class Background implements AutoCloseable {
                 end.run();
                 throw refused;
             }
+            return true;
         }
 
-        private void begin() {
+        private boolean begin() {
             lock.lock();
             try {
                 if (closed) {
-                    throw new Stopping();
+                    return false;
                 }
                 open++;
+                return true;
             } finally {
                 lock.unlock();
             }

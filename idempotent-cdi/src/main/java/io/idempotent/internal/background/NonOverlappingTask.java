@@ -53,8 +53,7 @@ public final class NonOverlappingTask {
     private void handOff(Executor executor) {
         try {
             executor.execute(this::surviving);
-        } catch (Background.Stopping end) {
-            isAtWork.set(false);
+
         } catch (Throwable noThread) {
             isAtWork.set(false);
             warnOnce(noThread);

@@ -11,7 +11,6 @@ import io.idempotent.IdempotencyEvent.Outcome;
 import io.idempotent.Recovery;
 import io.idempotent.ResultNotStorableException;
 import io.idempotent.TransactionLostException;
-import io.idempotent.internal.call.OutcomeRecorder.Answer;
 import io.idempotent.internal.call.Transaction.End;
 import io.idempotent.internal.result.OutcomeFormat;
 import io.idempotent.spi.Completion;
@@ -269,7 +268,7 @@ final class AttemptCompletion {
         if (request.isPresent()) {
             request.get().left(step);
         } else {
-            recorder.finish(attempt, step, Answer.NONE);
+            recorder.finish(attempt, step, Optional.empty());
         }
         return step == Step.ANNOUNCE || step == Step.COMPLETE;
     }

@@ -15,7 +15,6 @@ import io.idempotent.internal.call.Transaction.End;
 import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Completion;
 import io.idempotent.spi.Doubt;
-import io.idempotent.spi.PendingAnswer;
 import io.idempotent.spi.Transition;
 
 /** Tells the store, and the application's observers, how attempts ended. */
@@ -30,20 +29,6 @@ final class OutcomeRecorder {
         this.renewals = renewals;
         this.background = background;
         this.events = events;
-    }
-
-    /**
-     * How a request was answered.
-     *
-     * @param kind how it counts; empty where nothing told
-     * @param content what duplicates shall be answered from
-     */
-    record Answer(Optional<PendingAnswer.Kind> kind, Optional<Bytes> content) {
-        static final Answer NONE = new Answer(Optional.empty(), Optional.empty());
-
-        boolean is(PendingAnswer.Kind asked) {
-            return kind.equals(Optional.of(asked));
-        }
     }
 
     /** Every attempt ends here. Its lease is not prolonged any more, and a business that has not begun does not begin. */
@@ -71,25 +56,23 @@ final class OutcomeRecorder {
         return false;
     }
 
-    /** Method, transaction and answer, where there are such, have ended. */
-    void finish(Attempt attempt, Step step, Answer answer) {
+    /**
+     * Method, transaction and answer, where there are such, have ended.
+     *
+     * @param answer what duplicates of a request shall be answered from
+     */
+    void finish(Attempt attempt, Step step, Optional<Bytes> answer) {
         close(attempt);
         switch (step) {
             case ANNOUNCE -> announce(attempt, answer);
             case COMPLETE ->
                 completeNow(attempt, answeredOr(attempt, attempt.completion().orElseThrow(), answer));
-            case RELEASE -> {
-                if (answer.is(PendingAnswer.Kind.LISTED)) {
-                    completeNow(attempt, answeredOr(attempt, attempt.call().gone(), answer));
-                } else {
-                    release(attempt);
-                }
-            }
+            case RELEASE -> release(attempt);
             case LEAVE -> leave(attempt);
         }
     }
 
-    private void announce(Attempt attempt, Answer answer) {
+    private void announce(Attempt attempt, Optional<Bytes> answer) {
         Optional<Completion> recorded = attempt.completion();
         if (recorded.isEmpty() && attempt.stepOfAnswer() == Step.LEAVE) {
             release(attempt);
@@ -129,7 +112,7 @@ final class OutcomeRecorder {
     }
 
     /** An answer that was sent after the attempt had ended. */
-    void sentLater(Attempt attempt, Step step, Answer answer) {
+    void sentLater(Attempt attempt, Step step, Optional<Bytes> answer) {
         Optional<Completion> recorded = attempt.completion();
         boolean isRecorded = step == Step.ANNOUNCE || step == Step.COMPLETE;
         if (isRecorded && recorded.isPresent()) {
@@ -161,11 +144,9 @@ final class OutcomeRecorder {
                 && attempt.outcomes().awaitsAnswer(completion);
     }
 
-    private static Completion answeredOr(Attempt attempt, Completion completion, Answer answer) {
+    private static Completion answeredOr(Attempt attempt, Completion completion, Optional<Bytes> answer) {
         return completion.outcome().isPresent()
-                ? answer.content()
-                        .map(content -> attempt.call().answered(content))
-                        .orElse(completion)
+                ? answer.map(content -> attempt.call().answered(content)).orElse(completion)
                 : completion;
     }
 
@@ -218,7 +199,7 @@ final class OutcomeRecorder {
                 ? attempt.store().doubt(attempt.hold(), reason, askAfter)
                 : attempt.store().release(attempt.hold());
         if (answer == Transition.ALREADY_COMPLETED) {
-            announce(attempt, Answer.NONE);
+            announce(attempt, Optional.empty());
             return true;
         }
         if (answer.isUnavailable()) {

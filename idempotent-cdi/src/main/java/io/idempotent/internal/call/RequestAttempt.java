@@ -5,7 +5,6 @@ package io.idempotent.internal.call;
 import java.util.Optional;
 
 import io.idempotent.internal.call.AttemptCompletion.Step;
-import io.idempotent.internal.call.OutcomeRecorder.Answer;
 import io.idempotent.spi.AnswerFormat;
 import io.idempotent.spi.Bytes;
 import io.idempotent.spi.PendingAnswer;
@@ -24,7 +23,9 @@ public final class RequestAttempt implements PendingAnswer {
     private final Service service;
     private Stage stage = Stage.BEGUN;
     private Step ending = Step.LEAVE;
-    private @Nullable Answer answer;
+    private boolean isAnswered;
+    private boolean isListed;
+    private Optional<Bytes> answer = Optional.empty();
 
     RequestAttempt(Attempt attempt, OutcomeRecorder recorder, Service service) {
         this.attempt = attempt;
@@ -76,18 +77,32 @@ public final class RequestAttempt implements PendingAnswer {
 
     /** The method, and the transaction that its commit point was taken in, have ended. */
     void left(Step step) {
-        Answer told;
+        Step last;
+        Optional<Bytes> content;
         synchronized (this) {
             if (stage != Stage.RUNNING) {
                 return;
             }
             ending = step;
-            told = service == Service.STAGED ? Answer.NONE : answer;
-            stage = told == null ? Stage.LEFT : Stage.OVER;
+            if (!isAnswered && service != Service.STAGED) {
+                stage = Stage.LEFT;
+                return;
+            }
+            last = end();
+            content = answer;
         }
-        if (told != null) {
-            recorder.finish(attempt, step, told);
-        }
+        recorder.finish(attempt, last, content);
+    }
+
+    /** Tells the last step. An answer that the operation lists makes a failure a result. */
+    private synchronized Step end() {
+        stage = Stage.OVER;
+        return ending == Step.RELEASE && isListed ? completed() : ending;
+    }
+
+    private Step completed() {
+        attempt.record(attempt.call().gone());
+        return Step.COMPLETE;
     }
 
     /** Everything is done already. */
@@ -97,7 +112,7 @@ public final class RequestAttempt implements PendingAnswer {
 
     @Override
     public void answered(Kind kind, Optional<Bytes> content) {
-        told(new Answer(Optional.of(kind), content));
+        told(kind, content);
     }
 
     /**
@@ -106,7 +121,7 @@ public final class RequestAttempt implements PendingAnswer {
      */
     public void unanswered() {
         if (!isOver()) {
-            told(Answer.NONE);
+            told(null, Optional.empty());
         }
     }
 
@@ -114,32 +129,36 @@ public final class RequestAttempt implements PendingAnswer {
         return stage == Stage.OVER;
     }
 
-    private void told(Answer how) {
+    private void told(@Nullable Kind kind, Optional<Bytes> content) {
         Step step;
         boolean isLate;
         synchronized (this) {
             boolean isForeign = service == Service.STAGED && stage == Stage.RUNNING;
-            if (answer != null || isForeign) {
+            if (isAnswered || isForeign) {
                 return;
             }
             isLate = stage == Stage.OVER;
-            answer = how;
+            isAnswered = true;
+            isListed = kind == Kind.LISTED;
+            answer = content;
             if (stage == Stage.RUNNING) {
                 return;
             }
-            step = stage == Stage.BEGUN ? withoutMethod(how) : ending;
-            stage = Stage.OVER;
+            if (stage == Stage.BEGUN) {
+                ending = withoutMethod(kind);
+            }
+            step = isLate ? ending : end();
         }
         if (isLate) {
-            recorder.sentLater(attempt, step, how);
+            recorder.sentLater(attempt, step, content);
         } else {
-            recorder.finish(attempt, step, how);
+            recorder.finish(attempt, step, content);
         }
     }
 
     /** No interceptor joined: the method did not run, or it has none. */
-    private Step withoutMethod(Answer how) {
-        if (service != Service.ALONE && !how.is(Kind.SUCCESS)) {
+    private Step withoutMethod(@Nullable Kind kind) {
+        if (service != Service.ALONE && kind != Kind.SUCCESS) {
             return Step.RELEASE;
         }
         if (service != Service.ALONE) {
@@ -149,13 +168,9 @@ public final class RequestAttempt implements PendingAnswer {
                     "A request for operation '" + attempt.operationName() + "' succeeded without the interceptor of its"
                             + " method: let CDI make the object that serves it, not 'new'.");
         }
-        if (how.kind().isEmpty()) {
+        if (kind == null) {
             return Step.LEAVE;
         }
-        if (attempt.answered(how.kind().get()) != Step.COMPLETE) {
-            return Step.RELEASE;
-        }
-        attempt.record(attempt.call().gone());
-        return Step.COMPLETE;
+        return attempt.answered(kind) == Step.COMPLETE ? completed() : Step.RELEASE;
     }
 }

@@ -18,9 +18,9 @@ import io.idempotent.Recovery;
 import io.idempotent.Refusal;
 import io.idempotent.TransactionBoundary;
 import io.idempotent.WhenSucceeded;
-import io.idempotent.internal.call.AsyncCommit;
 import io.idempotent.internal.call.Definition;
 import io.idempotent.internal.call.Operation;
+import io.idempotent.internal.call.Operation.AsyncCommit;
 import io.idempotent.internal.call.Transaction;
 import io.idempotent.internal.deployment.BeanMethod;
 import io.idempotent.internal.deployment.DefinitionCheck;
@@ -207,7 +207,6 @@ final class Operations {
                 || (definition.type() == KeyType.TOKEN && stores.durable().isPresent());
         boolean allowsAsyncCommit = definition.isDurable()
                 && transaction.isTransactional()
-                && !isStaged
                 && definition.recovery() != Recovery.RECONCILE
                 && stores.database().filter(SqlStore::hasAsyncCommit).isPresent();
         return new Operation(

@@ -24,8 +24,8 @@ import io.idempotent.internal.call.Guard;
 import io.idempotent.internal.call.Guard.Business;
 import io.idempotent.internal.call.Operation;
 import io.idempotent.internal.call.RequestAttempt;
+import io.idempotent.internal.deployment.BeanMethod;
 import io.idempotent.internal.deployment.DeploymentChecks;
-import io.idempotent.internal.deployment.MethodCheck;
 import io.idempotent.internal.settings.Problem;
 import org.jspecify.annotations.Nullable;
 
@@ -69,7 +69,7 @@ public class OutsideInterceptor implements Serializable {
         if (InvocationState.isUnderWay(invocation)) {
             return invocation.proceed();
         }
-        if (MethodCheck.isOfPlatform(invocation.getMethod())) {
+        if (BeanMethod.isOfPlatform(invocation.getMethod())) {
             return InvocationState.proceed(runtime, invocation, Optional.empty(), false);
         }
         Operation operation =

@@ -90,7 +90,7 @@ final class Stores {
 
     /** The records in doubt, where a store keeps them. */
     Optional<InDoubtRecords> doubts() {
-        return database.map(SqlStore::doubts).or(() -> memory.map(MemoryStore::doubts));
+        return database.map(SqlStore::doubts).or(() -> memory);
     }
 
     /** Secrets belong into the database: what can read Redis shall not be able to sign. */

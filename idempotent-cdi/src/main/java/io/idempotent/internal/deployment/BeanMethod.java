@@ -85,6 +85,19 @@ public record BeanMethod(Method method, Class<?> beanClass) {
         });
     }
 
+    /**
+     * Whether a method comes from the platform, as {@code toString} and {@code Consumer.andThen}: an annotation on a class does not
+     * mean it, though some containers intercept it.
+     */
+    public static boolean isOfPlatform(Method method) {
+        return switch (method.getName()) {
+            case "toString", "hashCode", "clone", "finalize" -> method.getParameterCount() == 0;
+            case "equals" -> method.getParameterCount() == 1 && method.getParameterTypes()[0] == Object.class;
+            default ->
+                method.isDefault() && method.getDeclaringClass().getName().matches("(java|javax|jakarta)\\..*");
+        };
+    }
+
     /** A generated subclass is its bean class. */
     boolean isSame(BeanMethod other) {
         return method.equals(other.method)

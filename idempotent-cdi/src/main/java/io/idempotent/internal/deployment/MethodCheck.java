@@ -94,20 +94,7 @@ public final class MethodCheck {
 
     /** Whether the container calls a method of its own accord, past the interceptors of business methods, or the platform has it. */
     static boolean isCallback(Method method) {
-        return isOfPlatform(method) || !Collections.disjoint(CALLBACKS, BeanMethod.annotations(method));
-    }
-
-    /**
-     * Whether a method comes from the platform, as {@code toString} and {@code Consumer.andThen}: an annotation on a class does not
-     * mean it, though some containers intercept it.
-     */
-    public static boolean isOfPlatform(Method method) {
-        return switch (method.getName()) {
-            case "toString", "hashCode", "clone", "finalize" -> method.getParameterCount() == 0;
-            case "equals" -> method.getParameterCount() == 1 && method.getParameterTypes()[0] == Object.class;
-            default ->
-                method.isDefault() && method.getDeclaringClass().getName().matches("(java|javax|jakarta)\\..*");
-        };
+        return BeanMethod.isOfPlatform(method) || !Collections.disjoint(CALLBACKS, BeanMethod.annotations(method));
     }
 
     private void place() {

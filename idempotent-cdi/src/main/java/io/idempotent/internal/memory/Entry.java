@@ -3,9 +3,12 @@
 package io.idempotent.internal.memory;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 import io.idempotent.Recovery;
+import io.idempotent.internal.reconcile.InDoubtRecords.InDoubtRecord;
 import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Digest;
 import io.idempotent.spi.Doubt;
@@ -82,10 +85,6 @@ record Entry(
                         .isPresent();
     }
 
-    Duration retention() {
-        return reservation.map(Reservation::retention).orElse(Duration.ZERO);
-    }
-
     Entry until(long nanos) {
         return new Entry(digest, fingerprint, owner, reservation, outcome, doubt, reservedAtNanos, nanos);
     }
@@ -94,7 +93,37 @@ record Entry(
         return open(new Open(reason, now, now + askAfter.toNanos(), 0));
     }
 
-    Entry open(Open open) {
+    long dueIn(long now) {
+        return doubt.orElseThrow().askAtNanos() - now;
+    }
+
+    Entry askedAgainAt(long nanos, int timesAsked) {
+        Open open = doubt.orElseThrow();
+        return open(new Open(open.reason(), open.sinceNanos(), nanos, timesAsked));
+    }
+
+    /** With a new owner: the former one must not take it for its own success. */
+    Entry foundDone(Bytes found, long now) {
+        return done(
+                reservation,
+                new Hold(digest, fingerprint, Owner.fresh(), OptionalLong.empty()),
+                found,
+                now + reservation.orElseThrow().retention().toNanos());
+    }
+
+    InDoubtRecord seen(Instant at, long now) {
+        Open open = doubt.orElseThrow();
+        return new InDoubtRecord(
+                new Hold(digest, fingerprint, owner, OptionalLong.empty()),
+                reservation.orElseThrow().origin(),
+                at.minusNanos(now - reservedAtNanos),
+                at.minusNanos(now - open.sinceNanos()),
+                at,
+                open.reason(),
+                open.timesAsked());
+    }
+
+    private Entry open(Open open) {
         return new Entry(
                 digest, fingerprint, owner, reservation, outcome, Optional.of(open), reservedAtNanos, endsAtNanos);
     }

@@ -4,16 +4,23 @@ package io.idempotent.internal.memory;
 
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import io.idempotent.internal.reconcile.InDoubtRecords;
+import io.idempotent.internal.reconcile.ReconciliationDecision;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Completion;
@@ -21,6 +28,7 @@ import io.idempotent.spi.Digest;
 import io.idempotent.spi.Doubt;
 import io.idempotent.spi.Hold;
 import io.idempotent.spi.IdempotencyStore;
+import io.idempotent.spi.Monitoring.InDoubt;
 import io.idempotent.spi.Renewal;
 import io.idempotent.spi.Reservation;
 import io.idempotent.spi.Transition;
@@ -30,7 +38,7 @@ import io.idempotent.spi.Transition;
  * Ended records are dropped when their digest is asked for again, and in a sweep now and then. Thread-safe: one lock is held
  * for each step.
  */
-public final class MemoryStore implements IdempotencyStore {
+public final class MemoryStore implements IdempotencyStore, InDoubtRecords {
     private static final int SWEEP_EVERY = 1024;
 
     private final Map<Digest, Entry> entries = new HashMap<>();
@@ -155,30 +163,71 @@ public final class MemoryStore implements IdempotencyStore {
         return again ? Transition.APPLIED : refused(entry, hold);
     }
 
-    /**
-     * The records of this store that no attempt ends.
-     *
-     * @return what looks after them
-     */
-    public InDoubtRecords doubts() {
-        return new MemoryInDoubtRecords(this, Clock.systemUTC());
+    @Override
+    public void endExpired(int batch, Consumer<InDoubtRecord> ended) {
+        // The next look at a record that has lapsed ends it.
     }
 
-    /** What is in doubt now. */
-    synchronized List<Entry> inDoubt() {
-        return List.copyOf(entries.keySet()).stream()
-                .flatMap(digest -> present(digest).stream())
-                .filter(entry -> entry.doubt().isPresent())
+    @Override
+    public synchronized List<InDoubt> operations() {
+        Map<String, List<Instant>> since = inDoubt()
+                .map(this::seen)
+                .collect(Collectors.groupingBy(
+                        InDoubtRecord::operation,
+                        Collectors.mapping(InDoubtRecord::inDoubtSince, Collectors.toList())));
+        return since.entrySet().stream()
+                .map(one -> new InDoubt(one.getKey(), one.getValue().size(), Collections.min(one.getValue())))
                 .toList();
     }
 
-    /** Replaces a record in doubt, if it is still the same. */
-    synchronized boolean replace(Entry seen, Optional<Entry> after) {
-        boolean isSame = present(seen.digest()).equals(Optional.of(seen));
-        if (isSame) {
-            keep(seen.digest(), after);
-        }
-        return isSame;
+    @Override
+    public synchronized List<InDoubtRecord> due(String operation, int most) {
+        List<Entry> all = inDoubt().toList();
+        long now = now();
+        return all.stream()
+                .filter(entry -> entry.dueIn(now) <= 0)
+                .sorted(Comparator.comparingLong(entry -> entry.dueIn(now)))
+                .map(this::seen)
+                .filter(one -> one.operation().equals(operation))
+                .limit(most)
+                .toList();
+    }
+
+    @Override
+    public synchronized Optional<InDoubtRecord> claim(InDoubtRecord due, Duration turn) {
+        Optional<Entry> found = unchanged(due).filter(entry -> entry.dueIn(now()) <= 0);
+        found.ifPresent(entry -> entries.put(entry.digest(), entry.askedAgainAt(after(turn), due.timesAsked() + 1)));
+        return found.map(entry -> due.askedOnceMore());
+    }
+
+    @Override
+    public synchronized boolean settle(InDoubtRecord turn, ReconciliationDecision decision) {
+        Optional<Entry> found = unchanged(turn);
+        found.ifPresent(entry -> keep(
+                entry.digest(),
+                decision.isOpen()
+                        ? Optional.of(entry.askedAgainAt(after(decision.pause()), turn.timesAsked()))
+                        : decision.outcome().map(outcome -> entry.foundDone(outcome, now()))));
+        return found.isPresent();
+    }
+
+    private Stream<Entry> inDoubt() {
+        return List.copyOf(entries.keySet()).stream()
+                .flatMap(digest -> present(digest).stream())
+                .filter(entry -> entry.doubt().isPresent());
+    }
+
+    private InDoubtRecord seen(Entry entry) {
+        return entry.seen(Clock.systemUTC().instant(), now());
+    }
+
+    /** The record, if it is still in doubt as it was seen. */
+    private Optional<Entry> unchanged(InDoubtRecord seen) {
+        return present(seen.hold().digest())
+                .filter(entry -> entry.owner().equals(seen.owner()))
+                .filter(entry -> entry.doubt()
+                        .filter(open -> open.timesAsked() == seen.timesAsked())
+                        .isPresent());
     }
 
     private void keep(Digest digest, Optional<Entry> after) {
@@ -207,7 +256,7 @@ public final class MemoryStore implements IdempotencyStore {
         passed.addAndGet(time.toNanos());
     }
 
-    long now() {
+    private long now() {
         return ticker.getAsLong() + passed.get();
     }
 

@@ -2,9 +2,11 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.background;
 
+import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 
+import io.idempotent.testing.BareServer;
 import io.idempotent.testing.LogBook;
 import org.junit.jupiter.api.Test;
 
@@ -39,9 +41,9 @@ class NonOverlappingTaskTest {
     @Test
     void anApplicationThatStops_isNoTrouble() {
         try (LogBook log = LogBook.open()) {
-            rounds.begin(round -> {
-                throw new Background.Stopping();
-            });
+            Background stopped = Background.of(new BareServer(Optional.empty()));
+            stopped.close();
+            rounds.begin(stopped.questions());
 
             assertThat(log.warnings()).isEmpty();
         }

@@ -20,6 +20,7 @@ import io.idempotent.IdempotencyEvent;
 import io.idempotent.Recovery;
 import io.idempotent.WhenInProgress;
 import io.idempotent.WhenSucceeded;
+import io.idempotent.internal.call.Operation.AsyncCommit;
 import io.idempotent.internal.result.OutcomeFormat;
 import io.idempotent.spi.Beginning;
 import io.idempotent.spi.Bytes;

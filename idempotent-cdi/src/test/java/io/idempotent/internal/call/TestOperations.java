@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
+import io.idempotent.internal.call.Operation.AsyncCommit;
 import io.idempotent.internal.key.KeyTemplate;
 import io.idempotent.internal.result.OutcomeFormat;
 import io.idempotent.internal.settings.SettingsReader;

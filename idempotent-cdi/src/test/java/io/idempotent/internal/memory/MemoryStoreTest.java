@@ -30,7 +30,7 @@ class MemoryStoreTest extends DoubtingStoreContract {
 
     @Override
     protected InDoubtRecords doubts() {
-        return store.doubts();
+        return store;
     }
 
     @Override

@@ -34,7 +34,7 @@ class ReconciliationFaultsTest extends ReconciliationFixture {
     void verdictThatCannotBeRecorded_isTriedAgainInTheNextRound_withoutAskingAgain() throws Exception {
         inDoubt(1);
         inDoubt(2);
-        Unrecording doubts = new Unrecording(store.doubts(), 3);
+        Unrecording doubts = new Unrecording(store, 3);
         ReconciliationJob job = job(doubts, Duration.ofSeconds(10));
         asker = attempt -> Verdict.happened("found", "captured");
 
@@ -54,7 +54,7 @@ class ReconciliationFaultsTest extends ReconciliationFixture {
     @Test
     void verdictThatCannotBeRecorded_isDroppedWhenAnotherNodeHasAsked() throws Exception {
         inDoubt(1);
-        ReconciliationJob unlucky = job(new Unrecording(store.doubts(), 1), Duration.ofSeconds(10));
+        ReconciliationJob unlucky = job(new Unrecording(store, 1), Duration.ofSeconds(10));
         asker = attempt -> Verdict.didNotHappen("seen before it was captured");
         unlucky.ask(HERE);
         ticker.advance(TURN);
@@ -126,7 +126,7 @@ class ReconciliationFaultsTest extends ReconciliationFixture {
         inDoubt(0);
         inDoubt(1);
         try (Background background = Background.of(new BareServer())) {
-            job(new Counting(store.doubts(), ended), Duration.ofMillis(1)).startOn(background);
+            job(new Counting(store, ended), Duration.ofMillis(1)).startOn(background);
             for (int key = 2; key < 6; key++) {
                 Eventually.holds(PATIENCE, () -> asked.get() > 0);
                 int next = key;
@@ -156,7 +156,7 @@ class ReconciliationFaultsTest extends ReconciliationFixture {
         for (int key = 0; key < 5; key++) {
             inDoubt(key);
         }
-        Unclaimable doubts = new Unclaimable(store.doubts(), () -> {
+        Unclaimable doubts = new Unclaimable(store, () -> {
             throw new java.io.IOException("down");
         });
         ReconciliationJob job = job(doubts, Duration.ofSeconds(10));
@@ -176,7 +176,7 @@ class ReconciliationFaultsTest extends ReconciliationFixture {
         for (int key = 0; key < 5; key++) {
             inDoubt(key);
         }
-        Unclaimable doubts = new Unclaimable(store.doubts(), () -> false);
+        Unclaimable doubts = new Unclaimable(store, () -> false);
 
         job(doubts, Duration.ofSeconds(10)).ask(HERE);
 
@@ -208,7 +208,7 @@ class ReconciliationFaultsTest extends ReconciliationFixture {
         for (int key = 1; key < 5; key++) {
             inDoubt(key);
         }
-        ReconciliationJob job = job(new Refusing(store.doubts(), refused), Duration.ofSeconds(10));
+        ReconciliationJob job = job(new Refusing(store, refused), Duration.ofSeconds(10));
 
         job.ask(HERE);
         job.ask(HERE);
@@ -256,7 +256,7 @@ class ReconciliationFaultsTest extends ReconciliationFixture {
             }
         };
         try (Background background = Background.of(new BareServer(Optional.of(failing)))) {
-            job(store.doubts(), Duration.ofMillis(1)).startOn(background);
+            job(store, Duration.ofMillis(1)).startOn(background);
             Eventually.holds(PATIENCE, () -> asked.get() > 0);
         } finally {
             failing.shutdownNow();

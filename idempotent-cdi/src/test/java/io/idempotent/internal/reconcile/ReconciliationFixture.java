@@ -59,7 +59,7 @@ abstract class ReconciliationFixture {
     WhenSucceeded whenSucceeded = WhenSucceeded.REPLAY;
 
     ReconciliationJob job() {
-        return job(store.doubts(), Duration.ofSeconds(10));
+        return job(store, Duration.ofSeconds(10));
     }
 
     ReconciliationJob job(InDoubtRecords doubts, Duration interval) {

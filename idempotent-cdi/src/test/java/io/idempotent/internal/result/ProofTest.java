@@ -2,8 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.result;
 
-import java.lang.annotation.Retention;
-import java.lang.annotation.RetentionPolicy;
 import java.lang.reflect.Type;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -13,7 +11,6 @@ import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Calendar;
 import java.util.Collection;
 import java.util.Collections;
@@ -25,19 +22,53 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
-import jakarta.json.bind.annotation.JsonbDateFormat;
-import jakarta.json.bind.annotation.JsonbNumberFormat;
-import jakarta.json.bind.annotation.JsonbTransient;
-
+import io.idempotent.internal.result.SampleResults.Account;
+import io.idempotent.internal.result.SampleResults.AllArguments;
+import io.idempotent.internal.result.SampleResults.Basket;
+import io.idempotent.internal.result.SampleResults.Cart;
+import io.idempotent.internal.result.SampleResults.Child;
+import io.idempotent.internal.result.SampleResults.ComponentOfAHiddenType;
+import io.idempotent.internal.result.SampleResults.Computing;
+import io.idempotent.internal.result.SampleResults.ConfidentialComponent;
+import io.idempotent.internal.result.SampleResults.Discounted;
+import io.idempotent.internal.result.SampleResults.Entity;
+import io.idempotent.internal.result.SampleResults.Failure;
+import io.idempotent.internal.result.SampleResults.FinalField;
+import io.idempotent.internal.result.SampleResults.Fluent;
+import io.idempotent.internal.result.SampleResults.ForgetfulAccount;
+import io.idempotent.internal.result.SampleResults.FragilePart;
+import io.idempotent.internal.result.SampleResults.GettersOnly;
+import io.idempotent.internal.result.SampleResults.HalfOfTheSetters;
+import io.idempotent.internal.result.SampleResults.HiddenComponent;
+import io.idempotent.internal.result.SampleResults.IgnoredComponent;
+import io.idempotent.internal.result.SampleResults.Line;
+import io.idempotent.internal.result.SampleResults.Masking;
+import io.idempotent.internal.result.SampleResults.NamedAccount;
+import io.idempotent.internal.result.SampleResults.OnlyADay;
+import io.idempotent.internal.result.SampleResults.Order;
+import io.idempotent.internal.result.SampleResults.PanacheAccount;
+import io.idempotent.internal.result.SampleResults.Parcel;
+import io.idempotent.internal.result.SampleResults.Parent;
+import io.idempotent.internal.result.SampleResults.Pin;
+import io.idempotent.internal.result.SampleResults.Pocket;
+import io.idempotent.internal.result.SampleResults.Point;
+import io.idempotent.internal.result.SampleResults.Polite;
+import io.idempotent.internal.result.SampleResults.ProtectedAccount;
+import io.idempotent.internal.result.SampleResults.ReadOnlyComponent;
+import io.idempotent.internal.result.SampleResults.Refund;
+import io.idempotent.internal.result.SampleResults.Rounded;
+import io.idempotent.internal.result.SampleResults.SecretPart;
+import io.idempotent.internal.result.SampleResults.Shipment;
+import io.idempotent.internal.result.SampleResults.Silent;
+import io.idempotent.internal.result.SampleResults.Spelled;
+import io.idempotent.internal.result.SampleResults.XmlAccount;
 import io.idempotent.internal.types.UnusableValueException;
 import io.idempotent.spi.ResultCodec;
 import org.junit.jupiter.api.Test;
@@ -52,407 +83,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 /** Each kind of class that people return comes back as it was, or is refused. */
-@SuppressWarnings({"unused", "FieldCanBeFinal"}) // Read by reflection alone.
 class ProofTest {
     private static final JsonbResultCodec JSON = new JsonbResultCodec();
-
-    /** As in textbooks. */
-    public static class GettersOnly {
-        private String number;
-        private BigDecimal total;
-
-        protected GettersOnly() {}
-
-        GettersOnly(String number, BigDecimal total) {
-            this.number = number;
-            this.total = total;
-        }
-
-        public String getNumber() {
-            return number;
-        }
-
-        public BigDecimal getTotal() {
-            return total;
-        }
-    }
-
-    /** As Lombok makes them with fluent accessors. */
-    public static class Fluent {
-        private String number;
-        private List<String> lines = new ArrayList<>();
-
-        public String number() {
-            return number;
-        }
-
-        public Fluent number(String value) {
-            number = value;
-            return this;
-        }
-
-        public List<String> lines() {
-            return lines;
-        }
-    }
-
-    public static class HalfOfTheSetters {
-        private String number;
-        private Instant bookedAt;
-
-        public String getNumber() {
-            return number;
-        }
-
-        public void setNumber(String value) {
-            number = value;
-        }
-
-        public Instant getBookedAt() {
-            return bookedAt;
-        }
-
-        HalfOfTheSetters at(Instant when) {
-            bookedAt = when;
-            return this;
-        }
-    }
-
-    /** Computes more than it has, some of it anew each time. */
-    public static class Computing extends GettersOnly {
-        private static final AtomicInteger CALLS = new AtomicInteger();
-
-        protected Computing() {}
-
-        Computing(String number) {
-            super(number, BigDecimal.TEN);
-        }
-
-        public int getCalls() {
-            return CALLS.incrementAndGet();
-        }
-
-        public String getLabel() {
-            return getNumber() + getTotal();
-        }
-
-        public String getArticle() {
-            throw new IllegalStateException("has no lines");
-        }
-    }
-
-    /** Getters as Lombok and people spell them. */
-    public static class Spelled {
-        private String xId = "";
-        private String url = "";
-
-        Spelled with(String value) {
-            xId = value;
-            url = value;
-            return this;
-        }
-
-        public String getXId() {
-            return xId;
-        }
-
-        public String getURL() {
-            return url;
-        }
-    }
-
-    public record Cart(List<String> lines) {
-        public String getFirst() {
-            return lines.get(0);
-        }
-    }
-
-    /** Never tells null. */
-    public static class Polite {
-        private List<String> lines;
-
-        public List<String> getLines() {
-            return lines == null ? List.of() : lines;
-        }
-
-        public void setLines(List<String> value) {
-            lines = value;
-        }
-    }
-
-    public static class Refund extends HalfOfTheSetters {
-        public BigDecimal refunded = BigDecimal.ONE;
-    }
-
-    public static class Pocket {
-        public HalfOfTheSetters content = new Refund();
-    }
-
-    public static class Silent {
-        private String number = "";
-
-        static Silent of(String number) {
-            Silent silent = new Silent();
-            silent.number = number;
-            return silent;
-        }
-
-        public boolean is(String other) {
-            return number.equals(other);
-        }
-    }
-
-    /** As Lombok's Value and Kotlin's data classes are to Java. */
-    public static final class AllArguments {
-        private final String number;
-
-        public AllArguments(String number) {
-            this.number = number;
-        }
-
-        public String getNumber() {
-            return number;
-        }
-    }
-
-    public static final class FinalField {
-        private final String number;
-
-        public FinalField() {
-            this("");
-        }
-
-        FinalField(String number) {
-            this.number = number;
-        }
-
-        public String getNumber() {
-            return number;
-        }
-    }
-
-    public static class Masking {
-        private String iban;
-
-        public String getIban() {
-            return iban == null ? null : "***" + iban.substring(iban.length() - 2);
-        }
-
-        public void setIban(String value) {
-            iban = value;
-        }
-    }
-
-    public static class Order {
-        public String number = "1";
-        public List<Line> lines = new ArrayList<>();
-    }
-
-    public static class Line {
-        public Order order;
-    }
-
-    public static class Parent {
-        public List<Child> children = new ArrayList<>();
-    }
-
-    public static class Child {
-        @JsonbTransient
-        public Parent parent;
-    }
-
-    /** Stands for Jackson's: what counts is its name. */
-    @Retention(RetentionPolicy.RUNTIME)
-    @interface JsonIgnore {}
-
-    @Retention(RetentionPolicy.RUNTIME)
-    @interface JsonIgnoreProperties {
-        String[] value();
-
-        boolean allowGetters() default false;
-    }
-
-    public static class Account {
-        public String owner = "A";
-        private String pin;
-
-        Account pin(String value) {
-            pin = value;
-            return this;
-        }
-
-        @JsonIgnore
-        public String getPin() {
-            return pin;
-        }
-
-        public void setPin(String value) {
-            pin = value;
-        }
-    }
-
-    @JsonIgnoreProperties("pin")
-    public static class NamedAccount {
-        public String pin;
-    }
-
-    @Retention(RetentionPolicy.RUNTIME)
-    @interface XmlTransient {}
-
-    @Retention(RetentionPolicy.RUNTIME)
-    @interface JsonProperty {}
-
-    /** What Panache makes of an entity with a public field. */
-    public static class PanacheAccount {
-        @XmlTransient
-        protected String owner = "A";
-
-        @JsonProperty
-        public String getOwner() {
-            return owner;
-        }
-
-        public void setOwner(String value) {
-            owner = value;
-        }
-    }
-
-    public static class XmlAccount {
-        @XmlTransient
-        protected String pin;
-
-        public String getPin() {
-            return pin;
-        }
-
-        @JsonProperty
-        public void setPin(String value) {
-            pin = value;
-        }
-    }
-
-    @JsonIgnoreProperties(value = "owner", allowGetters = true)
-    public record ReadOnlyComponent(String owner) {}
-
-    /** Says it once for all that implement it. */
-    public interface Protected {
-        @JsonIgnore
-        String getPin();
-    }
-
-    public static class ProtectedAccount implements Protected {
-        private String pin;
-
-        @Override
-        public String getPin() {
-            return pin;
-        }
-
-        public void setPin(String value) {
-            pin = value;
-        }
-    }
-
-    @JsonIgnore
-    @Retention(RetentionPolicy.RUNTIME)
-    @interface Confidential {}
-
-    public record ConfidentialComponent(
-            String owner, @Confidential String pin) {}
-
-    @Retention(RetentionPolicy.RUNTIME)
-    @interface JsonIgnoreType {}
-
-    @JsonIgnoreType
-    public record Pin(String value) {}
-
-    public record ComponentOfAHiddenType(String owner, Pin pin) {}
-
-    public static class ForgetfulAccount {
-        public transient String pin = null;
-    }
-
-    public record HiddenComponent(
-            String owner, @JsonbTransient String pin) {}
-
-    public record IgnoredComponent(String owner, @JsonIgnore String pin) {}
-
-    public record Rounded(@JsonbNumberFormat("0.00") BigDecimal amount) {}
-
-    public record OnlyADay(@JsonbDateFormat("yyyy-MM-dd") LocalDate day, String text) {}
-
-    public record Discounted(BigDecimal price) {
-        public Discounted {
-            price = price.multiply(new BigDecimal("0.9"));
-        }
-    }
-
-    public record Point(int x, int y) {}
-
-    public record Shipment(Set<String> labels, Map<String, Point> stops, List<Point[]> boxes, Optional<Point> at) {}
-
-    public static class Basket extends ArrayList<String> {
-        private static final long serialVersionUID = 1L;
-        public String customer;
-    }
-
-    public static class Failure extends Exception {
-        private static final long serialVersionUID = 1L;
-    }
-
-    /** Equal by its number, as entities are, whatever else is in it. */
-    public static class Entity {
-        public long number = 1;
-        private String secret = "";
-
-        @Override
-        public boolean equals(Object other) {
-            return other instanceof Entity entity && entity.number == number;
-        }
-
-        @Override
-        public int hashCode() {
-            return Objects.hash(number);
-        }
-    }
-
-    /** As many entities are: the parts are in a set, and have no {@code equals}. */
-    public static class Parcel {
-        public Set<Part> parts = new HashSet<>();
-
-        Parcel with(String... articles) {
-            for (String article : articles) {
-                parts.add(new Part(article));
-            }
-            return this;
-        }
-    }
-
-    public static class Part {
-        private String article;
-
-        protected Part() {}
-
-        Part(String article) {
-            this.article = article;
-        }
-
-        public String getArticle() {
-            return article;
-        }
-    }
-
-    public static class FragilePart extends Part {}
-
-    /** Hides what it has inherited. */
-    @JsonIgnoreProperties("article")
-    public static class SecretPart extends Part {
-        protected SecretPart() {}
-
-        SecretPart(String article) {
-            super(article);
-        }
-    }
 
     interface Declared {
         List<HalfOfTheSetters> receipts();

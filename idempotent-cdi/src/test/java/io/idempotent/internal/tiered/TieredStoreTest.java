@@ -80,7 +80,7 @@ class TieredStoreTest extends DoubtingStoreContract {
 
     @Override
     protected InDoubtRecords doubts() {
-        return truth.doubts();
+        return truth;
     }
 
     @Override
