@@ -40,8 +40,8 @@ public interface IdempotencyContext {
      * remembers the highest fence it has seen can refuse an owner that wakes up too late.
      *
      * @return the fence; empty for {@link Durability#VOLATILE} and for a claimed key
-     * @throws IdempotencyException if PostgreSQL does not confirm the reservation. It is asked only where earlier calls of
-     *     the operation have not read their fences
+     * @throws IdempotencyException if PostgreSQL does not confirm that the call still holds its key. It is asked only where
+     *     earlier calls of the operation have not read their fences
      * @throws IllegalStateException if no attempt runs on this thread
      */
     OptionalLong fence();

@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.calls;
 
+import java.time.Duration;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.Callable;
@@ -22,6 +23,7 @@ import io.idempotent.spi.DoubtfulAttempt;
 import io.idempotent.spi.Reconciler;
 import io.idempotent.spi.Verdict;
 import io.idempotent.testing.Application;
+import io.idempotent.testing.Crowd;
 import io.idempotent.testing.OtherThread;
 import io.idempotent.testing.TestDatabase;
 import org.junit.jupiter.api.AfterAll;
@@ -69,6 +71,17 @@ class AsyncCommitTest {
         }
     }
 
+    /** No test calls it: that it could is enough. */
+    @ApplicationScoped
+    public static class Carrier {
+        @Inject
+        IdempotencyContext context;
+
+        public long ship() {
+            return context.fence().orElseThrow();
+        }
+    }
+
     @ApplicationScoped
     @Reconciles("charge")
     public static class Charges implements Reconciler {
@@ -80,12 +93,12 @@ class AsyncCommitTest {
 
     @BeforeAll
     static void start() {
+        startWith(Till.class, Charges.class, Ledger.class);
+    }
+
+    private static void startWith(Class<?>... beans) {
         application = Application.start(
-                TestDatabase.POSTGRESQL,
-                Map.of("idempotent.datasource", "default", "idempotent.lease", "PT1H"),
-                Till.class,
-                Charges.class,
-                Ledger.class);
+                TestDatabase.POSTGRESQL, Map.of("idempotent.datasource", "default", "idempotent.lease", "PT1H"), beans);
         application.execute(Ledger.table(TestDatabase.POSTGRESQL));
         application.execute("""
                 CREATE TABLE commits (id SERIAL, step TEXT);
@@ -167,6 +180,33 @@ class AsyncCommitTest {
 
         assertThat(commitsAround(() -> fence() + fence())).isEqualTo("reservation off, renewal on, completion on");
         assertThat(commitsAround(() -> 1L)).isEqualTo(WAITS);
+    }
+
+    @Test
+    void applicationWithABeanThatReadsFences_alwaysWaits() throws Exception {
+        stop();
+        startWith(Till.class, Charges.class, Ledger.class, Carrier.class);
+        try {
+            Till beside = application.bean(Till.class);
+            beside.book(fresh());
+
+            assertThat(commits(() -> beside.book(fresh()))).isEqualTo(WAITS);
+        } finally {
+            stop();
+            start();
+        }
+    }
+
+    @Test
+    void threadsThatReadOneFence_shareOneRenewal() throws Exception {
+        commitsAround(() -> 1L);
+
+        assertThat(commitsAround(() -> {
+                    IdempotencyContext captured = context.capture();
+                    Crowd.once(4, Duration.ofMinutes(1), thread -> captured.fence());
+                    return 1L;
+                }))
+                .isEqualTo("reservation off, renewal on, completion on");
     }
 
     @Test

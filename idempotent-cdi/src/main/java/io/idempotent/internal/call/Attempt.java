@@ -3,13 +3,13 @@
 package io.idempotent.internal.call;
 
 import java.time.Duration;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -36,6 +36,11 @@ public final class Attempt {
             " An interceptor that gives methods to other threads must lie around the guard: give it"
                     + " @Priority(Interceptor.Priority.PLATFORM_BEFORE).";
 
+    /** As long as a statement may take. */
+    private static final Duration FENCE_PATIENCE = Duration.ofSeconds(5);
+
+    private static final Duration FENCE_PAUSE = Duration.ofMillis(10);
+
     private final Call call;
     private final Hold hold;
     private final Lease lease;
@@ -52,6 +57,7 @@ public final class Attempt {
     private volatile Predicate<@Nullable Object> isOwnResult = any -> true;
     private volatile boolean isClaimed;
     private volatile boolean isRenewed;
+    private volatile boolean wantsRenewal;
     private volatile @Nullable Completion completion;
     private volatile @Nullable Object result;
     private volatile boolean hasReturned;
@@ -91,28 +97,39 @@ public final class Attempt {
     /** The fence, once no crash of the database can give it to another attempt. */
     public OptionalLong fence() {
         call.operation().asyncCommit().fenceRead();
-        if (call.commitsAsync() && !isClaimed && !isRenewed && !hasCommitted()) {
-            flushReservation();
+        if (call.commitsAsync() && !isClaimed) {
+            awaitDisk();
         }
         return hold.fence();
     }
 
-    /** A renewal waits for the disk, which then has the reservation, too. */
-    private void flushReservation() {
-        List<Renewal> asked = List.of(new Renewal(hold, call.definition().lease()));
-        Renewal.Answer answer = store().renew(asked).get(0);
-        if (answer == Renewal.Answer.UNKNOWN) {
-            // The regular renewal may have held the lease's row.
-            answer = store().renew(asked).get(0);
-        }
-        switch (answer) {
-            case CONFIRMED -> isRenewed = true;
-            case LOST -> throw new IdempotencyException(Refusal.LEASE_LOST, operationName());
-            case UNKNOWN ->
+    /**
+     * Waits for the next round of renewals, whose commit brings the reservation to the disk. One connection then serves all calls that
+     * wait, and the transaction of the business is not touched.
+     */
+    private void awaitDisk() {
+        wantsRenewal = true;
+        long until = System.nanoTime() + FENCE_PATIENCE.toNanos();
+        while (true) {
+            // In this order: a commit that ends the attempt is no loss.
+            boolean isLost = business.isOver() || (!isOwner() && completion == null);
+            if (isRenewed || hasCommitted()) {
+                return;
+            }
+            if (isLost) {
+                throw new IdempotencyException(
+                        Refusal.LEASE_LOST,
+                        operationName(),
+                        "the call no longer holds its key, and gets no fence.",
+                        null);
+            }
+            if (System.nanoTime() - until > 0 || Thread.currentThread().isInterrupted()) {
                 throw new StoreUnavailableException(
                         operationName(),
                         call.definition().retryAfter(),
                         new IllegalStateException("The database did not confirm the fence"));
+            }
+            LockSupport.parkNanos(FENCE_PAUSE.toNanos());
         }
     }
 
@@ -258,6 +275,22 @@ public final class Attempt {
         return isClaimed;
     }
 
+    /**
+     * The business has left its thread without a transaction. One that has not ended by then may never end, and its lease must not keep
+     * the key meanwhile.
+     */
+    void leftWithoutTransaction() {
+        CompletableFuture<End> present = transaction;
+        if (present != null && !present.isDone()) {
+            lease.lose();
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "Operation '" + operationName()
+                            + "': Its transaction was suspended and not resumed, as by Payara when the commit of a REQUIRES_NEW method"
+                            + " fails. The lease is not renewed any more; see docs/servers.md.");
+        }
+    }
+
     /** The business runs outside any transaction. */
     void runsInNone() {
         transaction = null;
@@ -356,11 +389,11 @@ public final class Attempt {
     }
 
     boolean renewalIsDue() {
-        return lease.isDue();
+        return lease.isDue() || (wantsRenewal && !isRenewed);
     }
 
     boolean renewalIsNearlyDue() {
-        return lease.isNearlyDue();
+        return lease.isNearlyDue() || renewalIsDue();
     }
 
     /** Whether a renewal still makes sense. */

@@ -51,7 +51,13 @@ final class CommitPoint {
             throw lost(attempt.operationName());
         }
         attempt.runsIn(transaction.get());
-        return around(attempt, () -> transaction, business);
+        try {
+            return around(attempt, () -> transaction, business);
+        } finally {
+            if (transactions.get().isEmpty()) {
+                attempt.leftWithoutTransaction();
+            }
+        }
     }
 
     /** One that the business itself began and did not end has its effect, and decides on it. */

@@ -58,7 +58,7 @@ public record Operation(
         /**
          * No call has run yet.
          *
-         * @param isAllowed whether the store has such commits, and a rollback undoes the operation
+         * @param isAllowed whether the store has such commits, a rollback undoes the operation, and no bean is known to read fences
          */
         public AsyncCommit(boolean isAllowed) {
             this.isAllowed = isAllowed;

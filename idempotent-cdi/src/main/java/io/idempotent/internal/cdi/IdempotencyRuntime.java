@@ -342,7 +342,9 @@ public class IdempotencyRuntime {
         private @Nullable Object inBoundary(Callable<@Nullable Object> business) throws Exception {
             return switch (operation.transaction()) {
                 case REQUIRED -> transaction().required(business);
-                case REQUIRES_NEW -> transaction().requiresNew(business);
+                case REQUIRES_NEW ->
+                    transaction()
+                            .<@Nullable Object>suspending(() -> transaction().requiresNew(business));
                 default -> business.call();
             };
         }

@@ -25,6 +25,7 @@ import io.idempotent.internal.call.Transaction;
 import io.idempotent.internal.deployment.BeanMethod;
 import io.idempotent.internal.deployment.DefinitionCheck;
 import io.idempotent.internal.deployment.DeploymentContext;
+import io.idempotent.internal.deployment.GuardedClasses;
 import io.idempotent.internal.deployment.MethodCheck;
 import io.idempotent.internal.key.KeyTemplate;
 import io.idempotent.internal.memory.MemoryStore;
@@ -58,6 +59,7 @@ final class Operations {
     private final Optional<AnswerFormat> answers;
     private final DeploymentContext context;
     private final Supplier<Bytes> trace;
+    private final boolean hasAsyncCommit;
 
     private final Map<BeanMethod, Operation> methods = new ConcurrentHashMap<>();
     private final Map<String, Operation> reconciled = new ConcurrentHashMap<>();
@@ -66,6 +68,10 @@ final class Operations {
         this.trace = trace;
         this.settings = settings;
         this.stores = stores;
+        this.hasAsyncCommit = stores.database().filter(SqlStore::hasAsyncCommit).isPresent()
+                && server.bean(GuardedClasses.class)
+                        .filter(GuardedClasses::readsFences)
+                        .isEmpty();
         // No reference to the constructor, which would look for JSON-B where the application needs none.
         this.codec = server.bean(ResultCodec.class).orElseGet(() -> new JsonbResultCodec());
         this.callers = new Callers(server, settings.http().allowAnonymous());
@@ -208,7 +214,7 @@ final class Operations {
         boolean allowsAsyncCommit = definition.isDurable()
                 && transaction.isTransactional()
                 && definition.recovery() != Recovery.RECONCILE
-                && stores.database().filter(SqlStore::hasAsyncCommit).isPresent();
+                && hasAsyncCommit;
         return new Operation(
                 definition,
                 stores.of(isDurable),

@@ -14,6 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import io.idempotent.IdempotencyContext;
 import io.idempotent.Idempotent;
 import io.idempotent.KeyType;
 import io.idempotent.internal.call.Definition;
@@ -231,5 +232,21 @@ public final class BeanClassCheck {
     private static boolean isAssignable(Class<?>[] general, Class<?>[] special) {
         return general.length == special.length
                 && IntStream.range(0, general.length).allMatch(i -> general[i].isAssignableFrom(special[i]));
+    }
+
+    /** Whether a bean has an {@link IdempotencyContext} and asks it for fences. */
+    static boolean readsFences(String beanClass) {
+        List<Class<?>> classes =
+                load(beanClass).map(DeclaredTypes::superclasses).orElse(List.of());
+        boolean hasContext = classes.stream()
+                .flatMap(type -> DeclaredTypes.fields(type).stream())
+                .anyMatch(field -> field.getType() == IdempotencyContext.class);
+        return hasContext
+                && classes.stream()
+                        .flatMap(type -> ClassFile.of(type.getName(), type.getClassLoader()).stream())
+                        .flatMap(file -> file.code().stream())
+                        .flatMap(code -> code.calls().stream())
+                        .anyMatch(called -> called.owner().equals(IdempotencyContext.class.getName())
+                                && called.name().equals("fence"));
     }
 }

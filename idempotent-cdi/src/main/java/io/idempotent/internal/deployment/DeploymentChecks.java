@@ -166,6 +166,7 @@ public class DeploymentChecks implements BuildCompatibleExtension {
                 .scope(Dependent.class)
                 .withParam(GuardedClasses.NAMES, guarded)
                 .withParam(GuardedClasses.PROVIDED, provided.toArray(String[]::new))
+                .withParam(GuardedClasses.READS_FENCES, beanClasses.stream().anyMatch(BeanClassCheck::readsFences))
                 .createWith(GuardedClasses.class);
     }
 

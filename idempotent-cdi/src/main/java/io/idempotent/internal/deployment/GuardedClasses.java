@@ -15,18 +15,21 @@ import jakarta.enterprise.inject.build.compatible.spi.SyntheticBeanCreator;
 public class GuardedClasses implements SyntheticBeanCreator<GuardedClasses> {
     static final String NAMES = "names";
     static final String PROVIDED = "provided";
+    static final String READS_FENCES = "readsFences";
 
     private final List<String> names;
     private final List<String> provided;
+    private final boolean readsFences;
 
     /** For the container. */
     public GuardedClasses() {
-        this(List.of(), List.of());
+        this(List.of(), List.of(), false);
     }
 
-    private GuardedClasses(List<String> names, List<String> provided) {
+    private GuardedClasses(List<String> names, List<String> provided, boolean readsFences) {
         this.names = List.copyOf(names);
         this.provided = List.copyOf(provided);
+        this.readsFences = readsFences;
     }
 
     public List<String> names() {
@@ -38,9 +41,16 @@ public class GuardedClasses implements SyntheticBeanCreator<GuardedClasses> {
         return provided.contains(type.getName());
     }
 
+    /** Whether the code of any bean may read a fence. */
+    public boolean readsFences() {
+        return readsFences;
+    }
+
     @Override
     public GuardedClasses create(Instance<Object> lookup, Parameters parameters) {
         return new GuardedClasses(
-                List.of(parameters.get(NAMES, String[].class)), List.of(parameters.get(PROVIDED, String[].class)));
+                List.of(parameters.get(NAMES, String[].class)),
+                List.of(parameters.get(PROVIDED, String[].class)),
+                parameters.get(READS_FENCES, Boolean.class));
     }
 }

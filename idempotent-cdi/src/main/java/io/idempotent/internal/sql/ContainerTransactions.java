@@ -33,6 +33,20 @@ public class ContainerTransactions {
     }
 
     /**
+     * Runs work while the caller's transaction is suspended. Payara's REQUIRES_NEW does not resume that transaction when its own commit
+     * fails, and the caller would go on without one.
+     *
+     * @param work begins a transaction of its own
+     * @param <T> the type of the result
+     * @return what the work returned
+     * @throws Exception what the work threw
+     */
+    @Transactional(TxType.NOT_SUPPORTED)
+    public <T extends @Nullable Object> T suspending(Callable<T> work) throws Exception {
+        return work.call();
+    }
+
+    /**
      * Runs a business in the caller's transaction, or else in a new one.
      *
      * @param business what to run

@@ -175,7 +175,7 @@ public final class SqlDatabase {
         }
         awaitPermit();
         try {
-            return transactions.call(work);
+            return transactions.suspending(() -> transactions.call(work));
         } finally {
             nested.release();
         }
