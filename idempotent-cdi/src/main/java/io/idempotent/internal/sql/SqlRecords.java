@@ -185,7 +185,7 @@ final class SqlRecords implements IdempotencyRecords {
         return logged(
                 seen.get().shown().state() == IdempotencyRecord.State.RUNNING
                         ? freed(seen.get(), note)
-                        : settled(seen.get().inDoubt(), ReconciliationDecision.notDone(note)),
+                        : settled(seen.get(), ReconciliationDecision.notDone(note)),
                 seen.get().shown(),
                 note);
     }
@@ -236,7 +236,7 @@ final class SqlRecords implements IdempotencyRecords {
         }
         InDoubtRecord doubt = seen.get().inDoubt();
         return logged(
-                settled(doubt, ReconciliationDecision.done(outcome(doubt.operation(), outcome), note)),
+                settled(seen.get(), ReconciliationDecision.done(outcome(doubt.operation(), outcome), note)),
                 seen.get().shown(),
                 note);
     }
@@ -262,17 +262,23 @@ final class SqlRecords implements IdempotencyRecords {
         }
         InDoubtRecord doubt = seen.get().inDoubt();
         return logged(
-                doubt.timesAsked() == 0 || settled(doubt, ReconciliationDecision.open(Duration.ZERO, note)),
+                doubt.timesAsked() == 0 || settled(seen.get(), ReconciliationDecision.open(Duration.ZERO, note)),
                 seen.get().shown(),
                 note);
     }
 
-    private boolean settled(InDoubtRecord doubt, ReconciliationDecision decision) {
+    /** That the reconciler was asked since the row was read is no change to an operator. */
+    private boolean settled(Found seen, ReconciliationDecision decision) {
+        InDoubtRecord doubt = seen.inDoubt();
         boolean settled = answered(() -> doubts.settle(doubt, decision));
         if (settled && !decision.isOpen()) {
             events.tell(decision.event(), doubt.origin(), doubt.age());
         }
-        return settled;
+        return settled
+                || seen(seen.shown().id())
+                        .filter(again -> again.attempt().timesAsked() > doubt.timesAsked())
+                        .map(again -> settled(again, decision))
+                        .orElse(false);
     }
 
     private static String note(String decision, String who, String why) {

@@ -5,6 +5,8 @@ package io.idempotent.internal.sql;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.idempotent.IdempotencyRecord;
 import io.idempotent.IdempotencyRecord.State;
@@ -130,5 +132,26 @@ class SqlRecordsTest extends OnDatabase {
         return fixture.wording(SqlStatement.FREE, text)
                 .inNew(session ->
                         session.update(SqlStatement.FREE, "note", Fence.of(hold).row(), hold.owner(), attempt, 0));
+    }
+
+    @Test
+    void decisionBesideANewQuestionToTheReconciler_isTaken() {
+        inDoubt();
+        String id = records().inDoubt(1).get(0).id();
+        AtomicBoolean isAsked = new AtomicBoolean();
+        SqlStore overtaken = new SqlStore(fixture.database(new ContainerTransactions() {
+            @Override
+            public <T> T call(Callable<T> work) throws Exception {
+                T read = server().newTransaction().call(work);
+                if (!isAsked.getAndSet(true)) {
+                    turn();
+                }
+                return read;
+            }
+        }));
+        IdempotencyRecords operator = overtaken.records(store, Map.of(), EventPublisher.NONE);
+
+        assertThat(operator.free(id, "Ann", "asked the bank")).isTrue();
+        assertThat(operator.inDoubt(1)).isEmpty();
     }
 }
