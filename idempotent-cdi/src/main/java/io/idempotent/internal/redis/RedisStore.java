@@ -151,7 +151,8 @@ public final class RedisStore implements IdempotencyStore, AutoCloseable {
         }
         try {
             sent = sender.settled(step, sent, until);
-            return read.apply(Objects.requireNonNull(sent.get(until - System.nanoTime(), TimeUnit.NANOSECONDS)));
+            List<?> answer = sent.isDone() ? sent.get() : sent.get(until - System.nanoTime(), TimeUnit.NANOSECONDS);
+            return read.apply(Objects.requireNonNull(answer));
         } catch (Throwable failure) {
             unknown.accept(sent);
             return unavailable.apply(presentable(failure));

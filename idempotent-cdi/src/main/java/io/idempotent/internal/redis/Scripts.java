@@ -16,7 +16,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -47,15 +46,10 @@ final class Scripts {
     private static final Duration LONGEST = Duration.ofDays(36_500);
 
     private static final Digest NO_IDENTITY = new Digest(Bytes.of(new byte[Digest.LENGTH]));
-    private static final int RECENT_NAMES = 1024;
 
     private final String prefix;
     private final Digest identity;
     private final Map<String, Script> scripts;
-
-    /** The steps of a call share one name. A call whose name another one has displaced encodes it again. */
-    private final AtomicReferenceArray<Map.Entry<Digest, String>> recentNames =
-            new AtomicReferenceArray<>(RECENT_NAMES);
 
     /**
      * The scripts for records under a prefix.
@@ -221,20 +215,13 @@ final class Scripts {
         return text.getBytes(StandardCharsets.US_ASCII);
     }
 
+    /** Encoded for each step. A cache that threads share costs more than the encoding. */
     String name(Digest digest) {
-        int slot = Math.floorMod(
-                (digest.value().byteAt(0) << Byte.SIZE) ^ digest.value().byteAt(1), RECENT_NAMES);
-        Map.Entry<Digest, String> recent = recentNames.get(slot);
-        if (recent != null && recent.getKey().equals(digest)) {
-            return recent.getValue();
-        }
         byte[] bytes = digest.value().toArray(0, DIGEST_BYTES);
         for (int i = 0; i < bytes.length; i++) {
             bytes[i] ^= identity.value().byteAt(i);
         }
-        String name = prefix + ENCODER.encodeToString(bytes);
-        recentNames.lazySet(slot, Map.entry(digest, name));
-        return name;
+        return prefix + ENCODER.encodeToString(bytes);
     }
 
     private Script script(String name) {

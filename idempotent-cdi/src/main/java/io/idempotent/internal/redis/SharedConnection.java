@@ -11,13 +11,16 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 
+import io.idempotent.internal.background.DaemonThreads;
 import io.idempotent.internal.redis.Scripts.Step;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
@@ -46,8 +49,11 @@ import org.redisson.client.RedisClient;
 class SharedConnection extends ByteToMessageDecoder {
     static final int MOST_WAITING = 20_000;
 
-    /** Small, so that Redis works on one flush while the callers of another one run. With 64, 32 callers made a tenth fewer calls. */
-    private static final int MOST_TOGETHER = 16;
+    /** A flush takes a part of all steps that wait, so that Redis works on one flush while the callers of another one run. */
+    private static final int PARTS = 4;
+
+    private static final int LEAST_ROOM = 16;
+    private static final int MOST_ROOM = 128;
 
     private static final int LOOKS_OF_A_CALLER = 16;
     private static final int SILENT_LOOKS = 3;
@@ -69,11 +75,11 @@ class SharedConnection extends ByteToMessageDecoder {
     private final AtomicLong answered = new AtomicLong();
     private final AtomicLong flushes = new AtomicLong();
     private final AtomicLong reads = new AtomicLong();
+    private final CountDownLatch over = new CountDownLatch(1);
     private final Runnable flush = this::flush;
     private volatile @Nullable Channel channel;
     private volatile boolean isGreeted;
     private volatile boolean hasSetGet;
-    private volatile boolean isOver;
 
     /**
      * Not connected yet.
@@ -121,7 +127,7 @@ class SharedConnection extends ByteToMessageDecoder {
     @SuppressWarnings("FutureReturnValueIgnored") // nothing is left to do when it is closed
     private void take(Channel made, String name) {
         channel = made;
-        if (isOver) {
+        if (isOver()) {
             made.close();
         } else {
             made.eventLoop().execute(() -> greet(made, name));
@@ -130,6 +136,7 @@ class SharedConnection extends ByteToMessageDecoder {
 
     /** The answers to whatever the former handlers have sent come before the one to the greeting. */
     private void greet(Channel made, String name) {
+        new DaemonThreads("redis").newThread(() -> watch(made)).start();
         List<ChannelHandler> former = List.copyOf(made.pipeline().toMap().values());
         made.pipeline().addLast(this);
         former.stream().filter(handler -> !(handler instanceof SslHandler)).forEach(made.pipeline()::remove);
@@ -137,6 +144,27 @@ class SharedConnection extends ByteToMessageDecoder {
         probeSetGet(out, name);
         Resp.write(out, "PING", greeting);
         made.writeAndFlush(out).addListener(ChannelFutureListener.CLOSE_ON_FAILURE);
+    }
+
+    /**
+     * Wakes all callers after each look. So a caller sets no timer for an answer that comes at once, which saves a tenth of a call's
+     * time under load. No caller can depend on a thread that is gone: the connection ends with it.
+     */
+    private void watch(Channel open) {
+        try {
+            while (open.isOpen() && !over.await(lookNanos, TimeUnit.NANOSECONDS)) {
+                wakeCallers();
+            }
+        } catch (InterruptedException stopped) {
+            RedisSender.debug("The connection that callers share ends", stopped);
+        } finally {
+            end();
+        }
+    }
+
+    void wakeCallers() {
+        unsent.forEach(PendingStep::wake);
+        underWay.forEach(sent -> sent.steps.forEach(PendingStep::wake));
     }
 
     /**
@@ -151,27 +179,51 @@ class SharedConnection extends ByteToMessageDecoder {
         Resp.write(out, "DEL", key);
     }
 
+    private boolean isOver() {
+        return over.getCount() == 0;
+    }
+
     /** Whether it is time to open another one: this one is over or does not get open, and was not begun just now. */
     final boolean isToBeReplaced() {
-        return (isOver || !isGreeted) && System.nanoTime() - begin > (isOver ? retryNanos : openingNanos);
+        return (isOver() || !isGreeted) && System.nanoTime() - begin > (isOver() ? retryNanos : openingNanos);
     }
 
     /** A step that is sent and waited for. Its answer is null where there is none, or none that is clear. */
     final class PendingStep extends CompletableFuture<@Nullable List<?>> {
         private final Step step;
+        private volatile @Nullable Thread sleeper;
 
         PendingStep(Step step) {
             this.step = step;
         }
 
+        void answer(@Nullable List<?> answer) {
+            complete(answer);
+            wake();
+        }
+
+        void wake() {
+            LockSupport.unpark(sleeper);
+        }
+
         /**
          * Waits, and ends the connection if nothing comes for any caller. A pause of the whole process is one look, however
-         * long it is.
+         * long it is. The first wait has no timer: the answer ends it, or the next look of the connection's thread.
          *
          * @throws TimeoutException if answers come, but not this one
          */
         @Nullable
         List<?> await(long until) throws InterruptedException, ExecutionException, TimeoutException {
+            sleeper = Thread.currentThread();
+            if (!isDone() && until - System.nanoTime() > lookNanos) {
+                LockSupport.park(this);
+            }
+            sleeper = null;
+            return isDone() ? get() : awaitByLooks(until);
+        }
+
+        private @Nullable List<?> awaitByLooks(long until)
+                throws InterruptedException, ExecutionException, TimeoutException {
             int silent = 0;
             while (silent < SILENT_LOOKS) {
                 long before = reads.get();
@@ -233,12 +285,12 @@ class SharedConnection extends ByteToMessageDecoder {
                 from += waiting.step.answers(hasSetGet);
             }
             for (int i = 0; i < results.size(); i++) {
-                steps.get(i).complete(results.get(i));
+                steps.get(i).answer(results.get(i));
             }
         }
 
         void giveUp() {
-            steps.forEach(waiting -> waiting.complete(null));
+            steps.forEach(waiting -> waiting.answer(null));
         }
     }
 
@@ -249,7 +301,7 @@ class SharedConnection extends ByteToMessageDecoder {
      */
     final @Nullable PendingStep send(Step step) {
         Channel open = channel;
-        if (open == null || !isGreeted || isOver) {
+        if (open == null || !isGreeted || isOver()) {
             return null;
         }
         if (taken.incrementAndGet() - answered.get() > MOST_WAITING) {
@@ -258,7 +310,7 @@ class SharedConnection extends ByteToMessageDecoder {
         }
         PendingStep waiting = new PendingStep(step);
         unsent.add(waiting);
-        if (isOver) {
+        if (isOver()) {
             waiting.complete(null);
         } else if (!isFlushComing.get() && isFlushComing.compareAndSet(false, true)) {
             flushSoon(open);
@@ -278,8 +330,8 @@ class SharedConnection extends ByteToMessageDecoder {
     private void flush() {
         isFlushComing.set(false);
         Channel open = channel;
-        while (open != null && !isOver && !unsent.isEmpty()) {
-            Flush next = new Flush(first(unsent), flushes.incrementAndGet(), hasSetGet);
+        while (open != null && !isOver() && !unsent.isEmpty()) {
+            Flush next = new Flush(nextSteps(), flushes.incrementAndGet(), hasSetGet);
             underWay.add(next);
             for (int i = 0; i < next.steps.size(); i++) {
                 unsent.remove();
@@ -296,10 +348,11 @@ class SharedConnection extends ByteToMessageDecoder {
         }
     }
 
-    private static List<PendingStep> first(Queue<PendingStep> unsent) {
+    private List<PendingStep> nextSteps() {
+        long room = Math.min(MOST_ROOM, Math.max(LEAST_ROOM, (taken.get() - answered.get()) / PARTS));
         List<PendingStep> first = new ArrayList<>();
         for (PendingStep waiting : unsent) {
-            if (first.size() == MOST_TOGETHER) {
+            if (first.size() == room) {
                 break;
             }
             first.add(waiting);
@@ -309,7 +362,7 @@ class SharedConnection extends ByteToMessageDecoder {
 
     @Override
     protected final void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
-        if (isOver) {
+        if (isOver()) {
             in.skipBytes(in.readableBytes());
             return;
         }
@@ -364,7 +417,7 @@ class SharedConnection extends ByteToMessageDecoder {
     /** No caller gets an answer from this connection any more. Any thread may say so. */
     @SuppressWarnings("FutureReturnValueIgnored") // nothing is left to do when it is closed
     void end() {
-        isOver = true;
+        over.countDown();
         giveUp();
         Channel open = channel;
         if (open != null) {
@@ -374,7 +427,7 @@ class SharedConnection extends ByteToMessageDecoder {
 
     /** The queues stay as they are: an answer that is being read now must not find another step in front. */
     final void giveUp() {
-        unsent.forEach(waiting -> waiting.complete(null));
+        unsent.forEach(waiting -> waiting.answer(null));
         underWay.forEach(Flush::giveUp);
     }
 }

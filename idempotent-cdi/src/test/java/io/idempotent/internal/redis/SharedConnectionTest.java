@@ -8,8 +8,14 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Bytes;
@@ -156,6 +162,75 @@ class SharedConnectionTest {
                 }
             };
         }
+    }
+
+    @Test
+    void callerOfASilentNode_waitsNoLongerThanItsPatience() throws Exception {
+        assertThat(acquireAtASilentNode(SharedConnectionTest::watched, watch -> {}, PATIENCE))
+                .matches(Acquisition::isUnavailable);
+    }
+
+    @Test
+    void connectionThatWakesNoCaller_isCaught() {
+        assertThatThrownBy(() -> acquireAtASilentNode(Forgetful::opened, watch -> {}, Duration.ofSeconds(2)))
+                .isInstanceOf(TimeoutException.class);
+    }
+
+    /** The same connection: only the end of its thread can wake the caller. */
+    @Test
+    void threadOfTheConnectionIsStopped_noCallerIsLeftAsleep() throws Exception {
+        assertThat(acquireAtASilentNode(Forgetful::opened, Thread::interrupt, PATIENCE))
+                .matches(Acquisition::isUnavailable);
+    }
+
+    /** Also checks that the thread of the connection ends with the store. */
+    private static Acquisition acquireAtASilentNode(
+            BiFunction<RedisClient, String, SharedConnection> opening, Consumer<Thread> meanwhile, Duration bound)
+            throws Exception {
+        Set<Thread> others = watches();
+        try (RedisProcess redis = RedisProcess.started();
+                RedisBackend client = RedisBackend.built(Samples.settings(redis.address(), PATIENCE));
+                RedisStore store =
+                        new RedisStore(client.client(), Scripts.load("idempotent:"), Duration.ofSeconds(1), opening)) {
+            Eventually.holds(PATIENCE, () -> {
+                long scriptsBefore = redis.scriptCalls();
+                return store.acquire(Samples.reservation(Samples.hold())) instanceof Acquisition.Acquired
+                        && redis.scriptCalls() == scriptsBefore;
+            });
+            redis.command("CLIENT", "PAUSE", "" + BOUND.toMillis(), "ALL");
+            FutureTask<Acquisition> call = new FutureTask<>(() -> store.acquire(Samples.reservation(Samples.hold())));
+            Thread caller = new Thread(call);
+            caller.start();
+            Eventually.holds(PATIENCE, () -> call.isDone() || caller.getState() == Thread.State.WAITING);
+            watches().stream().filter(watch -> !others.contains(watch)).forEach(meanwhile);
+            return call.get(bound.toMillis(), TimeUnit.MILLISECONDS);
+        } finally {
+            Eventually.holds(PATIENCE, () -> others.containsAll(watches()));
+        }
+    }
+
+    private static Set<Thread> watches() {
+        return Thread.getAllStackTraces().keySet().stream()
+                .filter(thread -> thread.getName().equals("idempotent-redis"))
+                .collect(Collectors.toSet());
+    }
+
+    private static SharedConnection watched(RedisClient node, String name) {
+        return SharedConnection.to(node, name, Duration.ofSeconds(1));
+    }
+
+    /** Wrong on purpose: leaves callers asleep until their answer comes. */
+    private static final class Forgetful extends SharedConnection {
+        private Forgetful() {
+            super(Duration.ofMillis(100), Duration.ZERO);
+        }
+
+        static SharedConnection opened(RedisClient node, String name) {
+            return new Forgetful().connected(node, name);
+        }
+
+        @Override
+        void wakeCallers() {}
     }
 
     /** Wrong on purpose: tells those who wait that there is no answer, and goes on with the next ones. */
