@@ -28,7 +28,10 @@ final class H2Dialect extends Dialect {
         return texts;
     }
 
-    /** Locks only. The bound belongs to the session, which goes back to the application's pool. */
+    /**
+     * Locks only. The bound belongs to the session, which goes back to the application's pool. One that is at most twice as long as ours
+     * stays, as H2's default does: each {@code SET} makes all sessions parse their statements again.
+     */
     @Override
     String bound(Connection connection, SqlDatabase.Options options) throws SQLException {
         return lockTimeout(connection, options.lockWait().toMillis());
@@ -40,14 +43,17 @@ final class H2Dialect extends Dialect {
     }
 
     private static String lockTimeout(Connection connection, long millis) throws SQLException {
-        String putBack;
+        long present;
         try (Statement statement = connection.createStatement();
                 ResultSet found = statement.executeQuery("CALL LOCK_TIMEOUT()")) {
             found.next();
-            putBack = "SET LOCK_TIMEOUT " + found.getLong(1);
+            present = found.getLong(1);
+        }
+        if (present >= millis && present <= 2 * millis) {
+            return "";
         }
         execute(connection, "SET LOCK_TIMEOUT " + millis);
-        return putBack;
+        return "SET LOCK_TIMEOUT " + present;
     }
 
     /**
