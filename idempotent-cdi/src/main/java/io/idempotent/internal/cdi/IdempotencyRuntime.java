@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.cdi;
 
-import java.lang.reflect.Method;
 import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Optional;
@@ -98,10 +97,6 @@ public class IdempotencyRuntime {
         return started().operations().callers();
     }
 
-    Operation operation(Method method, Class<?> beanClass) {
-        return started().operations().of(method, beanClass);
-    }
-
     /**
      * The records under {@code idempotent.store=memory}, for the test kit.
      *
@@ -128,11 +123,7 @@ public class IdempotencyRuntime {
                 .toList();
     }
 
-    Secrets secrets() {
-        return started().secrets();
-    }
-
-    private Bootstrap started() {
+    Bootstrap started() {
         Bootstrap known = started;
         return known != null ? known : startOnce();
     }

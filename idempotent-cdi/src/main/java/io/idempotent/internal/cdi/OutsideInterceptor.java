@@ -72,10 +72,11 @@ public class OutsideInterceptor implements Serializable {
         if (BeanMethod.isOfPlatform(invocation.getMethod())) {
             return InvocationState.proceed(runtime, invocation, Optional.empty(), false);
         }
-        Operation operation =
-                runtime.operation(invocation.getMethod(), invocation.getTarget().getClass());
+        Bootstrap library = runtime.started();
+        Operation operation = library.operations()
+                .of(invocation.getMethod(), invocation.getTarget().getClass());
         try {
-            return guard(operation, invocation);
+            return guard(library, operation, invocation);
         } catch (IdempotencyException refusal) {
             if (operation.isStaged()) {
                 CompletionStage<?> refused = CompletableFuture.failedFuture(refusal);
@@ -85,13 +86,15 @@ public class OutsideInterceptor implements Serializable {
         }
     }
 
-    private @Nullable Object guard(Operation operation, InvocationContext invocation) throws Exception {
+    private @Nullable Object guard(Bootstrap library, Operation operation, InvocationContext invocation)
+            throws Exception {
+        Guard guard = library.guard();
         Business business = attempt -> InvocationState.proceed(runtime, invocation, attempt, operation.isStaged());
         if (!operation.definition().isForRequests()) {
-            Call call = runtime.callers().call(operation, invocation.getParameters());
-            return runtime.guard().claimsInOwnTransaction(operation)
+            Call call = library.operations().callers().call(operation, invocation.getParameters());
+            return guard.claimsInOwnTransaction(operation)
                     ? InvocationState.proceedToClaim(runtime, invocation, call)
-                    : runtime.guard().outside(call, business);
+                    : guard.outside(call, business);
         }
         Optional<RequestAttempt> request = RequestState.joined(state, operation, invocation.getMethod());
         if (request.isEmpty()) {
@@ -99,7 +102,7 @@ public class OutsideInterceptor implements Serializable {
         }
         return request.get().isAnsweredLater() && !operation.isStaged()
                 ? suspended(request.get(), invocation)
-                : runtime.guard().joined(request.get(), business);
+                : guard.joined(request.get(), business);
     }
 
     /** The method returns nothing, and gives its answer to an argument of its own. */
@@ -129,9 +132,10 @@ public class OutsideInterceptor implements Serializable {
         private final IdempotencyRuntime runtime;
         private final Optional<Call> toClaim;
         private final boolean staged;
-        private final AtomicBoolean isOutside = new AtomicBoolean(true);
+
         private final AtomicBoolean isInside = new AtomicBoolean();
         private final AtomicBoolean isAtMethod = new AtomicBoolean();
+        private volatile boolean hasReturned;
         private volatile Optional<Attempt> attempt;
 
         private InvocationState(
@@ -144,7 +148,7 @@ public class OutsideInterceptor implements Serializable {
 
         /** Whether the outermost interceptor is already at work on an invocation. */
         static boolean isUnderWay(InvocationContext invocation) {
-            return invocation.getContextData().get(NAME) instanceof InvocationState state && state.isOutside.get();
+            return invocation.getContextData().get(NAME) instanceof InvocationState state && !state.hasReturned;
         }
 
         /**
@@ -164,7 +168,7 @@ public class OutsideInterceptor implements Serializable {
             try {
                 return invocation.proceed();
             } finally {
-                isOutside.set(false);
+                hasReturned = true;
             }
         }
 

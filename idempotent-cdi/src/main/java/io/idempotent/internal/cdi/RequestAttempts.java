@@ -57,7 +57,7 @@ public class RequestAttempts implements Attempts {
 
     @Override
     public Optional<KeyedOperation> find(Method method, Class<?> beanClass) {
-        Operation guarded = runtime.operation(method, beanClass);
+        Operation guarded = runtime.started().operations().of(method, beanClass);
         BeanMethod resource = new BeanMethod(method, beanClass);
         return guarded.definition().isForRequests()
                 ? Optional.of(new KeyedMethod(resource, guarded, service(resource, guarded)))
@@ -105,7 +105,7 @@ public class RequestAttempts implements Attempts {
 
     @Override
     public Bytes secret(String name) {
-        return runtime.secrets().secret(name);
+        return runtime.started().secrets().secret(name);
     }
 
     @Override

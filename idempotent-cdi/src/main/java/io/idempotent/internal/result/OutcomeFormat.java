@@ -124,9 +124,8 @@ public final class OutcomeFormat {
      * @throws ResultNotStorableException if a duplicate would get another result, or none
      */
     public Bytes returned(@Nullable Object result) {
-        Optional<AnswerFormat> format = answers.filter(known -> known.covers(type));
-        if (format.isPresent()) {
-            return writable(() -> format.get().write(result))
+        if (isAnswer()) {
+            return writable(() -> answers.orElseThrow().write(result))
                     .map(this::answered)
                     .orElseGet(this::gone);
         }
@@ -165,9 +164,8 @@ public final class OutcomeFormat {
         if (returnsNothing() && json.strip().equals("null")) {
             return null;
         }
-        Optional<AnswerFormat> written = answers.filter(format -> format.covers(type));
-        return written.isPresent()
-                ? written.get().ofJson(json)
+        return isAnswer()
+                ? answers.orElseThrow().ofJson(json)
                 : writable(() -> ResultCodec.json().read(json.getBytes(StandardCharsets.UTF_8), type));
     }
 
@@ -208,11 +206,14 @@ public final class OutcomeFormat {
 
     /** What a normal return says of the work behind it. */
     public PendingAnswer.Kind kind(@Nullable Object result) {
-        return result == null
-                ? PendingAnswer.Kind.SUCCESS
-                : answers.filter(format -> format.covers(type))
-                        .map(format -> format.kind(result, replayStatuses))
-                        .orElse(PendingAnswer.Kind.SUCCESS);
+        return result != null && isAnswer()
+                ? answers.orElseThrow().kind(result, replayStatuses)
+                : PendingAnswer.Kind.SUCCESS;
+    }
+
+    /** Whether what the method returns is an answer in itself. */
+    private boolean isAnswer() {
+        return answers.isPresent() && answers.get().covers(type);
     }
 
     /** What a failure says itself of the work behind it: one that was not done can be tried again, also where it commits. */
