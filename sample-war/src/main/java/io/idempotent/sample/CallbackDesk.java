@@ -9,7 +9,7 @@ import jakarta.transaction.Transactional;
 import io.idempotent.Durability;
 import io.idempotent.Idempotent;
 
-/** Books what the channels report. The two methods differ in one annotation. */
+/** Books what the channels report. The methods differ in one annotation. */
 @ApplicationScoped
 class CallbackDesk {
     @Inject
@@ -27,6 +27,17 @@ class CallbackDesk {
             payload = {"#{notification.orderNo}", "#{notification.amount}", "#{notification.currency}"},
             durability = Durability.DURABLE)
     public Receipt book(String channel, Notification notification, String documentNo) {
+        return booking.enter(Book.GUARDED, channel, notification, documentNo);
+    }
+
+    /** The same with one commit instead of two: the record is written in the transaction of the booking alone. */
+    @Transactional
+    @Idempotent(
+            name = "claimed-payment-callback",
+            key = {"#{channel}", "#{notification.notifyId}"},
+            payload = {"#{notification.orderNo}", "#{notification.amount}", "#{notification.currency}"},
+            durability = Durability.CLAIMED)
+    public Receipt bookClaimed(String channel, Notification notification, String documentNo) {
         return booking.enter(Book.GUARDED, channel, notification, documentNo);
     }
 

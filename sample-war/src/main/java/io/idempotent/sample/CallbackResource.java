@@ -11,7 +11,7 @@ import java.util.HexFormat;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-import jakarta.enterprise.context.RequestScoped;
+import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.ForbiddenException;
@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Where a payment channel delivers its notifications, as often as it likes. */
 @Path("callbacks")
-@RequestScoped
+@ApplicationScoped
 public class CallbackResource {
     @Inject
     CallbackDesk desk;
@@ -61,11 +61,15 @@ public class CallbackResource {
         if (signature == null || !isSigned(content, signature)) {
             throw new ForbiddenException();
         }
-        desk.book(
+        book(
                 NotificationReader.channel(channel),
                 NotificationReader.notification(new ByteArrayInputStream(content)),
                 documents.nextNumber(Book.GUARDED));
         return "success";
+    }
+
+    void book(String channel, Notification notification, String documentNo) {
+        desk.book(channel, notification, documentNo);
     }
 
     private boolean isSigned(byte[] content, String signature) throws GeneralSecurityException {

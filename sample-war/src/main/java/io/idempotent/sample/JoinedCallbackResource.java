@@ -5,7 +5,7 @@ package io.idempotent.sample;
 import java.io.InputStream;
 import java.security.GeneralSecurityException;
 
-import jakarta.enterprise.context.RequestScoped;
+import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import jakarta.ws.rs.Path;
 
@@ -13,10 +13,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * {@link CallbackResource} with a transaction that begins here, one method earlier. The guarded method joins it, and its record
- * commits together with the booking: the fastest way to guard a call with a database.
+ * commits together with the booking.
  */
 @Path("joined/callbacks")
-@RequestScoped
+@ApplicationScoped
 public class JoinedCallbackResource extends CallbackResource {
     @Override
     @Transactional

@@ -17,6 +17,7 @@ import jakarta.json.JsonObject;
 import jakarta.json.JsonReader;
 import jakarta.json.JsonReaderFactory;
 import jakarta.json.stream.JsonParser;
+import jakarta.json.stream.JsonParserFactory;
 import jakarta.ws.rs.ClientErrorException;
 import jakarta.ws.rs.core.Response.Status;
 
@@ -27,6 +28,9 @@ final class RequestBody {
     /** Which of two members with one name counts would be for the parser to say; here neither does. */
     private static final JsonReaderFactory READERS =
             Json.createReaderFactory(Map.of(JsonConfig.KEY_STRATEGY, JsonConfig.KeyStrategy.NONE));
+
+    /** Made once: {@code Json.createParser} searches the class path for a provider each time. */
+    private static final JsonParserFactory PARSERS = Json.createParserFactory(Map.of());
 
     private RequestBody() {}
 
@@ -50,7 +54,7 @@ final class RequestBody {
 
     /** What the reader of objects does not look for. */
     private static void requireNothingAfterTheFirstValue(String text) {
-        try (JsonParser parser = Json.createParser(new StringReader(text))) {
+        try (JsonParser parser = PARSERS.createParser(new StringReader(text))) {
             while (parser.hasNext()) {
                 parser.next();
             }

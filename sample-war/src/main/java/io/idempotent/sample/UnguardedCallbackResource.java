@@ -4,7 +4,7 @@ package io.idempotent.sample;
 
 import java.io.InputStream;
 
-import jakarta.enterprise.context.RequestScoped;
+import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;
@@ -15,7 +15,7 @@ import jakarta.ws.rs.core.MediaType;
 
 /** {@link CallbackResource} without the library, to see what that costs, and without the check of signatures. */
 @Path("unguarded/callbacks")
-@RequestScoped
+@ApplicationScoped
 public class UnguardedCallbackResource {
     @Inject
     CallbackDesk desk;

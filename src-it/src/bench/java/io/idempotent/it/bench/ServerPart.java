@@ -23,7 +23,7 @@ import io.idempotent.it.Payment;
 import io.idempotent.it.matrix.Jdk;
 import io.idempotent.testing.Loopback;
 
-/** End to end: the sample on Payara Micro, its guarded method against its unguarded twin, with a transaction of its own and in its caller's. */
+/** End to end: the sample on Payara Micro, a booking whose key is reserved or claimed against its unguarded twin. */
 final class ServerPart implements Part {
     private static final int CONNECTIONS = 64;
     private static final int MOST_SAMPLES = 1_000_000;
@@ -38,7 +38,7 @@ final class ServerPart implements Part {
     private enum Way {
         UNGUARDED("unguarded", "api/unguarded/callbacks/bench", 1),
         RESERVED("reserved", "api/callbacks/bench", 0.65),
-        CLAIMED("claimed", "api/joined/callbacks/bench", 0.8);
+        CLAIMED("claimed", "api/claimed/callbacks/bench", 0.8);
 
         private final String label;
         private final String path;

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -54,13 +55,13 @@ class CrashIT {
         assertRight(round("kill -9 of a node " + point, CommitPointVariant.AS_IT_IS, round -> round.killNodeAt(point)));
     }
 
-    @ParameterizedTest(name = "{0}")
-    @EnumSource(names = {"BEFORE_COMMIT", "AFTER_COMMIT"})
-    void nodeKilledWithClaimedKeys_leavesNothingDoubledAndNothingLost(Point point) throws Exception {
+    @ParameterizedTest(name = "{0} {1}")
+    @CsvSource({"joined, BEFORE_COMMIT", "joined, AFTER_COMMIT", "claimed, BEFORE_COMMIT", "claimed, AFTER_COMMIT"})
+    void nodeKilledWithClaimedKeys_leavesNothingDoubledAndNothingLost(String way, Point point) throws Exception {
         assertRight(round(
-                "kill -9 of a node with claimed keys " + point,
+                "kill -9 of a node with " + way + " calls " + point,
                 CommitPointVariant.AS_IT_IS,
-                new Traffic.Plan("joined/callbacks", nextChannel(), NOTIFICATIONS, TIMES),
+                new Traffic.Plan(way + "/callbacks", nextChannel(), NOTIFICATIONS, TIMES),
                 round -> round.killNodeAt(point)));
     }
 
