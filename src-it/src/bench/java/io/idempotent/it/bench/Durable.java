@@ -78,6 +78,7 @@ final class Durable implements AutoCloseable {
                 .setServerConfig("fsync", "on")
                 .setServerConfig("synchronous_commit", "on")
                 .setServerConfig("full_page_writes", "on")
+                .setServerConfig("commit_siblings", "0")
                 .start();
         Durable durable = new Durable(server);
         durable.execute("CREATE TABLE plain (id BIGINT GENERATED ALWAYS AS IDENTITY PRIMARY KEY)");
@@ -162,6 +163,21 @@ final class Durable implements AutoCloseable {
             work.run();
             report.rollback();
         }
+    }
+
+    /** Each flush of the log takes this much longer, as on storage behind a network. Commits that wait together still share one. */
+    void withSlowerDisk(Duration delay, Work work) throws Exception {
+        delayFlushes(delay);
+        try {
+            work.run();
+        } finally {
+            delayFlushes(Duration.ZERO);
+        }
+    }
+
+    private void delayFlushes(Duration delay) throws SQLException {
+        execute("ALTER SYSTEM SET commit_delay = " + delay.toNanos() / 1000);
+        execute("SELECT pg_reload_conf()");
     }
 
     SqlDatabase database() {

@@ -25,6 +25,8 @@ final class DurablePart implements Part {
     private static final int ROWS = 100_000;
     private static final List<Integer> CALLERS = List.of(1, 8, 32);
     private static final int BESIDE_A_REPORT = 8;
+    private static final Duration DISK_DELAY = Duration.ofMillis(1);
+    private static final String SLOWER_DISK = " on a disk that takes a millisecond longer";
     private static final String UNGUARDED = "unguarded";
     private static final String RESERVED = "reserved";
     private static final String WAITING = "reserved with a wait for the disk";
@@ -46,23 +48,24 @@ final class DurablePart implements Part {
             ways.put(WAITING, (caller, number) -> reserved(durable, store, false));
             ways.put(CLAIMED, (caller, number) -> claimed(durable, store));
             ways.put(RESERVATION, (caller, number) -> held(store.acquire(Durable.fresh())));
-            Duration slice = setting.length().slice(18, (CALLERS.size() + 2) * ways.size());
-            for (int callers : CALLERS) {
-                round(ways, callers, slice, "");
-            }
+            Duration slice = setting.length().slice(24, (2 * CALLERS.size() + 2) * ways.size());
+            int rounds = setting.length().rounds();
+            rounds(2, ways, CALLERS, slice, "");
             rates.clear(); // that was the warm-up
-            for (int round = 0; round < setting.length().rounds(); round++) {
-                for (int callers : CALLERS) {
-                    round(ways, callers, slice, "");
-                }
-            }
-            durable.whileAReportReads(() -> {
-                for (int round = 0; round < setting.length().rounds(); round++) {
-                    round(ways, BESIDE_A_REPORT, slice, " beside a report");
-                }
-            });
+            rounds(rounds, ways, CALLERS, slice, "");
+            durable.whileAReportReads(() -> rounds(rounds, ways, List.of(BESIDE_A_REPORT), slice, " beside a report"));
+            durable.withSlowerDisk(DISK_DELAY, () -> rounds(rounds, ways, CALLERS, slice, SLOWER_DISK));
         }
         tell(setting.report());
+    }
+
+    private void rounds(int rounds, Map<String, Load.Work> ways, List<Integer> callers, Duration slice, String when)
+            throws Exception {
+        for (int round = 0; round < rounds; round++) {
+            for (int count : callers) {
+                round(ways, count, slice, when);
+            }
+        }
     }
 
     private void round(Map<String, Load.Work> ways, int callers, Duration slice, String when) throws Exception {
@@ -129,8 +132,10 @@ final class DurablePart implements Part {
                     0.95,
                     BESIDE_A_REPORT + " callers; shares " + busy.text()));
         }
-        CALLERS.forEach(callers -> tellGain(report, RESERVED, callers, callers < 32 ? 1.25 : 1.15));
-        CALLERS.forEach(callers -> tellGain(report, CLAIMED, callers, 1.8));
+        for (String disk : List.of("", SLOWER_DISK)) {
+            CALLERS.forEach(callers -> tellGain(report, RESERVED, callers, disk, callers < 32 ? 1.25 : 1.15));
+            CALLERS.forEach(callers -> tellGain(report, CLAIMED, callers, disk, 1.8));
+        }
         Series alone = share(RESERVATION, "32");
         report.add(Figure.atLeast(
                 7,
@@ -155,11 +160,11 @@ final class DurablePart implements Part {
                         .toList());
     }
 
-    private void tellGain(Report report, String way, int callers, double asked) {
-        Series gain = new Series(rates.get(way + callers)).over(new Series(rates.get(WAITING + callers)));
+    private void tellGain(Report report, String way, int callers, String disk, double asked) {
+        Series gain = new Series(rates.get(way + callers + disk)).over(new Series(rates.get(WAITING + callers + disk)));
         report.add(Figure.atLeast(
                 7,
-                "durable calls on PostgreSQL, " + way + ", to those " + WAITING + ", by callers",
+                "durable calls on PostgreSQL" + disk + ", " + way + ", to those " + WAITING + ", by callers",
                 String.valueOf(callers),
                 gain.median(),
                 asked,
