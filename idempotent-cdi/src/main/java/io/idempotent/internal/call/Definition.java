@@ -134,7 +134,7 @@ public record Definition(
         Definition definition(Idempotent said, String defaultName, boolean isOnMethod, Settings settings) {
             Durability durability = resolved(choice("durability", said.durability()), settings);
             Duration kept = isDurable(durability)
-                    ? settings.sql().retention()
+                    ? settings.sqlRetention()
                     : settings.redis().retention();
             Duration lease = duration("lease", said.lease(), settings.lease(), SECOND, DAY);
             Duration maximumHold =

@@ -192,9 +192,8 @@ record Bootstrap(
     private static Optional<DocumentNumbers> documentNumbers(Stores stores, CdiLookup server, Settings settings) {
         Optional<TenantResolver> tenants = server.bean(TenantResolver.class);
         return stores.database()
-                .map(database -> database.numbers(
-                        () -> tenants.flatMap(TenantResolver::tenant),
-                        settings.sql().numberBlock()));
+                .map(database ->
+                        database.numbers(() -> tenants.flatMap(TenantResolver::tenant), settings.numberBlock()));
     }
 
     static void refuse(List<Problem> problems) {

@@ -122,7 +122,7 @@ final class Stores {
                 server,
                 datasource,
                 settings.schema(),
-                settings.sql().maxNested(),
+                settings.maxNested(),
                 problem -> problem("202", "idempotent.datasource", problem));
     }
 

@@ -18,7 +18,9 @@ import io.idempotent.spi.HttpSettings;
  * @param lease of operations that name none
  * @param maxResult how many bytes of a result are kept at most
  * @param redis how Redis is used
- * @param sql how the database is used
+ * @param sqlRetention how long the database keeps a record whose operation names no retention
+ * @param maxNested how many calls within a caller's transaction may reserve at once
+ * @param numberBlock how many document numbers are drawn at once
  * @param reconcile how abandoned attempts are looked after
  * @param http how requests are guarded that bring their key
  * @param problems what is wrong with them; each of these counts as its default
@@ -30,7 +32,9 @@ public record Settings(
         Duration lease,
         int maxResult,
         Redis redis,
-        Sql sql,
+        Duration sqlRetention,
+        int maxNested,
+        int numberBlock,
         Reconciling reconcile,
         HttpSettings http,
         List<Problem> problems) {
@@ -54,9 +58,6 @@ public record Settings(
                     + ", retention=" + retention + "]";
         }
     }
-
-    /** How the database is used. */
-    public record Sql(Duration retention, int maxNested, int numberBlock) {}
 
     /**
      * How the job works; all durations are positive.

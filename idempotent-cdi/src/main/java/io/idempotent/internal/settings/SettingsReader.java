@@ -101,7 +101,9 @@ public final class SettingsReader {
                 duration("idempotent.lease", "PT30S", SHORTEST_LEASE, LONGEST_LEASE),
                 maxResult,
                 redis(),
-                sql(),
+                duration("idempotent.sql.retention", "P7D", SHORTEST_LEASE, LONGEST),
+                number("idempotent.sql.max-nested", 8, 1, 10_000),
+                number("idempotent.sql.number-block", 1, 1, 1_000_000),
                 reconcile(),
                 http(maxResult),
                 problems);
@@ -114,13 +116,6 @@ public final class SettingsReader {
                 text("idempotent.redis.key-prefix").orElse("idempotent:"),
                 duration("idempotent.redis.timeout", "PT0.9S", Duration.ofMillis(10), Duration.ofMinutes(1)),
                 duration("idempotent.redis.retention", "PT24H", SHORTEST_LEASE, LONGEST));
-    }
-
-    private Settings.Sql sql() {
-        return new Settings.Sql(
-                duration("idempotent.sql.retention", "P7D", SHORTEST_LEASE, LONGEST),
-                number("idempotent.sql.max-nested", 8, 1, 10_000),
-                number("idempotent.sql.number-block", 1, 1, 1_000_000));
     }
 
     private Settings.Reconciling reconcile() {
