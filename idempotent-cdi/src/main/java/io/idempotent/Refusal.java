@@ -12,7 +12,7 @@ import io.idempotent.IdempotencyEvent.Outcome;
  * Why a guarded call is refused: what its {@link IdempotencyException} carries, what {@link IdempotencyEvent} tells, and
  * what an HTTP client gets as a problem document. The first text is written for that client: it names no key, no payload and no
  * class. A second one is for the developer of a caller, where the first does not tell enough. A new refusal is a new constant
- * here, and nothing else.
+ * here, and no other code.
  */
 public enum Refusal {
     /** A call with this key still runs. */

@@ -9,11 +9,13 @@ import java.util.stream.Stream;
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
 
+import io.idempotent.Refusal;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -62,6 +64,16 @@ class ProblemOverHttpTest {
         assertThat(problem.keySet()).containsExactlyInAnyOrder("type", "title", "status", "detail");
         assertThat(problem.getString("type")).isEqualTo("/idempotent/problems/" + slug);
         assertThat(problem.getInt("status")).isEqualTo(status);
+    }
+
+    /** A new constant needs no line here. */
+    @ParameterizedTest
+    @EnumSource
+    void refusal_hasItsProblemDocument(Refusal refusal) throws Exception {
+        HttpResponse<String> answer = server.get("refuse/" + refusal.name());
+
+        assertThat(answer.statusCode()).isEqualTo(refusal.status());
+        assertThat(json(answer.body()).getString("type")).isEqualTo("/idempotent/problems/" + refusal.id());
     }
 
     @ParameterizedTest

@@ -57,6 +57,6 @@ final class Samples {
     static IdempotencyException named(String name) {
         return all().filter(exception -> name(exception).equals(name))
                 .findFirst()
-                .orElseThrow();
+                .orElseGet(() -> new IdempotencyException(Refusal.valueOf(name), SECRET));
     }
 }
