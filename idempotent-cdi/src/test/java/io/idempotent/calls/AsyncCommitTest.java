@@ -19,6 +19,7 @@ import io.idempotent.IdempotentOperation;
 import io.idempotent.Reconciles;
 import io.idempotent.Recovery;
 import io.idempotent.Refusal;
+import io.idempotent.WhenSucceeded;
 import io.idempotent.spi.DoubtfulAttempt;
 import io.idempotent.spi.Reconciler;
 import io.idempotent.spi.Verdict;
@@ -62,6 +63,12 @@ class AsyncCommitTest {
         @Transactional
         @Idempotent(name = "charge", key = "#{order}", recovery = Recovery.RECONCILE)
         public long charge(String order) throws Exception {
+            return ledger.add(order);
+        }
+
+        @Transactional
+        @Idempotent(key = "#{order}", whenSucceeded = WhenSucceeded.RUN_AGAIN)
+        public long recount(String order) throws Exception {
             return ledger.add(order);
         }
 
@@ -166,6 +173,13 @@ class AsyncCommitTest {
             assertThat(commits(() -> till.charge(fresh()))).isEqualTo(WAITS);
             assertThat(commits(() -> till.mail(fresh()))).isEqualTo(WAITS);
         }
+    }
+
+    /** After a crash of the database a second run would begin beside the first. */
+    @Test
+    void mutualExclusion_alwaysWaits() throws Exception {
+        assertThat(commits(() -> till.recount(fresh()))).isEqualTo(WAITS);
+        assertThat(commits(() -> till.recount(fresh()))).isEqualTo(WAITS);
     }
 
     @Test

@@ -58,7 +58,8 @@ public record Operation(
         /**
          * No call has run yet.
          *
-         * @param isAllowed whether the store has such commits, a rollback undoes the operation, and no bean is known to read fences
+         * @param isAllowed whether the store has such commits, a rollback undoes the operation, it is no mutual exclusion, and no
+         *     bean is known to read fences
          */
         public AsyncCommit(boolean isAllowed) {
             this.isAllowed = isAllowed;

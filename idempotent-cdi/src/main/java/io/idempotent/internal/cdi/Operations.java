@@ -214,6 +214,7 @@ final class Operations {
         boolean allowsAsyncCommit = definition.isDurable()
                 && transaction.isTransactional()
                 && definition.recovery() != Recovery.RECONCILE
+                && definition.whenSucceeded() != WhenSucceeded.RUN_AGAIN
                 && hasAsyncCommit;
         return new Operation(
                 definition,
