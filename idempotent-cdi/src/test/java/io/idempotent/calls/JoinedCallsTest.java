@@ -228,6 +228,41 @@ class JoinedCallsTest {
         }
     }
 
+    /** No further try in this transaction could see the first call's answer. */
+    @Test
+    void duplicateOfACallAfterItsSnapshot_isToldToRepeatItsTransaction() throws Exception {
+        try (Application application = start(TestDatabase.H2, "", 20, TransactionIsolation.SERIALIZABLE);
+                OtherThread other = new OtherThread()) {
+            Facade facade = application.bean(Facade.class);
+            String order = anyOrder();
+
+            assertThatExceptionOfType(TransactionLostException.class)
+                    .isThrownBy(() -> facade.within(() -> {
+                        facade.book(anyOrder(), true);
+                        other.does(() -> facade.book(order, false));
+                        return facade.book(order, false);
+                    }));
+
+            facade.book(order, false);
+            assertThat(application.bean(Ledger.class).rows(order)).isOne();
+        }
+    }
+
+    /** The caller's earlier work is gone with it. */
+    @Test
+    void errorAtTheLastStatementOfAClaim_losesTheTransaction() throws Exception {
+        try (Application application = start(TestDatabase.H2)) {
+            application.execute("ALTER TABLE idempotency_reservation ADD CHECK (OCTET_LENGTH(result) < 3)");
+            String order = anyOrder();
+
+            assertThatExceptionOfType(TransactionLostException.class)
+                    .isThrownBy(() -> application.bean(Facade.class).book(order, false))
+                    .withMessageContaining("its result could not be recorded");
+
+            assertThat(application.bean(Ledger.class).rows(order)).isZero();
+        }
+    }
+
     /** A key that a job frees when it has run: of two that come at once, one runs. */
     @Tag("databases")
     @ParameterizedTest

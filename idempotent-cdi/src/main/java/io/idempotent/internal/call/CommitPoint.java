@@ -257,6 +257,12 @@ final class CommitPoint {
     }
 
     private static void requireApplied(Attempt attempt, Transition answer) {
+        if (answer.isUnavailable() && attempt.isClaimed()) {
+            throw new TransactionLostException(
+                    attempt.operationName(),
+                    "its result could not be recorded in the caller's transaction, which is rolled back.",
+                    answer.cause().orElseThrow());
+        }
         if (answer.isUnavailable()) {
             throw new StoreUnavailableException(
                     attempt.operationName(),

@@ -66,6 +66,11 @@ final class H2Dialect extends Dialect {
     }
 
     @Override
+    boolean seesWhatRefusesIt() {
+        return true;
+    }
+
+    @Override
     boolean isLocked(SQLException error) {
         return error.getErrorCode() == LOCK_TIMEOUT;
     }

@@ -68,6 +68,10 @@ final class PostgresDialect extends Dialect {
                    id IN (SELECT reservation_id FROM prolonged UNION ALL SELECT reservation_id FROM begun) AS confirmed
             FROM live""";
 
+    /** Of a digest {@code v.digest}: whether this transaction has its advisory lock now. */
+    private static final String KEY_LOCK =
+            "pg_try_advisory_xact_lock(CAST(CAST('x' || ENCODE(SUBSTRING(v.digest FROM 1 FOR 8), 'hex') AS BIT(64)) AS BIGINT))";
+
     /**
      * The advisory lock says whether another transaction is at work on the key, for whose uncommitted row the insert would
      * wait. It ends with the transaction, as the claim does.
@@ -82,9 +86,7 @@ final class PostgresDialect extends Dialect {
                           CAST(? AS BYTEA), CAST(? AS BYTEA), CAST(? AS VARCHAR), CAST(? AS VARCHAR),
                           CAST(? AS BYTEA), CAST(? AS BIGINT)))
                  AS v (digest, tenant_id, operation, key_text, owner, fingerprint, recovery, state, result, retention),
-                 LATERAL (SELECT pg_try_advisory_xact_lock(
-                   CAST(CAST('x' || ENCODE(SUBSTRING(v.digest FROM 1 FOR 8), 'hex') AS BIT(64)) AS BIGINT)) AS is_free)
-                 AS key_lock
+                 LATERAL (SELECT {lock} AS is_free) AS key_lock
             WHERE key_lock.is_free
             ON CONFLICT ON CONSTRAINT uk_idem DO NOTHING""";
 
@@ -166,7 +168,8 @@ final class PostgresDialect extends Dialect {
         texts.put(
                 SqlStatement.RESERVE_ASYNC,
                 RESERVE.replace("{now}", NOW).replace(ROOM_FOR_BOUNDS, ROOM_FOR_BOUNDS + ASYNC_COMMIT));
-        texts.put(SqlStatement.CLAIM, CLAIM.replace("{now}", NOW));
+        texts.put(SqlStatement.CLAIM, CLAIM.replace("{now}", NOW).replace("{lock}", KEY_LOCK));
+        texts.put(SqlStatement.LOCK_KEY, "SELECT " + KEY_LOCK + " FROM (VALUES (CAST(? AS BYTEA))) AS v (digest)");
         texts.put(SqlStatement.MOST_CLAIMS, MOST_CLAIMS);
         texts.put(SqlStatement.RENEW, RENEW.replace("{now}", NOW).replace("{unfinished}", SqlStatement.UNFINISHED));
         texts.computeIfPresent(

@@ -55,10 +55,11 @@ final class SqlClaim {
     private Acquisition claimed(Session session) throws SQLException {
         database.countClaim(session);
         boolean readsFirst = known.contains(reservation.digest());
+        boolean tookOver = false;
         for (int round = 0; round < ROUNDS; round++) {
             Optional<Fault> refusal = readsFirst ? Optional.of(Fault.DUPLICATE) : insertPatiently(session);
             if (refusal.isEmpty()) {
-                return acquired();
+                return acquired(tookOver);
             }
             if (refusal.get() == Fault.LOCKED) {
                 return locked(session);
@@ -74,6 +75,7 @@ final class SqlClaim {
             if (row.isPresent() && !discarded(session, row.get())) {
                 return new Acquisition.InProgress(A_WHILE);
             }
+            tookOver |= row.isPresent() && row.get().state() == State.IN_PROGRESS;
             readsFirst = false;
         }
         return new Acquisition.InProgress(A_WHILE);
@@ -94,8 +96,16 @@ final class SqlClaim {
                 : new Acquisition.InProgress(A_WHILE);
     }
 
-    /** A free row gives way to a new one, unless another call is at work on it. */
+    /**
+     * A free row gives way to a new one, unless another call is at work on it. The key's lock comes first: of two callers that had
+     * one of the two locks each, neither would run.
+     */
     private boolean discarded(Session session, Row row) throws SQLException {
+        if (session.has(SqlStatement.LOCK_KEY)
+                && !session.first(SqlStatement.LOCK_KEY, found -> found.getBoolean(1), reservation.digest())
+                        .orElseThrow()) {
+            return false;
+        }
         List<Long> unlocked = session.findMany(
                 SqlStatement.UNLOCKED,
                 found -> found.getLong(1),
@@ -151,9 +161,9 @@ final class SqlClaim {
         return row.isPresent();
     }
 
-    private Acquisition acquired() {
+    private Acquisition acquired(boolean tookOver) {
         return new Acquisition.Acquired(
                 new Hold(reservation.digest(), reservation.fingerprint(), reservation.owner(), OptionalLong.empty()),
-                false);
+                tookOver);
     }
 }

@@ -44,6 +44,9 @@ enum SqlStatement {
                attempt, reserved_at, lease_until, handled_at, expires_at)
             VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, 1, {now}, {now}, {now}, {now} + ?)"""),
 
+    /** Digest. Takes the lock that a claim's insert needs, and tells whether it was to be had. Empty where the insert needs none. */
+    LOCK_KEY(""),
+
     /** Nothing. Tells how many keys one transaction may claim; empty where that is not bounded. */
     MOST_CLAIMS(""),
 

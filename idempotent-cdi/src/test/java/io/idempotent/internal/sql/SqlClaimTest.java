@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.internal.sql;
+
+import java.util.List;
+
+import io.idempotent.spi.Acquisition;
+import io.idempotent.spi.Digest;
+import io.idempotent.spi.Hold;
+import io.idempotent.testing.OnDatabases;
+import io.idempotent.testing.TestDatabase;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Claims of keys whose rows are there, and free. */
+@OnDatabases(TestDatabase.POSTGRESQL)
+class SqlClaimTest extends OnDatabase {
+
+    private static Acquisition claim(SqlStore node, Digest digest) {
+        return node.claim(reservation(digest), keep("gone"));
+    }
+
+    /** PostgreSQL has a lock for the key and one for its row. If each caller got one, a job would be skipped on both nodes. */
+    @Test
+    void ofTwoCallersOfAFreeKey_oneRuns() throws Exception {
+
+        assertThat(callersThatRun(store)).isOne();
+        assertThat(callersThatRun(fixture.broken(SqlStatement.LOCK_KEY, "")))
+                .as("where the row is taken without the key's lock")
+                .isZero();
+    }
+
+    /** The first caller has the key's lock from a refused insert when the second one comes. Both transactions stay open. */
+    private long callersThatRun(SqlStore node) throws Exception {
+        Hold before = acquired(anyDigest());
+        other.runs(() -> {
+            server().userTransaction().begin();
+            assertThat(claim(node, before.digest())).isInstanceOf(Acquisition.InProgress.class);
+        });
+        store.release(before);
+        server().userTransaction().begin();
+        try {
+            return List.of(claim(node, before.digest()), other.does(() -> claim(node, before.digest()))).stream()
+                    .filter(Acquisition.Acquired.class::isInstance)
+                    .count();
+        } finally {
+            server().userTransaction().rollback();
+            other.runs(() -> server().userTransaction().rollback());
+        }
+    }
+
+    @Test
+    void claim_tellsWhetherItTookTheKeyFromAnAttemptWithoutAnEnd() throws Exception {
+        Hold dead = acquired(anyDigest());
+        fixture.end(dead.digest());
+        Hold failed = acquired(anyDigest());
+        store.release(failed);
+
+        server().inTransactionThatRollsBack(() -> assertThat(List.of(dead.digest(), failed.digest(), anyDigest()))
+                .map(digest -> ((Acquisition.Acquired) claim(store, digest)).tookOver())
+                .containsExactly(true, false, false));
+    }
+}
