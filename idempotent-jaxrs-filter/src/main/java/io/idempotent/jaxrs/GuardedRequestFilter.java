@@ -98,7 +98,7 @@ final class GuardedRequestFilter implements ContainerRequestFilter {
             Beginning beginning = operation.begin(read.request(), answers.format(request, operation));
             if (beginning.pending().isPresent()) {
                 remember(known.present(), body);
-                request.setEntityStream(body.content());
+                body.giveTo(request);
                 answers.first(request, operation, beginning.pending().get(), body::close);
                 begun = true;
             } else if (known.rights().allows(request, answers.resource())) {

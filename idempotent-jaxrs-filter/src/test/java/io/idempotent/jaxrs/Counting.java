@@ -134,6 +134,17 @@ public class Counting {
         return run(status);
     }
 
+    @POST
+    @Path("form")
+    @Transactional
+    @Idempotent(type = KeyType.TOKEN, name = "counting-form")
+    public Response form(String body) throws Declined {
+        if (body.equals("mistake")) {
+            throw new Declined();
+        }
+        return run(201);
+    }
+
     /** Knows as little. */
     @ApplicationScoped
     @Reconciles("counting-token")

@@ -2,12 +2,19 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.jaxrs;
 
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+
+import jakarta.ws.rs.container.ContainerRequestContext;
+import jakarta.ws.rs.container.ContainerRequestFilter;
 
 import io.idempotent.jaxrs.internal.request.KeyHeader;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -17,9 +24,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 class MultipartTest {
     private static RunningServer server;
 
+    /** As a filter that unpacks or cleans bodies, with the priority that filters have by default. */
+    public static class Shortening implements ContainerRequestFilter {
+        @Override
+        public void filter(ContainerRequestContext request) throws IOException {
+            if (request.getUriInfo().getQueryParameters().containsKey("shortened")) {
+                String body = new String(request.getEntityStream().readAllBytes(), StandardCharsets.ISO_8859_1);
+                request.setEntityStream(
+                        new ByteArrayInputStream(body.replace("hello", "hi").getBytes(StandardCharsets.ISO_8859_1)));
+            }
+        }
+    }
+
     @BeforeAll
     static void start() throws Exception {
-        server = RunningServer.of(PartReaders.Free.class, PartReaders.Guarded.class, TestLogin.class);
+        server = RunningServer.of(PartReaders.Free.class, PartReaders.Guarded.class, Shortening.class, TestLogin.class);
     }
 
     @AfterAll
@@ -33,6 +52,16 @@ class MultipartTest {
                 .header(KeyHeader.NAME, path)
                 .header("Content-Type", "multipart/form-data;boundary=border")
                 .POST(HttpRequest.BodyPublishers.ofByteArray(body)));
+    }
+
+    @Test
+    void whatAFilterMadeOfTheBody_reachesTheMethod() throws Exception {
+        HttpResponse<byte[]> free = sent("free-parts/all?shortened", Readers.multipart());
+        HttpResponse<byte[]> guarded = sent("guarded-parts/all?shortened", Readers.multipart());
+
+        assertThat(OnServer.text(free)).contains(" 2 ").doesNotContain(" 5 ");
+        OnServer.assertSame(free, guarded);
+        OnServer.assertSame(guarded, sent("guarded-parts/all?shortened", Readers.multipart()));
     }
 
     @ParameterizedTest

@@ -156,6 +156,18 @@ class TokenTest extends OnServer {
         assertThat(isReplay(use("ann", "desk/tokens", token, "mended"))).isTrue();
     }
 
+    /** Its transaction commits, and a mapper answers. */
+    @Test
+    void checkedException_givesTheTokenBack() throws Exception {
+        String token = token("ann");
+        long before = effects("counting");
+
+        assertThat(use("ann", "counting/form", token, "mistake").statusCode()).isEqualTo(402);
+        assertThat(use("ann", "counting/form", token, "mended").statusCode()).isEqualTo(201);
+        assertThat(isReplay(use("ann", "counting/form", token, "mended"))).isTrue();
+        assertThat(effects("counting")).isEqualTo(before + 1);
+    }
+
     /** As a form is answered, so that the page can be loaded again. */
     @Test
     void redirect_usesTheTokenUp() throws Exception {

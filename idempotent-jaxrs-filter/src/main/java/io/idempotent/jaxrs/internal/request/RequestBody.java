@@ -78,7 +78,9 @@ public final class RequestBody {
                 try {
                     Optional<SpooledBody> body = read(request);
                     request.setProperty(KEPT, body);
-                    request.setEntityStream(body.isPresent() ? body.get().content() : InputStream.nullInputStream());
+                    body.ifPresentOrElse(
+                            whole -> whole.giveTo(request),
+                            () -> request.setEntityStream(InputStream.nullInputStream()));
                 } catch (IOException unread) {
                     request.setProperty(KEPT, unread);
                     request.setEntityStream(InputStream.nullInputStream());

@@ -7,13 +7,16 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
-import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.channels.WritableByteChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+
+import jakarta.ws.rs.container.ContainerRequestContext;
 
 /**
  * A request's body, read whole and given again: a short one in memory, a longer one in a temporary file that nothing else
@@ -28,6 +31,7 @@ public final class SpooledBody implements AutoCloseable {
 
     private final byte[] beginning;
     private final Optional<FileChannel> file;
+    private final AtomicBoolean isGiven = new AtomicBoolean();
 
     private SpooledBody(byte[] beginning, Optional<FileChannel> file) {
         this.beginning = beginning;
@@ -119,22 +123,50 @@ public final class SpooledBody implements AutoCloseable {
         }
     }
 
-    /** The body from its beginning, for one reader at a time. */
-    public InputStream content() throws IOException {
+    /** The body from its beginning. Readers do not disturb each other, and leave the file open. */
+    public InputStream content() {
         return file.isPresent()
-                ? new Content(Channels.newInputStream(file.get().position(0)))
+                ? new BufferedInputStream(new Content(file.get()), PIECE) {
+                    @Override
+                    public void close() {
+                        // As with a short body, a filter may close it and the method read on.
+                    }
+                }
                 : new ByteArrayInputStream(beginning);
     }
 
-    /** Leaves the file open, which ends with the request. */
-    private static final class Content extends BufferedInputStream {
-        Content(InputStream file) {
-            super(file, PIECE);
+    /** Lets a request read this body. Only the first time counts: filters may have wrapped or replaced the stream since. */
+    public void giveTo(ContainerRequestContext request) {
+        if (isGiven.compareAndSet(false, true)) {
+            request.setEntityStream(content());
+        }
+    }
+
+    /** Reads a file from a position of its own. */
+    private static final class Content extends InputStream {
+        private final FileChannel file;
+        private final AtomicLong position = new AtomicLong();
+
+        Content(FileChannel file) {
+            this.file = file;
         }
 
         @Override
-        public void close() {
-            // Another reader may come.
+        public int read(byte[] into, int from, int length) throws IOException {
+            int read = length == 0 ? 0 : file.read(ByteBuffer.wrap(into, from, length), position.get());
+            position.addAndGet(Math.max(0, read));
+            return read;
+        }
+
+        @Override
+        public int read() throws IOException {
+            byte[] one = new byte[1];
+            return read(one, 0, 1) < 0 ? -1 : Byte.toUnsignedInt(one[0]);
+        }
+
+        @Override
+        public int available() throws IOException {
+            return (int) Math.min(Integer.MAX_VALUE, file.size() - position.get());
         }
     }
 
