@@ -12,6 +12,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 import io.idempotent.internal.settings.ServerLookup;
 import io.idempotent.internal.settings.Settings;
@@ -36,6 +38,9 @@ public final class RedisBackend implements AutoCloseable {
 
     private static final Duration LONGEST_RETRY_DELAY = Duration.ofMillis(600);
     private static final Duration SHORTEST_TRY = Duration.ofMillis(400);
+    /** The server, and the number of its database. Redisson ignores what follows the port. */
+    private static final Pattern ADDRESS = Pattern.compile("(rediss?://[^/?#]+)(?:/(\\d{1,9})?)?");
+
     private static final int LEAST_CONNECTIONS = 2;
     private static final int MOST_CONNECTIONS = 32;
 
@@ -113,13 +118,19 @@ public final class RedisBackend implements AutoCloseable {
         if (!isAddress(address)) {
             throw new IllegalArgumentException("idempotent.redis.address must be redis://host:port");
         }
+        Matcher parts = ADDRESS.matcher(address);
+        if (!parts.matches()) {
+            throw new IllegalArgumentException(
+                    "idempotent.redis.address may have the number of a database after its port, as /2, and nothing else");
+        }
         int timeoutMillis = Math.toIntExact(tryOf(timeout).toMillis());
         Config config = new Config()
                 .setThreads(LISTENER_THREADS)
                 .setNettyThreads(Math.max(2, Runtime.getRuntime().availableProcessors()))
                 .setUseScriptCache(true);
         config.useSingleServer()
-                .setAddress(address)
+                .setAddress(parts.group(1))
+                .setDatabase(parts.group(2) == null ? 0 : Integer.parseInt(parts.group(2)))
                 .setTimeout(timeoutMillis)
                 .setConnectTimeout(timeoutMillis)
                 .setRetryAttempts(RETRIES)

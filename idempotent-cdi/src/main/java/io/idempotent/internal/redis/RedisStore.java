@@ -133,7 +133,7 @@ public final class RedisStore implements IdempotencyStore, AutoCloseable {
     }
 
     private Transition transition(Step step) {
-        return take(step, PackedRecord::transition, Transition::unavailable, unknown -> {});
+        return take(step, PackedRecord::transition, Transition::unavailable, unknown -> repeatIfOpen(unknown, step));
     }
 
     /** Takes one step; whatever is not a clear answer is unavailable. */
@@ -166,6 +166,16 @@ public final class RedisStore implements IdempotencyStore, AutoCloseable {
                 "Redis gave no clear answer: " + own.getClass().getName());
         told.setStackTrace(own.getStackTrace());
         return told;
+    }
+
+    /** A caller that stopped waiting, as an interrupted one does, is not there to ask again what the shared connection leaves open. */
+    @SuppressWarnings("FutureReturnValueIgnored") // its caller has been told that the step is in doubt
+    private void repeatIfOpen(CompletableFuture<?> sent, Step step) {
+        sent.thenAccept(answer -> {
+            if (answer == null) {
+                sender.byScript(step);
+            }
+        });
     }
 
     /**

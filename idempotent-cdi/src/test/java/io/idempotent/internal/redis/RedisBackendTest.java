@@ -122,12 +122,40 @@ class RedisBackendTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "secret:6379", "http://secret:6379", "redis://secret", "redis://", "redis://secret:x"})
+    @ValueSource(
+            strings = {
+                "",
+                "secret:6379",
+                "http://secret:6379",
+                "redis://secret",
+                "redis://",
+                "redis://secret:x",
+                "redis://secret:6379/x",
+                "redis://secret:6379?db=1"
+            })
     void otherAddress_isRefusedWithoutQuotingIt(String address) {
         assertThatThrownBy(() -> RedisBackend.built(Samples.settings(address)))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("address")
                 .hasMessageNotContaining("secret");
+    }
+
+    /** As staging and production are often kept apart. */
+    @Test
+    void addressesWithTwoDatabases_shareNoRecords() {
+        try (RedisProcess redis = RedisProcess.started();
+                RedisBackend one = RedisBackend.built(Samples.settings(redis.address() + "/1", BOUND));
+                RedisBackend two = RedisBackend.built(Samples.settings(redis.address() + "/2", BOUND))) {
+            // Until both connections that callers share are open.
+            Eventually.holds(BOUND, () -> {
+                long scriptsBefore = redis.scriptCalls();
+                Hold hold = free();
+                Hold other = new Hold(hold.digest(), hold.fingerprint(), Owner.fresh(), hold.fence());
+                assertThat(one.store().acquire(Samples.reservation(hold))).isInstanceOf(Acquisition.Acquired.class);
+                assertThat(two.store().acquire(Samples.reservation(other))).isInstanceOf(Acquisition.Acquired.class);
+                return redis.scriptCalls() == scriptsBefore;
+            });
+        }
     }
 
     @ParameterizedTest

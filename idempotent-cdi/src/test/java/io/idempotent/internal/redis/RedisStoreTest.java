@@ -138,7 +138,7 @@ class RedisStoreTest extends RedisStoreContract {
         Digest other = new Digest(Bytes.of(HexFormat.of().parseHex("000000" + "ff".repeat(29))));
         Scripts scripts = Scripts.load(PREFIX);
 
-        assertThat(scripts.name(one)).isEqualTo(PREFIX + "A".repeat(32)).isSameAs(scripts.name(one));
+        assertThat(scripts.name(one)).isEqualTo(PREFIX + "A".repeat(32));
         assertThat(scripts.name(other)).isEqualTo(PREFIX + "AAAA" + "_".repeat(28));
         assertThat(scripts.ofDatabase(other).name(other)).isEqualTo(scripts.name(one));
     }

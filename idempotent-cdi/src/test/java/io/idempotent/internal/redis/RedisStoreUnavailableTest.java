@@ -219,6 +219,24 @@ class RedisStoreUnavailableTest {
         }
     }
 
+    /** As a business that has caught an interrupt and set the flag again. A duplicate would run when the lease ends. */
+    @Test
+    void interruptedCaller_whoseScriptRedisHasForgotten_isCompletedAllTheSame() {
+        Eventually.holds(BOUND, () -> {
+            long scriptsBefore = redis.scriptCalls();
+            acquired();
+            return redis.scriptCalls() == scriptsBefore;
+        });
+        redis.command("SCRIPT", "FLUSH");
+
+        Thread.currentThread().interrupt();
+        store.complete(hold, Samples.KEEP);
+
+        assertThat(Thread.interrupted()).isTrue();
+        Hold duplicate = new Hold(hold.digest(), hold.fingerprint(), Owner.fresh(), OptionalLong.empty());
+        Eventually.holds(BOUND, () -> acquire(duplicate) instanceof Acquisition.Succeeded);
+    }
+
     /** As the thread that renews leases when the application stops. */
     @Test
     void interruptedWhileRedisHangs_waitsNoLonger() throws Exception {
