@@ -45,7 +45,7 @@ class SizeTest {
             Map.entry(INTERNAL + "reconcile", 5),
             Map.entry(INTERNAL + "redis", 13),
             Map.entry(INTERNAL + "result", 11),
-            Map.entry(INTERNAL + "settings", 8),
+            Map.entry(INTERNAL + "settings", 7),
             Map.entry(INTERNAL + "sql", 31),
             Map.entry(INTERNAL + "tiered", 3),
             Map.entry(INTERNAL + "types", 4));

@@ -35,11 +35,11 @@ public final class Schema {
     private static final List<Column> RESERVATIONS = List.of(
             number("id"),
             binary("digest", Digest.LENGTH),
-            text("tenant_id", Columns.TENANT_LENGTH),
-            text("operation", Columns.OPERATION_LENGTH),
-            text("key_text", Columns.KEY_LENGTH),
+            text("tenant_id", Row.TENANT_LENGTH),
+            text("operation", Row.OPERATION_LENGTH),
+            text("key_text", Row.KEY_LENGTH),
             text("state", 1),
-            binary("owner", Columns.OWNER_LENGTH),
+            binary("owner", Row.OWNER_LENGTH),
             binary("fingerprint", Fingerprint.LENGTH),
             number("attempt"),
             number("reserved_at"),
@@ -47,23 +47,23 @@ public final class Schema {
             number("expires_at"),
             number("handled_at").optional(),
             binary("result", 0).optional(),
-            text("failure_note", Columns.FAILURE_LENGTH).optional(),
+            text("failure_note", Row.FAILURE_LENGTH).optional(),
             text("recovery", 1),
             number("doubt_at").optional(),
             text("doubt_reason", 1).optional(),
             number("asked"),
             number("ask_at").optional(),
-            text("verdict_note", Columns.VERDICT_LENGTH).optional());
+            text("verdict_note", Row.VERDICT_LENGTH).optional());
 
     /** The columns of the lease table. */
     private static final List<Column> LEASES =
-            List.of(number("reservation_id"), binary("owner", Columns.OWNER_LENGTH), number("lease_until"));
+            List.of(number("reservation_id"), binary("owner", Row.OWNER_LENGTH), number("lease_until"));
 
     /** The columns of the table of document numbers. */
     private static final List<Column> NUMBERS = List.of(
             binary("digest", Digest.LENGTH),
-            text("tenant_id", Columns.TENANT_LENGTH),
-            text("series", Columns.SERIES_LENGTH),
+            text("tenant_id", Row.TENANT_LENGTH),
+            text("series", Row.SERIES_LENGTH),
             number("last_number"));
 
     private final SqlDatabase database;

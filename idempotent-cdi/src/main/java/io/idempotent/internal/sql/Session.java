@@ -213,7 +213,7 @@ final class Session implements AutoCloseable {
 
     /** A list of values of one type, which PostgreSQL takes as a whole. Its driver takes byte arrays for what they are by the class only. */
     private Array array(List<?> values) throws SQLException {
-        List<Object> kept = values.stream().map(Columns::kept).toList();
+        List<Object> kept = values.stream().map(Row::kept).toList();
         return kept.stream().allMatch(Bytes.class::isInstance)
                 ? connection.createArrayOf(
                         "bytea",
@@ -222,7 +222,7 @@ final class Session implements AutoCloseable {
     }
 
     private static void bind(PreparedStatement statement, int index, Object given) throws SQLException {
-        Object value = Columns.kept(given);
+        Object value = Row.kept(given);
         if (value instanceof Bytes bytes) {
             statement.setBytes(index, bytes.toArray());
         } else if (value instanceof Number number) {

@@ -113,7 +113,7 @@ final class SqlAcquisition {
                     reservation.commitsAsync() && session.has(SqlStatement.RESERVE_ASYNC)
                             ? SqlStatement.RESERVE_ASYNC
                             : SqlStatement.RESERVE,
-                    Columns.of(reservation, reservation.lease(), reservation.retention(), keptAtLeast()));
+                    Row.values(reservation, reservation.lease(), reservation.retention(), keptAtLeast()));
             wrote.compareAndSet(false, id.isPresent());
             return id;
         } catch (SQLException failure) {
@@ -175,7 +175,7 @@ final class SqlAcquisition {
                 SqlStatement.TAKE_OVER,
                 reservation.owner(),
                 reservation.fingerprint(),
-                Columns.text(reservation.origin().operation(), Columns.OPERATION_LENGTH),
+                Row.text(reservation.origin().operation(), Row.OPERATION_LENGTH),
                 reservation.recovery(),
                 reservation.lease(),
                 reservation.retention(),

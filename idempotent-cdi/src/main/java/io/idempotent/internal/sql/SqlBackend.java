@@ -58,8 +58,10 @@ public final class SqlBackend {
     public static Optional<SqlStore> open(
             ServerLookup server, String datasource, SchemaMode schema, int maxNested, Consumer<String> problems) {
         Optional<SqlDatabase> database = database(server, datasource, maxNested, problems);
-        database.ifPresent(
-                opened -> viewOfJpa(server, datasource, opened.source()).ifPresent(opened::joinBy));
+        database.filter(opened -> PayaraPool.isBehind(opened.source())).ifPresent(opened -> {
+            PayaraPool.viewOfJpa(server, datasource).ifPresent(opened::joinBy);
+            opened.findPayaraPool();
+        });
         List<String> found = database.map(opened -> problems(opened, schema)).orElse(List.of());
         found.forEach(problems);
         return database.filter(any -> found.isEmpty()).map(SqlStore::new);
@@ -95,17 +97,6 @@ public final class SqlBackend {
             return server.jndi(DataSource.class, datasource);
         }
         return datasource.equals("default") ? server.bean(DataSource.class) : server.bean(DataSource.class, datasource);
-    }
-
-    /**
-     * Once a commit has begun, Payara enlists only connections from the view of a pool that it gives to JPA. The library
-     * writes then, too: for entities that JPA has just changed, and for calls from observers. Only pools of the server have that view.
-     */
-    private static Optional<DataSource> viewOfJpa(ServerLookup server, String datasource, DataSource source) {
-        String name = datasource.equals("java:comp/DefaultDataSource") ? "jdbc/__default" : datasource;
-        return source.getClass().getName().startsWith("com.sun.gjc.")
-                ? server.jndi(DataSource.class, name + "__pm")
-                : Optional.empty();
     }
 
     private static List<String> problems(SqlDatabase database, SchemaMode schema) {
@@ -219,7 +210,7 @@ public final class SqlBackend {
     private static OptionalLong insert(Session session, Digest digest) throws SQLException {
         return session.insert(
                 SqlStatement.RESERVE,
-                Columns.of(
+                Row.values(
                         new Reservation(
                                 digest,
                                 Fingerprint.NONE,

@@ -66,14 +66,22 @@ final class SqlClaim {
             }
             known.add(reservation.digest());
             Optional<Row> row = session.first(SqlStatement.READ, Row::read, reservation.digest());
-            if (row.isEmpty() && !readsFirst) {
-                return unseen();
-            }
             if (row.isPresent() && !row.get().absent()) {
                 return SqlAcquisition.live(row.get(), reservation);
             }
-            if (row.isPresent() && !discarded(session, row.get())) {
+            if (row.isEmpty() && !readsFirst && database.dialect().seesWhatRefusesIt()) {
+                return Acquisition.unavailable(new SQLException(
+                        "Another call with this key has committed since this transaction took its snapshot"));
+            }
+            if (!hasKeyLock(session)) {
                 return new Acquisition.InProgress(A_WHILE);
+            }
+            if (row.isPresent() && !discarded(session, row.get())) {
+                if (row.get().retentionLeft() > 0) {
+                    return new Acquisition.InProgress(A_WHILE);
+                }
+                // A purge may have the row, or have removed it. The next insert tells that from a call.
+                SqlDatabase.pause(round);
             }
             tookOver |= row.isPresent() && row.get().state() == State.IN_PROGRESS;
             readsFirst = false;
@@ -88,24 +96,15 @@ final class SqlClaim {
                         "A transaction that was given the answer of a neighbouring key still locks this one"));
     }
 
-    /** A row that refuses the new one and cannot be read is another call's: at work, or younger than the snapshot. */
-    private Acquisition unseen() {
-        return database.dialect().seesWhatRefusesIt()
-                ? Acquisition.unavailable(new SQLException(
-                        "Another call with this key has committed since this transaction took its snapshot"))
-                : new Acquisition.InProgress(A_WHILE);
+    /** It comes before the lock of a free row: of two callers that had one of the two each, neither would run. */
+    private boolean hasKeyLock(Session session) throws SQLException {
+        return !session.has(SqlStatement.LOCK_KEY)
+                || session.first(SqlStatement.LOCK_KEY, found -> found.getBoolean(1), reservation.digest())
+                        .orElseThrow();
     }
 
-    /**
-     * A free row gives way to a new one, unless another call is at work on it. The key's lock comes first: of two callers that had
-     * one of the two locks each, neither would run.
-     */
+    /** A free row gives way to a new one, unless another transaction holds it or has removed it. */
     private boolean discarded(Session session, Row row) throws SQLException {
-        if (session.has(SqlStatement.LOCK_KEY)
-                && !session.first(SqlStatement.LOCK_KEY, found -> found.getBoolean(1), reservation.digest())
-                        .orElseThrow()) {
-            return false;
-        }
         List<Long> unlocked = session.findMany(
                 SqlStatement.UNLOCKED,
                 found -> found.getLong(1),
@@ -135,7 +134,7 @@ final class SqlClaim {
 
     /** Empty where the row is inserted; else whether another transaction is at work there, or there is a row. */
     private Optional<Fault> insert(Session session) throws SQLException {
-        Object[] values = Columns.of(
+        Object[] values = Row.values(
                 reservation,
                 unlessTold.outcome().isPresent() ? State.SUCCEEDED : State.FREED_BY_COMMIT,
                 unlessTold.outcome(),

@@ -50,9 +50,10 @@ public final class SqlDatabase {
     private final AtomicLong mostClaims = new AtomicLong();
     private final AtomicInteger isolation = new AtomicInteger();
 
-    // Both are set at the start, before any call.
+    // These are set at the start, before any call.
     private volatile DataSource sourceOfCallers;
     private volatile boolean refusesAutoCommit;
+    private volatile Optional<PayaraPool> payaraPool = Optional.empty();
 
     SqlDatabase(
             DataSource source,
@@ -211,8 +212,21 @@ public final class SqlDatabase {
      * there while the transaction is still active takes part in it.
      */
     <T> T inCallers(SqlFunction<Session, T> work) throws SQLException {
-        try (Connection connection = connectionOfCallers();
-                Session session = new Session(connection, dialect, statementsOfCallers, Map.of(), options, false)) {
+        Optional<Connection> enlisted = payaraPool.flatMap(this::enlisted);
+        if (enlisted.isPresent()) {
+            return inCallers(enlisted.get(), work);
+        }
+        try (Connection connection = connectionOfCallers()) {
+            return inCallers(connection, work);
+        }
+    }
+
+    private Optional<Connection> enlisted(PayaraPool pool) {
+        return Optional.ofNullable(registry.getTransactionKey()).flatMap(pool::connectionOf);
+    }
+
+    private <T> T inCallers(Connection connection, SqlFunction<Session, T> work) throws SQLException {
+        try (Session session = new Session(connection, dialect, statementsOfCallers, Map.of(), options, false)) {
             if (registry.getTransactionStatus() != Status.STATUS_ACTIVE) {
                 throw new IllegalStateException("This thread is in no transaction that can still commit");
             }
@@ -228,6 +242,20 @@ public final class SqlDatabase {
     /** Work in transactions of callers takes its connections from another view of the same pool. */
     void joinBy(DataSource view) {
         sourceOfCallers = view;
+    }
+
+    /** From now on work in a caller's transaction uses the connection that the transaction has, if this server tells it. */
+    void findPayaraPool() {
+        try {
+            payaraPool = apart(() -> inCallers(session -> PayaraPool.of(registry.getTransactionKey())
+                    .filter(pool -> enlisted(pool).isPresent())));
+        } catch (Exception other) {
+            DatabaseRefusal.log(
+                    System.Logger.Level.WARNING,
+                    "The server does not tell the connection of a transaction. With JPA a guarded call may need a second one: make the"
+                            + " pool larger than the number of threads that use it, or use XA.",
+                    other);
+        }
     }
 
     /** For a pool whose enlisted connections report no auto-commit: one that reports it is outside of the transaction. */

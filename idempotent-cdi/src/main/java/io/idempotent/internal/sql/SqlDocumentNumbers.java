@@ -49,9 +49,9 @@ public final class SqlDocumentNumbers implements DocumentNumbers {
 
     @Override
     public long next(String series) {
-        if (series.isBlank() || series.length() > Columns.SERIES_LENGTH) {
+        if (series.isBlank() || series.length() > Row.SERIES_LENGTH) {
             throw new IllegalArgumentException(
-                    "The name of a series must have 1 to " + Columns.SERIES_LENGTH + " characters");
+                    "The name of a series must have 1 to " + Row.SERIES_LENGTH + " characters");
         }
         Optional<String> owner = tenant.get();
         Digest digest = DigestEncoder.digest(owner, Optional.empty(), DOMAIN, List.of(CanonicalValue.text(series)));
@@ -118,10 +118,7 @@ public final class SqlDocumentNumbers implements DocumentNumbers {
     static void seed(SqlDatabase database, Digest digest, Optional<String> tenant, String series) throws Exception {
         try {
             database.inNew(session -> session.update(
-                    SqlStatement.SEED_SERIES,
-                    digest,
-                    Columns.tenant(tenant),
-                    Columns.text(series, Columns.SERIES_LENGTH)));
+                    SqlStatement.SEED_SERIES, digest, Row.tenant(tenant), Row.text(series, Row.SERIES_LENGTH)));
         } catch (Exception failure) {
             if (database.fault(failure) != Fault.OTHER_DUPLICATE) {
                 throw failure;

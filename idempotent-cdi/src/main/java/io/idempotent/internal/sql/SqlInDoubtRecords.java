@@ -96,7 +96,7 @@ final class SqlInDoubtRecords implements InDoubtRecords {
             throws Exception {
         SqlFunction<ResultSet, InDoubtRecord> reader = row -> {
             // Fails for a recovery that this version does not know: such a row counts as unreadable.
-            Columns.reconciles(row.getString("recovery"));
+            Row.reconciles(row.getString("recovery"));
             return doubtful(row);
         };
         return database.inNew(
@@ -173,15 +173,15 @@ final class SqlInDoubtRecords implements InDoubtRecords {
         Hold hold = new Hold(
                 new Digest(Bytes.of(row.getBytes("digest"))),
                 new Fingerprint(Bytes.of(row.getBytes("fingerprint"))),
-                Columns.owner(row.getBytes("owner")),
+                Row.owner(row.getBytes("owner")),
                 OptionalLong.of(Fence.read(row).number()));
         return new InDoubtRecord(
                 hold,
-                Columns.origin(row),
+                Row.origin(row),
                 instant(row, "reserved_at"),
                 instant(row, "doubt_at"),
                 instant(row, "seen_at"),
-                Columns.reason(row.getString("doubt_reason")),
+                Row.reason(row.getString("doubt_reason")),
                 row.getInt("asked"));
     }
 
@@ -202,7 +202,7 @@ final class SqlInDoubtRecords implements InDoubtRecords {
     }
 
     private boolean settled(InDoubtRecord turn, ReconciliationDecision ruling) throws Exception {
-        String note = Columns.text(ruling.note(), Columns.VERDICT_LENGTH);
+        String note = Row.text(ruling.note(), Row.VERDICT_LENGTH);
         if (ruling.isOpen()) {
             return changed(SqlStatement.FIND_NOTHING, turn, ruling.pause(), note);
         }

@@ -84,7 +84,7 @@ final class SqlRecords implements IdempotencyRecords {
                             runs ? Optional.of(SqlInDoubtRecords.instant(row, "held_until")) : Optional.empty(),
                             attempt.timesAsked(),
                             Optional.ofNullable(row.getString("verdict_note"))),
-                    Columns.reconciles(row.getString("recovery")),
+                    Row.reconciles(row.getString("recovery")),
                     attempt);
         }
 

@@ -78,7 +78,7 @@ final class SqlRenewal {
         session.find(
                 SqlStatement.RENEW,
                 row -> answers.put(
-                        Columns.owner(row.getBytes("owner")),
+                        Row.owner(row.getBytes("owner")),
                         row.getBoolean("confirmed") ? Renewal.Answer.CONFIRMED : Renewal.Answer.UNKNOWN),
                 rows(renewals),
                 renewals.stream().map(renewal -> renewal.hold().owner()).toList(),
@@ -122,8 +122,8 @@ final class SqlRenewal {
         session.findMany(
                 SqlStatement.LEASES,
                 row -> leases.put(
-                        Columns.owner(row.getBytes("owner")),
-                        Optional.ofNullable(row.getBytes("lease_owner")).map(Columns::owner)),
+                        Row.owner(row.getBytes("owner")),
+                        Optional.ofNullable(row.getBytes("lease_owner")).map(Row::owner)),
                 rows(renewals));
         return leases;
     }

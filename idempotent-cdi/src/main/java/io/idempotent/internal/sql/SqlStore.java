@@ -214,7 +214,7 @@ public final class SqlStore implements IdempotencyStore {
                         claimed ? SqlStatement.COMPLETE_CLAIM : SqlStatement.COMPLETE,
                         keeps ? State.SUCCEEDED : State.FREED_BY_COMMIT,
                         completion.outcome(),
-                        completion.failure().map(note -> Columns.text(note, Columns.FAILURE_LENGTH)),
+                        completion.failure().map(note -> Row.text(note, Row.FAILURE_LENGTH)),
                         keeps ? completion.retention() : Duration.ZERO,
                         keeps ? SqlStatement.FOR_EVER : SqlStatement.FREE_FOR,
                         claimed ? database.claimed(hold) : Fence.of(hold).row(),

@@ -85,7 +85,7 @@ class MillionRowsTest extends OnDatabase {
                 SELECT %1$s, '-', 'old', '', ?, ?, 'S', 'A', 1, n, n, n, n FROM (%2$s) numbers WHERE MOD(%3$d - n, ?) = 0""";
         where.execute(
                 rows.formatted(digestOf, numbers, ROWS),
-                new byte[Columns.OWNER_LENGTH],
+                new byte[Row.OWNER_LENGTH],
                 new byte[Fingerprint.LENGTH],
                 stride);
     }

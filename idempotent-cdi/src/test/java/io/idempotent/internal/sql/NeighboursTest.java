@@ -2,9 +2,12 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.sql;
 
+import java.util.OptionalLong;
+
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Digest;
 import io.idempotent.spi.Hold;
+import io.idempotent.spi.Owner;
 import io.idempotent.spi.Renewal;
 import io.idempotent.spi.Reservation;
 import io.idempotent.spi.Transition;
@@ -60,6 +63,21 @@ class NeighboursTest extends OnDatabase {
         other.runs(() -> server().userTransaction().rollback());
         assertThat(claimed(NEIGHBOUR)).isInstanceOf(Acquisition.Acquired.class);
         assertThat(ask(NEIGHBOUR)).isInstanceOf(Acquisition.Acquired.class);
+    }
+
+    /** The caller's snapshot still shows the row. No call is at work, and a job that skips what is in progress would be lost. */
+    @Test
+    void keyThatWasPurgedSinceTheSnapshot_isClaimed() throws Exception {
+        fixture.end(DONE);
+        store.committed(new Hold(DONE, fingerprint(1), Owner.fresh(), OptionalLong.empty()), keep("done"));
+
+        server().inTransactionThatRollsBack(() -> {
+            assertThat(server().number("SELECT COUNT(*) FROM idempotency_reservation"))
+                    .isEqualTo(2);
+            assertThat(other.does(() -> store.purge().run())).isOne();
+
+            assertThat(store.claim(reservation(DONE), keep("gone"))).isInstanceOf(Acquisition.Acquired.class);
+        });
     }
 
     @Test

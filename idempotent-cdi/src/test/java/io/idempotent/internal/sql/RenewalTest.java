@@ -176,7 +176,7 @@ class RenewalTest extends OnDatabase {
         server().execute(
                         "INSERT INTO idempotency_lease VALUES (?, ?, ?)",
                         row(hold),
-                        Columns.owner(hold.owner()).toArray(),
+                        Row.owner(hold.owner()).toArray(),
                         until);
     }
 

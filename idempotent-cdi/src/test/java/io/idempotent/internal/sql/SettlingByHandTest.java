@@ -102,7 +102,7 @@ class SettlingByHandTest extends OnDatabase {
                 "now_millis",
                 System.currentTimeMillis(),
                 "sixteen_random_bytes",
-                Columns.owner(Owner.fresh()).toArray()));
+                Row.owner(Owner.fresh()).toArray()));
         return using(statement("SELECT"), values, ready -> {
             try (ResultSet found = ready.executeQuery()) {
                 assertThat(found.next()).isTrue();

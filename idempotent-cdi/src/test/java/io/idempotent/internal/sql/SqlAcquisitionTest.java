@@ -50,7 +50,7 @@ class SqlAcquisitionTest extends OnDatabase {
     void noTenant_isNoTenantsName() {
         List<Optional<String>> tenants = List.of(
                 Optional.empty(),
-                Optional.of(Columns.tenant(Optional.empty())),
+                Optional.of(Row.tenant(Optional.empty())),
                 Optional.of(""),
                 Optional.of("acme"),
                 Optional.of("ACME"));

@@ -216,7 +216,7 @@ final class SqlFixture implements AutoCloseable {
                         + " state, attempt, reserved_at, lease_until, expires_at, recovery)"
                         + " VALUES (?, '-', 'another', 'key', ?, ?, 'P', 1, 1, 1, 1, 'A')",
                 digest.value().toArray(),
-                Columns.owner(Owner.fresh()).toArray(),
+                Row.owner(Owner.fresh()).toArray(),
                 new byte[Fingerprint.LENGTH]);
     }
 

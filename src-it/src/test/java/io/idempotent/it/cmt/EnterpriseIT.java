@@ -153,6 +153,14 @@ class EnterpriseIT {
         assertThat(post(path)).endsWith("version 1, stored").isEqualTo(post(path));
     }
 
+    /** Under load each transaction has one connection, and none is free. */
+    @Test
+    void callWithJpa_needsNoSecondConnection() {
+        String path = "purchases/" + UUID.randomUUID() + "/last-connection";
+
+        assertThat(post(path)).startsWith("purchase ").isEqualTo(post(path));
+    }
+
     @Test
     void callFromAnObserverOfTheCommit_rollsBackWithIt() {
         String key = UUID.randomUUID().toString();

@@ -18,6 +18,12 @@ public class PurchaseResource {
     Purchases purchases;
 
     @POST
+    @Path("last-connection")
+    public String buyOnTheLastConnection(@PathParam("key") String key) throws Exception {
+        return "purchase " + purchases.withOneConnectionLeft(() -> purchases.buyAndFlush(key));
+    }
+
+    @POST
     public String buy(@PathParam("key") String key) {
         Purchase purchase = purchases.buy(key);
         return purchase.getId() + ", version " + purchase.getVersion()

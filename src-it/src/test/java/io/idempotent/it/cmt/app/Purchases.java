@@ -2,6 +2,13 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.it.cmt.app;
 
+import java.sql.Connection;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.FutureTask;
+import java.util.function.Supplier;
+import javax.sql.DataSource;
+
 import jakarta.annotation.Resource;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Event;
@@ -19,6 +26,11 @@ import io.idempotent.Idempotent;
 @ApplicationScoped
 public class Purchases {
 
+    private static final int DEFAULT_POOL_SIZE = 32;
+
+    @Resource(lookup = "java:comp/DefaultDataSource")
+    DataSource pool;
+
     @PersistenceContext
     EntityManager entities;
 
@@ -34,6 +46,36 @@ public class Purchases {
         Purchase purchase = new Purchase();
         entities.persist(purchase);
         return purchase;
+    }
+
+    /** JPA keeps its connection open from the flush to the end of the transaction. */
+    @Transactional
+    @Idempotent(name = "flushed-purchase", key = "#{key}")
+    public String buyAndFlush(String key) {
+        Purchase purchase = new Purchase();
+        entities.persist(purchase);
+        entities.flush();
+        return purchase.getId();
+    }
+
+    /** Keeps all connections but one from the pool while a step runs. Another thread takes them, so that no transaction enlists them. */
+    public <T> T withOneConnectionLeft(Supplier<T> step) throws Exception {
+        FutureTask<List<Connection>> taking = new FutureTask<>(() -> {
+            List<Connection> taken = new ArrayList<>();
+            while (taken.size() < DEFAULT_POOL_SIZE - 1) {
+                taken.add(pool.getConnection());
+            }
+            return taken;
+        });
+        new Thread(taking).start();
+        List<Connection> taken = taking.get();
+        try {
+            return step.get();
+        } finally {
+            for (Connection connection : taken) {
+                connection.close();
+            }
+        }
     }
 
     public boolean exists(Purchase purchase) {

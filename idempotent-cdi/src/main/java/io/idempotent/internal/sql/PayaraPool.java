@@ -1,0 +1,70 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.internal.sql;
+
+import java.lang.reflect.Method;
+import java.sql.Connection;
+import java.util.Optional;
+import javax.sql.DataSource;
+
+import io.idempotent.internal.settings.ServerLookup;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A pool of Payara or GlassFish without XA. While JPA has the connection of a transaction open, the pool gives that same connection
+ * again only when it has another one free. Transactions that fill the pool would all wait at their commit points. So the library takes
+ * the connection from the transaction. No standard API does that.
+ *
+ * @param identity what the server knows the pool by
+ */
+record PayaraPool(Object identity) {
+
+    static boolean isBehind(DataSource source) {
+        return source.getClass().getName().startsWith("com.sun.gjc.");
+    }
+
+    /**
+     * Once a commit has begun, Payara enlists only connections from the view of a pool that it gives to JPA. The library
+     * writes then, too: for calls from observers. Only pools of the server have that view.
+     */
+    static Optional<DataSource> viewOfJpa(ServerLookup server, String datasource) {
+        String name = datasource.equals("java:comp/DefaultDataSource") ? "jdbc/__default" : datasource;
+        return server.jndi(DataSource.class, name + "__pm");
+    }
+
+    /**
+     * The pool from which a transaction has its one connection without XA.
+     *
+     * @param transaction its key in the registry, which is the transaction itself
+     * @throws IllegalStateException if the server's classes are not the known ones
+     */
+    static Optional<PayaraPool> of(Object transaction) {
+        return resource(transaction)
+                .map(resource -> read(resource, "getResourceSpec"))
+                .map(specification -> read(specification, "getPoolInfo"))
+                .map(PayaraPool::new);
+    }
+
+    /** The connection that a transaction has from this pool. It is the transaction's to close. */
+    Optional<Connection> connectionOf(Object transaction) {
+        return of(transaction)
+                .filter(this::equals)
+                .flatMap(same -> resource(transaction))
+                .map(resource -> read(resource, "getResource"))
+                .map(managed -> (Connection) read(managed, "getActualConnection"));
+    }
+
+    private static Optional<Object> resource(Object transaction) {
+        return Optional.ofNullable(read(transaction, "getNonXAResource"));
+    }
+
+    private static @Nullable Object read(Object owner, String getter) {
+        try {
+            Method method = owner.getClass().getDeclaredMethod(getter);
+            method.setAccessible(true);
+            return method.invoke(owner);
+        } catch (ReflectiveOperationException other) {
+            throw new IllegalStateException(owner.getClass().getName() + " does not answer " + getter, other);
+        }
+    }
+}
