@@ -5,11 +5,17 @@ package io.idempotent.calls;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 
 import io.idempotent.IdempotencyEvent.Outcome;
+import io.idempotent.OperationInProgressException;
 import io.idempotent.TransactionLostException;
 import io.idempotent.testing.Application;
 import io.idempotent.testing.LogBook;
+import org.assertj.core.api.ThrowingConsumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -94,6 +100,45 @@ class FaultTolerancePlaceTest {
                     .containsExactly(Outcome.FREED, Outcome.FREED, Outcome.FREED, Outcome.EXECUTED);
             assertThat(rows(application)).isOne();
         });
+    }
+
+    @Test
+    @Tag("slow")
+    void tryThatSucceedsBesideOneThatTimedOut_isTheResultOfTheAttempt() throws Exception {
+        at(
+                4010,
+                application -> besideAFirstTry(application, desk -> {
+                    assertThat(desk.call()).isEqualTo("done");
+
+                    assertThat(application.bean(Watch.class).outcomes()).containsExactly(Outcome.EXECUTED);
+                    assertThat(desk.call()).isEqualTo("done");
+                }));
+    }
+
+    @Test
+    @Tag("slow")
+    void aroundTheAttempt_noTryRunsBesideOneThatTimedOut() throws Exception {
+        at(
+                50,
+                application -> besideAFirstTry(application, desk -> {
+                    assertThatThrownBy(desk::call).hasCauseInstanceOf(OperationInProgressException.class);
+
+                    assertThat(application.bean(Retried.class).tries()).isOne();
+                }));
+    }
+
+    /** Plays with an asynchronous call whose first try does not end meanwhile. */
+    private static void besideAFirstTry(Application application, ThrowingConsumer<Callable<String>> play) {
+        Semaphore firstMayEnd = new Semaphore(0);
+        try {
+            play.accept(() -> application
+                    .bean(Retried.class)
+                    .overtaken(ORDER, firstMayEnd)
+                    .toCompletableFuture()
+                    .get(240, TimeUnit.SECONDS));
+        } finally {
+            firstMayEnd.release();
+        }
     }
 
     @Test

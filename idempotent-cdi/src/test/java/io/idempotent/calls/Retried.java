@@ -3,7 +3,9 @@
 package io.idempotent.calls;
 
 import java.time.temporal.ChronoUnit;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import jakarta.enterprise.context.ApplicationScoped;
@@ -66,6 +68,18 @@ public class Retried {
     public CompletionStage<String> timedLater(String order, CompletionStage<String> outcome) throws Exception {
         ledger.add(order);
         return outcome;
+    }
+
+    /** The first try blocks beyond its time-out. */
+    @Asynchronous
+    @Timeout(value = 1, unit = ChronoUnit.SECONDS)
+    @Retry(maxRetries = 5, jitter = 0)
+    @Idempotent(name = "overtaken", key = "#{order}", recovery = Recovery.RETRY)
+    public CompletionStage<String> overtaken(String order, Semaphore firstMayEnd) {
+        if (tries.incrementAndGet() == 1) {
+            firstMayEnd.acquireUninterruptibly();
+        }
+        return CompletableFuture.completedFuture("done");
     }
 
     int tries() {

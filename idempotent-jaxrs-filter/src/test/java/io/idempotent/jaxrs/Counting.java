@@ -145,6 +145,15 @@ public class Counting {
         return run(201);
     }
 
+    @POST
+    @Path("excused-form")
+    @Transactional(dontRollbackOn = Excused.class)
+    @Idempotent(type = KeyType.TOKEN, name = "counting-excused-form")
+    public Response excusedForm(String body) {
+        run(201);
+        throw new Excused();
+    }
+
     /** Knows as little. */
     @ApplicationScoped
     @Reconciles("counting-token")

@@ -168,6 +168,19 @@ class TokenTest extends OnServer {
         assertThat(effects("counting")).isEqualTo(before + 1);
     }
 
+    @Test
+    void failureThatCommitsAndIsAnsweredAsASuccess_usesTheTokenUp() throws Exception {
+        String token = token("ann");
+        long before = effects("counting");
+
+        HttpResponse<byte[]> first = use("ann", "counting/excused-form", token, "x");
+        HttpResponse<byte[]> second = use("ann", "counting/excused-form", token, "x");
+
+        assertThat(first.statusCode()).isEqualTo(200);
+        assertSame(first, second);
+        assertThat(effects("counting")).isEqualTo(before + 1);
+    }
+
     /** As a form is answered, so that the page can be loaded again. */
     @Test
     void redirect_usesTheTokenUp() throws Exception {

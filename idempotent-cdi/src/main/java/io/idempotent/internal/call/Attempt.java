@@ -15,6 +15,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 import io.idempotent.IdempotencyException;
+import io.idempotent.KeyType;
 import io.idempotent.Refusal;
 import io.idempotent.StoreUnavailableException;
 import io.idempotent.internal.call.AttemptCompletion.Step;
@@ -240,8 +241,19 @@ public final class Attempt {
     /** Takes note of an answer, and tells what it says of the record. */
     Step answered(PendingAnswer.Kind kind) {
         Step told = AttemptCompletion.step(kind, call.definition().recovery(), transaction != null);
-        stepOfAnswer = told;
-        return told;
+        Step step = told == Step.RELEASE && mayHideEarlierRun() ? Step.LEAVE : told;
+        stepOfAnswer = step;
+        return step;
+    }
+
+    /** An answer that says "not done" speaks for one run. */
+    private boolean mayHideEarlierRun() {
+        return call.operation().reconciles() && business.isRepeated();
+    }
+
+    /** Whether a failure that commits is left to the answer of the request: a success alone uses a token up. */
+    boolean isDecidedByAnswer() {
+        return call.definition().type() == KeyType.TOKEN && !call.operation().reconciles();
     }
 
     Step stepOfAnswer() {
@@ -250,7 +262,9 @@ public final class Attempt {
 
     /** Whether the business may have had effects that a rollback does not undo. */
     boolean endsInDoubt() {
-        return !business.endsUnbegun() && call.operation().reconciles() && stepOfAnswer != Step.RELEASE;
+        return !business.endsUnbegun()
+                && call.operation().reconciles()
+                && (stepOfAnswer != Step.RELEASE || mayHideEarlierRun());
     }
 
     // The transaction.
@@ -300,6 +314,7 @@ public final class Attempt {
     /** What an earlier run in the same transaction has recorded does not count. */
     void runsAgain() {
         completion = null;
+        stepOfAnswer = Step.COMPLETE;
         hasReturned = false;
         result = null;
     }

@@ -39,6 +39,7 @@ final class BusinessRuns {
     private int open;
 
     private boolean hasBegun;
+    private boolean isRepeated;
     private boolean isOver;
     private boolean hasResult;
     private boolean isGivenUp;
@@ -49,19 +50,14 @@ final class BusinessRuns {
             return false;
         }
         open++;
+        isRepeated |= hasBegun;
         hasBegun = true;
         hasResult = false;
         return true;
     }
 
-    /** A run threw. */
+    /** A run threw, or its stage failed. The result may be that of another run. */
     synchronized void threw(Throwable failure) {
-        failedLater(failure);
-        hasResult = false;
-    }
-
-    /** A run failed after it had returned a stage. The result may be that of another run. */
-    private synchronized void failedLater(Throwable failure) {
         isGivenUp |= mayHideWork(failure);
         open--;
     }
@@ -79,7 +75,7 @@ final class BusinessRuns {
                 gaveResult();
                 noted.complete(result);
             } else {
-                failedLater(failure);
+                threw(failure);
                 noted.completeExceptionally(failure);
             }
         });
@@ -118,6 +114,11 @@ final class BusinessRuns {
     /** Whether it, or what it called, may be at work yet although a failure came back, of this or an earlier run. */
     synchronized boolean mayBeAtWorkAfter(Throwable failure) {
         return isGivenUp || Thread.currentThread().isInterrupted() || mayHideWork(failure);
+    }
+
+    /** Whether it has begun more than once: how its last run ended then says nothing of the others. */
+    synchronized boolean isRepeated() {
+        return isRepeated;
     }
 
     /** Whether it has ever begun; if not, it may yet. */

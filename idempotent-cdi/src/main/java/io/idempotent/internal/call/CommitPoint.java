@@ -172,7 +172,7 @@ final class CommitPoint {
                     System.Logger.Level.WARNING,
                     "Operation '" + attempt.operationName()
                             + "' failed and was run again in the same transaction, as by @Retry. What the failed run has"
-                            + " written is committed, too. Let each run have a transaction of its own: set"
+                            + " written is committed, too. Let each run have a transaction of its own: set, on Quarkus before the build,"
                             + " mp.fault.tolerance.interceptor.priority=180");
         }
         orRollBack(transaction, () -> {
@@ -214,6 +214,14 @@ final class CommitPoint {
     /** The business's own exception leaves untouched; what went wrong here is suppressed under it. */
     private static void failed(Attempt attempt, Transaction transaction, Throwable failure) {
         if (!transaction.isActive()) {
+            return;
+        }
+        if (attempt.isDecidedByAnswer()
+                && attempt.business().hasBegun()
+                && attempt.isOwner()
+                && attempt.outcomes().kindOfFailure(failure) == PendingAnswer.Kind.REFUSAL) {
+            // A mapper has yet to give it a status. The record stays in progress until then.
+            attempt.answered(PendingAnswer.Kind.NOT_DONE);
             return;
         }
         try {

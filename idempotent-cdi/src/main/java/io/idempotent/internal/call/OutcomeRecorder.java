@@ -74,12 +74,13 @@ final class OutcomeRecorder {
 
     private void announce(Attempt attempt, Optional<Bytes> answer) {
         Optional<Completion> recorded = attempt.completion();
-        if (recorded.isEmpty() && attempt.stepOfAnswer() == Step.LEAVE) {
+        if (recorded.isEmpty() && attempt.stepOfAnswer() != Step.COMPLETE) {
             release(attempt);
             return;
         }
         if (recorded.isEmpty()) {
-            // The business ended its transaction itself, before the commit point: the effect is there, a result is not.
+            // The business ended its transaction itself, or a mapper made a success of its failure: the effect is
+            // there, a result is not.
             completeNow(attempt, answeredOr(attempt, attempt.call().gone(), answer));
             return;
         }

@@ -141,6 +141,9 @@ public final class RequestAttempt implements PendingAnswer {
             isAnswered = true;
             isListed = kind == Kind.LISTED;
             answer = content;
+            if (kind == Kind.SUCCESS && attempt.isDecidedByAnswer()) {
+                attempt.answered(kind);
+            }
             if (stage == Stage.RUNNING) {
                 return;
             }

@@ -134,7 +134,8 @@ public class OutsideInterceptor implements Serializable {
         private final boolean staged;
 
         private final AtomicBoolean isInside = new AtomicBoolean();
-        private final AtomicBoolean isAtMethod = new AtomicBoolean();
+        private final Thread outside = Thread.currentThread();
+        private volatile @Nullable Thread atMethod;
         private volatile boolean hasReturned;
         private volatile Optional<Attempt> attempt;
 
@@ -146,9 +147,14 @@ public class OutsideInterceptor implements Serializable {
             this.staged = staged;
         }
 
-        /** Whether the outermost interceptor is already at work on an invocation. */
+        /**
+         * Whether the outermost interceptor is already at work around the calling thread. Another thread with the same invocation is
+         * another try, as of a retry after a time-out, and must be guarded itself.
+         */
         static boolean isUnderWay(InvocationContext invocation) {
-            return invocation.getContextData().get(NAME) instanceof InvocationState state && !state.hasReturned;
+            return invocation.getContextData().get(NAME) instanceof InvocationState state
+                    && !state.hasReturned
+                    && (Thread.currentThread() == state.outside || Thread.currentThread() == state.atMethod);
         }
 
         /**
@@ -221,15 +227,16 @@ public class OutsideInterceptor implements Serializable {
         /** Around the method itself. */
         @Nullable
         Object atMethod(InvocationContext invocation) throws Exception {
-            if (attempt.isEmpty() || !isAtMethod.compareAndSet(false, true)) {
+            if (attempt.isEmpty() || atMethod == Thread.currentThread()) {
                 return invocation.proceed();
             }
+            atMethod = Thread.currentThread();
             try {
                 return staged
                         ? attempt.get().runStaged(invocation::proceed)
                         : attempt.get().run(invocation::proceed);
             } finally {
-                isAtMethod.set(false);
+                atMethod = null;
             }
         }
     }

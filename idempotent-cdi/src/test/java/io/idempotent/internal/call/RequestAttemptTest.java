@@ -8,8 +8,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 import io.idempotent.IdempotencyException;
 import io.idempotent.OperationInProgressException;
 import io.idempotent.Refusal;
+import io.idempotent.internal.call.AttemptCompletion.Step;
 import io.idempotent.spi.PendingAnswer.Kind;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -37,6 +40,30 @@ class RequestAttemptTest {
 
         assertThat(again()).isEqualTo("done");
         assertThat(ran).hasValue(1);
+    }
+
+    /** As a retry within the attempt: a charge times out, and the next try is told to come again. */
+    @ParameterizedTest
+    @CsvSource({"1, RELEASE, false", "2, LEAVE, true"})
+    void answerThatSaysNotDone_freesAReconciledKey_onlyAfterASingleRun(int runs, Step step, boolean isInDoubt) {
+        Attempt attempt = application.begun(application.reconciling().call(1)).attempt();
+        for (int i = 0; i < runs; i++) {
+            attempt.begin();
+        }
+
+        assertThat(attempt.answered(Kind.NOT_DONE)).isEqualTo(step);
+        assertThat(attempt.endsInDoubt()).isEqualTo(isInDoubt);
+    }
+
+    @Test
+    void runAfterAnAnswerThatSaysNotDone_canEndInDoubt() {
+        Attempt attempt = application.begun(application.reconciling().call(1)).attempt();
+        attempt.begin();
+        attempt.answered(Kind.NOT_DONE);
+
+        attempt.begin();
+
+        assertThat(attempt.endsInDoubt()).isTrue();
     }
 
     @Test

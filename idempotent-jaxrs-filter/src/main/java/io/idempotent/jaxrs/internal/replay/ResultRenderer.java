@@ -97,8 +97,7 @@ record ResultRenderer(
             return kind(thrown.getResponse(), replayStatuses);
         }
         if (result instanceof Throwable) {
-            // Its status is not known before a mapper has run. A success alone uses a token up.
-            return key == KeyType.TOKEN ? PendingAnswer.Kind.UNAVAILABLE : PendingAnswer.Kind.REFUSAL;
+            return PendingAnswer.Kind.REFUSAL;
         }
         return result instanceof Response response
                 ? AnswerStatus.kind(response.getStatus(), replayStatuses, key)
