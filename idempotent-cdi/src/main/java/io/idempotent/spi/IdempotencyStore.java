@@ -135,6 +135,17 @@ public interface IdempotencyStore {
     Transition release(Hold hold);
 
     /**
+     * Frees the record of an attempt whose transaction has committed, before {@link #committed} is told: a form that was refused gives its
+     * token back. Never joins the calling thread's transaction. A store that takes no part in transactions has no completion by then.
+     *
+     * @param hold what was held
+     * @return applied, or whatever says that the record stays
+     */
+    default Transition revoke(Hold hold) {
+        return release(hold);
+    }
+
+    /**
      * Notes that it is not known whether the attempt had its effect, where {@link #release} would free the record:
      * duplicates are told so until a reconciler has decided. Settles the end of a transaction as {@code release} does.
      *

@@ -14,6 +14,7 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
+import io.idempotent.IdempotencyEvent.Outcome;
 import io.idempotent.IdempotencyException;
 import io.idempotent.KeyType;
 import io.idempotent.Refusal;
@@ -62,6 +63,7 @@ public final class Attempt {
     private volatile @Nullable Completion completion;
     private volatile @Nullable Object result;
     private volatile boolean hasReturned;
+    private volatile boolean isRefusedByAnswer;
     private volatile @Nullable Attempt around;
     private volatile @Nullable RuntimeException refusal;
     private volatile Step stepOfAnswer = Step.COMPLETE;
@@ -251,9 +253,17 @@ public final class Attempt {
         return call.operation().reconciles() && business.isRepeated();
     }
 
-    /** Whether a failure that commits is left to the answer of the request: a success alone uses a token up. */
-    boolean isDecidedByAnswer() {
-        return call.definition().type() == KeyType.TOKEN && !call.operation().reconciles();
+    /** The answer that was sent says that the request was not done. */
+    void refusedByAnswer() {
+        isRefusedByAnswer = true;
+    }
+
+    /** Whether a token has been used up by a failure that committed, and a mapper has then made a refusal of the form of it. */
+    boolean givesTokenBack() {
+        return isRefusedByAnswer
+                && call.definition().type() == KeyType.TOKEN
+                && !call.operation().reconciles()
+                && completion().map(outcomes()::ending).equals(Optional.of(Outcome.FAILED_BUT_COMMITTED));
     }
 
     Step stepOfAnswer() {
@@ -314,7 +324,6 @@ public final class Attempt {
     /** What an earlier run in the same transaction has recorded does not count. */
     void runsAgain() {
         completion = null;
-        stepOfAnswer = Step.COMPLETE;
         hasReturned = false;
         result = null;
     }

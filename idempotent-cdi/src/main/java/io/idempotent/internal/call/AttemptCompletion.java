@@ -200,7 +200,7 @@ final class AttemptCompletion {
             }
         };
         boolean needsDatabase = !attempt.isClaimed()
-                && (transaction != End.COMMITTED || attempt.completion().isEmpty());
+                && (transaction != End.COMMITTED || attempt.completion().isEmpty() || attempt.givesTokenBack());
         if (needsDatabase && attempt.store().completesInTransaction()) {
             // Not possible while a transaction ends.
             renewals.remove(attempt);

@@ -113,7 +113,7 @@ final class BusinessRuns {
 
     /** Whether it, or what it called, may be at work yet although a failure came back, of this or an earlier run. */
     synchronized boolean mayBeAtWorkAfter(Throwable failure) {
-        return isGivenUp || Thread.currentThread().isInterrupted() || mayHideWork(failure);
+        return isGivenUp || (open > 0 && !hasResult) || Thread.currentThread().isInterrupted() || mayHideWork(failure);
     }
 
     /** Whether it has begun more than once: how its last run ended then says nothing of the others. */

@@ -216,14 +216,6 @@ final class CommitPoint {
         if (!transaction.isActive()) {
             return;
         }
-        if (attempt.isDecidedByAnswer()
-                && attempt.business().hasBegun()
-                && attempt.isOwner()
-                && attempt.outcomes().kindOfFailure(failure) == PendingAnswer.Kind.REFUSAL) {
-            // A mapper has yet to give it a status. The record stays in progress until then.
-            attempt.answered(PendingAnswer.Kind.NOT_DONE);
-            return;
-        }
         try {
             orRollBack(transaction, () -> record(attempt, ended(attempt, failure)));
         } catch (RuntimeException | Error unrecorded) {

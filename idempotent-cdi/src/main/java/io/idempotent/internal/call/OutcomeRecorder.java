@@ -74,14 +74,17 @@ final class OutcomeRecorder {
 
     private void announce(Attempt attempt, Optional<Bytes> answer) {
         Optional<Completion> recorded = attempt.completion();
-        if (recorded.isEmpty() && attempt.stepOfAnswer() != Step.COMPLETE) {
+        if (recorded.isEmpty() && attempt.stepOfAnswer() == Step.LEAVE) {
             release(attempt);
             return;
         }
         if (recorded.isEmpty()) {
-            // The business ended its transaction itself, or a mapper made a success of its failure: the effect is
-            // there, a result is not.
+            // The business ended its transaction itself, before the commit point: the effect is there, a result is not.
             completeNow(attempt, answeredOr(attempt, attempt.call().gone(), answer));
+            return;
+        }
+        if (attempt.givesTokenBack() && attempt.store().revoke(attempt.hold()) == Transition.APPLIED) {
+            events.ended(attempt, Outcome.FREED);
             return;
         }
         Completion latest = answeredOr(attempt, recorded.get(), answer);

@@ -141,8 +141,8 @@ public final class RequestAttempt implements PendingAnswer {
             isAnswered = true;
             isListed = kind == Kind.LISTED;
             answer = content;
-            if (kind == Kind.SUCCESS && attempt.isDecidedByAnswer()) {
-                attempt.answered(kind);
+            if (kind == Kind.NOT_DONE) {
+                attempt.refusedByAnswer();
             }
             if (stage == Stage.RUNNING) {
                 return;

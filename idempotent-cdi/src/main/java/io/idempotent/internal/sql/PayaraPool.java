@@ -58,11 +58,20 @@ record PayaraPool(Object identity) {
         return Optional.ofNullable(read(transaction, "getNonXAResource"));
     }
 
+    /** Some are inherited, and one is not public. */
+    private static Method method(Class<?> type, String getter) throws NoSuchMethodException {
+        try {
+            return type.getMethod(getter);
+        } catch (NoSuchMethodException hidden) {
+            Method method = type.getDeclaredMethod(getter);
+            method.setAccessible(true);
+            return method;
+        }
+    }
+
     private static @Nullable Object read(Object owner, String getter) {
         try {
-            Method method = owner.getClass().getDeclaredMethod(getter);
-            method.setAccessible(true);
-            return method.invoke(owner);
+            return method(owner.getClass(), getter).invoke(owner);
         } catch (ReflectiveOperationException other) {
             throw new IllegalStateException(owner.getClass().getName() + " does not answer " + getter, other);
         }

@@ -58,12 +58,12 @@ public final class SqlBackend {
     public static Optional<SqlStore> open(
             ServerLookup server, String datasource, SchemaMode schema, int maxNested, Consumer<String> problems) {
         Optional<SqlDatabase> database = database(server, datasource, maxNested, problems);
-        database.filter(opened -> PayaraPool.isBehind(opened.source())).ifPresent(opened -> {
-            PayaraPool.viewOfJpa(server, datasource).ifPresent(opened::joinBy);
-            opened.findPayaraPool();
-        });
+        Optional<SqlDatabase> onPayara = database.filter(opened -> PayaraPool.isBehind(opened.source()));
+        onPayara.ifPresent(opened -> PayaraPool.viewOfJpa(server, datasource).ifPresent(opened::joinBy));
         List<String> found = database.map(opened -> problems(opened, schema)).orElse(List.of());
         found.forEach(problems);
+        // After the probes, which must ask the pool itself.
+        onPayara.filter(any -> found.isEmpty()).ifPresent(SqlDatabase::findPayaraPool);
         return database.filter(any -> found.isEmpty()).map(SqlStore::new);
     }
 

@@ -76,14 +76,14 @@ final class SqlClaim {
             if (!hasKeyLock(session)) {
                 return new Acquisition.InProgress(A_WHILE);
             }
-            if (row.isPresent() && !discarded(session, row.get())) {
-                if (row.get().retentionLeft() > 0) {
-                    return new Acquisition.InProgress(A_WHILE);
-                }
+            if (row.isPresent() && discarded(session, row.get())) {
+                tookOver = row.get().state() == State.IN_PROGRESS;
+            } else if (row.isPresent() && row.get().retentionLeft() > 0) {
+                return new Acquisition.InProgress(A_WHILE);
+            } else if (row.isPresent()) {
                 // A purge may have the row, or have removed it. The next insert tells that from a call.
                 SqlDatabase.pause(round);
             }
-            tookOver |= row.isPresent() && row.get().state() == State.IN_PROGRESS;
             readsFirst = false;
         }
         return new Acquisition.InProgress(A_WHILE);

@@ -126,6 +126,11 @@ enum SqlStatement {
             UPDATE idempotency_reservation SET state = 'R', {freed}
             WHERE id = ? AND owner = ? AND {unfinished}"""),
 
+    /** Row, owner. Frees what this owner has completed. */
+    REVOKE("""
+            UPDATE idempotency_reservation SET state = 'R', result = NULL, {freed}
+            WHERE id = ? AND owner = ? AND state NOT IN ('P', 'C', 'R', 'D')"""),
+
     /** Reason, the delay before the reconciler is asked, row, owner. */
     DOUBT("""
             UPDATE idempotency_reservation
@@ -333,7 +338,7 @@ enum SqlStatement {
      * and put back afterwards.
      */
     static final Set<SqlStatement> ALONE =
-            EnumSet.of(RESERVE, TAKE_OVER, DISCARD, COMPLETE, AMEND, RELEASE, DOUBT, RETRACT);
+            EnumSet.of(RESERVE, TAKE_OVER, DISCARD, COMPLETE, AMEND, RELEASE, REVOKE, DOUBT, RETRACT);
 
     /** In progress, with both leases ended. */
     static final String LAPSED = """

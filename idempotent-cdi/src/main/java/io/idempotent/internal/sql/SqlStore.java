@@ -231,6 +231,14 @@ public final class SqlStore implements IdempotencyStore {
                         : endedBefore(state(session, hold), State::freed)));
     }
 
+    @Override
+    public Transition revoke(Hold hold) {
+        return answered(() -> database.inNew(
+                session -> session.update(SqlStatement.REVOKE, Fence.of(hold).row(), hold.owner()) == 1
+                        ? Transition.APPLIED
+                        : endedBefore(state(session, hold), State::freed)));
+    }
+
     /** As patient as {@link #release}. */
     @Override
     public Transition doubt(Hold hold, Doubt reason, Duration askAfter) {

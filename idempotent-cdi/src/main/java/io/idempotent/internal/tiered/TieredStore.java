@@ -201,6 +201,11 @@ public final class TieredStore implements IdempotencyStore {
         return freedInFront(hold, truth.release(hold));
     }
 
+    @Override
+    public Transition revoke(Hold hold) {
+        return freedInFront(hold, truth.revoke(hold));
+    }
+
     /** A doubt never enters the fast store: it would outlive the verdict there. */
     @Override
     public Transition doubt(Hold hold, Doubt reason, Duration askAfter) {

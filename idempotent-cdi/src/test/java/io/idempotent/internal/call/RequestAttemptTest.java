@@ -3,6 +3,7 @@
 package io.idempotent.internal.call;
 
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import io.idempotent.IdempotencyException;
@@ -64,6 +65,17 @@ class RequestAttemptTest {
         attempt.begin();
 
         assertThat(attempt.endsInDoubt()).isTrue();
+    }
+
+    /** As the last try of an asynchronous retry, whose first one has timed out. */
+    @Test
+    void failureBesideARunThatGoesOn_leavesTheKeyToItsLease() throws Exception {
+        application.stagedBehind(call, attempt -> {
+            application.beginning(attempt, CompletableFuture::new);
+            return application.beginning(attempt, () -> CompletableFuture.failedFuture(new IllegalStateException()));
+        });
+
+        assertThatExceptionOfType(OperationInProgressException.class).isThrownBy(this::again);
     }
 
     @Test

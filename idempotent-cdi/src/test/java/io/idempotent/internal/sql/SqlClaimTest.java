@@ -5,6 +5,7 @@ package io.idempotent.internal.sql;
 import java.util.List;
 
 import io.idempotent.spi.Acquisition;
+import io.idempotent.spi.Completion;
 import io.idempotent.spi.Digest;
 import io.idempotent.spi.Hold;
 import io.idempotent.testing.OnDatabases;
@@ -48,6 +49,19 @@ class SqlClaimTest extends OnDatabase {
             server().userTransaction().rollback();
             other.runs(() -> server().userTransaction().rollback());
         }
+    }
+
+    /** So the loser of two runs of a job does not take the winner for a purge. */
+    @Test
+    void rowThatAJobHasFreed_isNotDueForThePurgeAtOnce() throws Exception {
+        Digest job = anyDigest();
+        server().inTransaction(
+                        () -> store.complete(hold(store.claim(reservation(job), Completion.FREE)), Completion.FREE));
+
+        Row row = fixture.database(SqlFixture.IMPATIENT)
+                .inNew(session ->
+                        session.first(SqlStatement.READ, Row::read, job).orElseThrow());
+        assertThat(row.retentionLeft()).isPositive();
     }
 
     @Test
