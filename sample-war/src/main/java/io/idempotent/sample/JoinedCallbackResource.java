@@ -6,6 +6,7 @@ import java.io.InputStream;
 import java.security.GeneralSecurityException;
 
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.Typed;
 import jakarta.transaction.Transactional;
 import jakarta.ws.rs.Path;
 
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 @Path("joined/callbacks")
 @ApplicationScoped
+@Typed(JoinedCallbackResource.class) // or Jersey may take it for its superclass
 public class JoinedCallbackResource extends CallbackResource {
     @Override
     @Transactional

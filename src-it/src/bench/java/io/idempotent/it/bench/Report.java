@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 import jakarta.json.Json;
 import jakarta.json.JsonArrayBuilder;
@@ -135,7 +136,7 @@ final class Report {
                     .append(String.join(
                             " | ",
                             which.isEmpty() ? what : what + ": " + which,
-                            joined(row, Figure::found),
+                            row.stream().map(Figure::found).collect(Collectors.joining(" / ")),
                             joined(row, Figure::bound)))
                     .append(" |\n");
         });
