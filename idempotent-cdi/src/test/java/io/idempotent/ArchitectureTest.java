@@ -87,7 +87,7 @@ class ArchitectureTest {
             Map.entry("io.idempotent.internal.call.Renewals$Lease.lost", "guarded by this"),
             Map.entry("io.idempotent.internal.call.BusinessRuns.open", "guarded by this"),
             Map.entry("io.idempotent.internal.call.BusinessRuns.hasBegun", "guarded by this"),
-            Map.entry("io.idempotent.internal.call.BusinessRuns.isRepeated", "guarded by this"),
+            Map.entry("io.idempotent.internal.call.BusinessRuns.runs", "guarded by this"),
             Map.entry("io.idempotent.internal.call.BusinessRuns.isOver", "guarded by this"),
             Map.entry("io.idempotent.internal.call.BusinessRuns.hasResult", "guarded by this"),
             Map.entry("io.idempotent.internal.call.BusinessRuns.isGivenUp", "guarded by this"),

@@ -258,7 +258,7 @@ public final class Attempt {
         isRefusedByAnswer = true;
     }
 
-    /** Whether a token has been used up by a failure that committed, and a mapper has then made a refusal of the form of it. */
+    /** Whether the method of a token threw, its transaction committed, and a mapper has answered with a 4xx. */
     boolean givesTokenBack() {
         return isRefusedByAnswer
                 && call.definition().type() == KeyType.TOKEN

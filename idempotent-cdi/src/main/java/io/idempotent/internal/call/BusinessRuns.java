@@ -39,7 +39,7 @@ final class BusinessRuns {
     private int open;
 
     private boolean hasBegun;
-    private boolean isRepeated;
+    private int runs;
     private boolean isOver;
     private boolean hasResult;
     private boolean isGivenUp;
@@ -50,10 +50,15 @@ final class BusinessRuns {
             return false;
         }
         open++;
-        isRepeated |= hasBegun;
+        runs++;
         hasBegun = true;
         hasResult = false;
         return true;
+    }
+
+    /** It may begin unseen. That counts as no run, since Jersey intercepts some objects that are no beans. */
+    synchronized void assumeBegun() {
+        hasBegun = true;
     }
 
     /** A run threw, or its stage failed. The result may be that of another run. */
@@ -118,7 +123,7 @@ final class BusinessRuns {
 
     /** Whether it has begun more than once: how its last run ended then says nothing of the others. */
     synchronized boolean isRepeated() {
-        return isRepeated;
+        return runs > 1;
     }
 
     /** Whether it has ever begun; if not, it may yet. */

@@ -172,7 +172,7 @@ final class CommitPoint {
                     System.Logger.Level.WARNING,
                     "Operation '" + attempt.operationName()
                             + "' failed and was run again in the same transaction, as by @Retry. What the failed run has"
-                            + " written is committed, too. Let each run have a transaction of its own: set, on Quarkus before the build,"
+                            + " written is committed, too. Let each run have a transaction of its own (Quarkus reads this when it builds): set"
                             + " mp.fault.tolerance.interceptor.priority=180");
         }
         orRollBack(transaction, () -> {

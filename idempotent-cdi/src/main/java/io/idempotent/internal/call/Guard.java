@@ -242,7 +242,7 @@ public final class Guard {
                         () -> new IllegalStateException("A request cannot be a part of the call that it came with"));
         if (service == RequestAttempt.Service.ALONE) {
             // No interceptor tells when its business begins.
-            attempt.begin();
+            attempt.business().assumeBegun();
         }
         RequestAttempt request = new RequestAttempt(attempt, recorder, service);
         attempt.endsWith(request);
