@@ -58,14 +58,14 @@ record PayaraPool(Object identity) {
         return Optional.ofNullable(read(transaction, "getNonXAResource"));
     }
 
-    /** Some are inherited, and one is not public. */
+    /** One is not public. Others are inherited in pools that keep connections with threads. */
     private static Method method(Class<?> type, String getter) throws NoSuchMethodException {
         try {
-            return type.getMethod(getter);
-        } catch (NoSuchMethodException hidden) {
             Method method = type.getDeclaredMethod(getter);
             method.setAccessible(true);
             return method;
+        } catch (NoSuchMethodException inherited) {
+            return type.getMethod(getter);
         }
     }
 
