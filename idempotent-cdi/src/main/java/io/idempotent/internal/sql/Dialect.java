@@ -9,6 +9,7 @@ import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
@@ -122,6 +123,14 @@ abstract class Dialect {
     /** Whether a transaction can go on after a statement that failed. */
     boolean goesOnAfterErrors() {
         return true;
+    }
+
+    /**
+     * What tells, without a trip, whether an error has aborted the connection's transaction. Valid until the transaction ends.
+     * Only asked where a transaction does not {@linkplain #goesOnAfterErrors go on after errors}.
+     */
+    BooleanSupplier isAborted(Connection connection) throws SQLException {
+        return () -> false;
     }
 
     /**

@@ -39,17 +39,19 @@ record PayaraPool(Object identity) {
      * @throws IllegalStateException if the server's classes are not the known ones
      */
     static Optional<PayaraPool> of(Object transaction) {
-        return resource(transaction)
-                .map(resource -> read(resource, "getResourceSpec"))
+        return resource(transaction).flatMap(PayaraPool::ofResource);
+    }
+
+    private static Optional<PayaraPool> ofResource(Object resource) {
+        return Optional.ofNullable(read(resource, "getResourceSpec"))
                 .map(specification -> read(specification, "getPoolInfo"))
                 .map(PayaraPool::new);
     }
 
     /** The connection that a transaction has from this pool. It is the transaction's to close. */
     Optional<Connection> connectionOf(Object transaction) {
-        return of(transaction)
-                .filter(this::equals)
-                .flatMap(same -> resource(transaction))
+        return resource(transaction)
+                .filter(resource -> ofResource(resource).equals(Optional.of(this)))
                 .map(resource -> read(resource, "getResource"))
                 .map(managed -> (Connection) read(managed, "getActualConnection"));
     }

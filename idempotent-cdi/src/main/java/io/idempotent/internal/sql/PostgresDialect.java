@@ -3,10 +3,12 @@
 package io.idempotent.internal.sql;
 
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /** PostgreSQL 12 and later. */
 final class PostgresDialect extends Dialect {
@@ -197,6 +199,24 @@ final class PostgresDialect extends Dialect {
     @Override
     boolean goesOnAfterErrors() {
         return false;
+    }
+
+    /** A pool's handle is closed before the commit, and not every pool unwraps it. An array knows the driver's own connection. */
+    @Override
+    BooleanSupplier isAborted(Connection connection) throws SQLException {
+        try (ResultSet none = connection.createArrayOf("int8", new Long[0]).getResultSet()) {
+            Connection own = none.getStatement().getConnection();
+            return () -> transactionState(own).equals("FAILED");
+        }
+    }
+
+    private static String transactionState(Connection own) {
+        try {
+            return own.getClass().getMethod("getTransactionState").invoke(own).toString();
+        } catch (ReflectiveOperationException other) {
+            throw new IllegalStateException(
+                    own.getClass().getName() + " does not tell the state of its transaction", other);
+        }
     }
 
     /** Both end with the transaction. */

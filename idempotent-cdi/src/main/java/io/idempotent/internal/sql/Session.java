@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -66,6 +67,10 @@ final class Session implements AutoCloseable {
 
     boolean isAutoCommit() throws SQLException {
         return connection.getAutoCommit();
+    }
+
+    BooleanSupplier isAborted() throws SQLException {
+        return dialect.isAborted(connection);
     }
 
     int isolation() throws SQLException {

@@ -64,7 +64,9 @@ public final class SqlBackend {
         found.forEach(problems);
         // After the probes, which must ask the pool itself.
         onPayara.filter(any -> found.isEmpty()).ifPresent(SqlDatabase::findPayaraPool);
-        return database.filter(any -> found.isEmpty()).map(SqlStore::new);
+        Optional<SqlDatabase> usable = database.filter(any -> found.isEmpty());
+        usable.ifPresent(SqlDatabase::findAborts);
+        return usable.map(SqlStore::new);
     }
 
     private static Optional<SqlDatabase> database(

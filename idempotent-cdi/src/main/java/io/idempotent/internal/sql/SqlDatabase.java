@@ -17,6 +17,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntConsumer;
 import javax.sql.DataSource;
 
@@ -37,6 +38,10 @@ public final class SqlDatabase {
                     + " Name a JDBC resource of the server there; or flush() before a guarded method returns an entity,"
                     + " and call no guarded method from a BEFORE_COMPLETION observer.";
 
+    private static final String ABORTED =
+            "A statement of this transaction has failed, and its SQLException was caught. The database would answer the commit with"
+                    + " a rollback. Let the exception pass, or run that statement in a transaction of its own.";
+
     private final DataSource source;
     private final TransactionSynchronizationRegistry registry;
     private final ContainerTransactions transactions;
@@ -53,6 +58,7 @@ public final class SqlDatabase {
     // These are set at the start, before any call.
     private volatile DataSource sourceOfCallers;
     private volatile boolean refusesAutoCommit;
+    private volatile boolean tellsAborts;
     private volatile Optional<PayaraPool> payaraPool = Optional.empty();
 
     SqlDatabase(
@@ -255,6 +261,37 @@ public final class SqlDatabase {
                     "The server does not tell the connection of a transaction. With JPA a guarded call may need a second one: make the"
                             + " pool larger than the number of threads that use it, or use XA.",
                     other);
+        }
+    }
+
+    /** From now on {@link #refuseSilentRollback} works, if the database needs it and its driver tells what it must know. */
+    void findAborts() {
+        try {
+            tellsAborts = !dialect.goesOnAfterErrors()
+                    && !apart(() -> inCallers(session -> session.isAborted().getAsBoolean()));
+        } catch (Exception other) {
+            DatabaseRefusal.log(
+                    System.Logger.Level.WARNING,
+                    "The driver does not tell whether an error has aborted a transaction, whose commit then rolls back in silence. Call"
+                            + " setRollbackOnly wherever the application catches an SQLException.",
+                    other);
+        }
+    }
+
+    /**
+     * Fails the caller's transaction, now or before its commit, if an error has aborted it. PostgreSQL would roll back, its driver would
+     * report success, and Redis would be told of an effect that is not there.
+     */
+    void refuseSilentRollback(Session session) throws SQLException {
+        if (tellsAborts) {
+            BooleanSupplier isAborted = session.isAborted();
+            Runnable check = () -> {
+                if (isAborted.getAsBoolean()) {
+                    throw new IllegalStateException(ABORTED);
+                }
+            };
+            check.run();
+            new JtaTransaction(registry, registry.getTransactionKey()).beforeCommit(check);
         }
     }
 

@@ -170,8 +170,10 @@ public final class SqlStore implements IdempotencyStore {
     @Override
     public Transition complete(Hold hold, Completion completion) {
 
-        return answered(() -> database.inCallers(
-                session -> record(session, hold, completion) ? Transition.APPLIED : Transition.NOT_OWNER));
+        return answered(() -> database.inCallers(session -> {
+            database.refuseSilentRollback(session);
+            return record(session, hold, completion) ? Transition.APPLIED : Transition.NOT_OWNER;
+        }));
     }
 
     /** Only now is the key known: a duplicate that read it before the commit would take a snapshot without its row. */
@@ -225,16 +227,17 @@ public final class SqlStore implements IdempotencyStore {
     /** Waits for a transaction that still holds the row, and so learns how that one ended. */
     @Override
     public Transition release(Hold hold) {
-        return answered(() -> database.inNew(
-                session -> session.update(SqlStatement.RELEASE, Fence.of(hold).row(), hold.owner()) == 1
-                        ? Transition.APPLIED
-                        : endedBefore(state(session, hold), State::freed)));
+        return free(hold, SqlStatement.RELEASE);
     }
 
     @Override
     public Transition revoke(Hold hold) {
+        return free(hold, SqlStatement.REVOKE);
+    }
+
+    private Transition free(Hold hold, SqlStatement statement) {
         return answered(() -> database.inNew(
-                session -> session.update(SqlStatement.REVOKE, Fence.of(hold).row(), hold.owner()) == 1
+                session -> session.update(statement, Fence.of(hold).row(), hold.owner()) == 1
                         ? Transition.APPLIED
                         : endedBefore(state(session, hold), State::freed)));
     }
