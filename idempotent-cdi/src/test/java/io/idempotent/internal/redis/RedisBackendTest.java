@@ -146,14 +146,11 @@ class RedisBackendTest {
         try (RedisProcess redis = RedisProcess.started();
                 RedisBackend one = RedisBackend.built(Samples.settings(redis.address() + "/1", BOUND));
                 RedisBackend two = RedisBackend.built(Samples.settings(redis.address() + "/2", BOUND))) {
-            // Until both connections that callers share are open.
-            Eventually.holds(BOUND, () -> {
-                long scriptsBefore = redis.scriptCalls();
+            redis.repeatUntilScriptless(BOUND, () -> {
                 Hold hold = free();
                 Hold other = new Hold(hold.digest(), hold.fingerprint(), Owner.fresh(), hold.fence());
                 assertThat(one.store().acquire(Samples.reservation(hold))).isInstanceOf(Acquisition.Acquired.class);
                 assertThat(two.store().acquire(Samples.reservation(other))).isInstanceOf(Acquisition.Acquired.class);
-                return redis.scriptCalls() == scriptsBefore;
             });
         }
     }

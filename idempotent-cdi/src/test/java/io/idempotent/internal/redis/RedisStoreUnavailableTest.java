@@ -222,11 +222,7 @@ class RedisStoreUnavailableTest {
     /** As a business that has caught an interrupt and set the flag again. A duplicate would run when the lease ends. */
     @Test
     void interruptedCaller_whoseScriptRedisHasForgotten_isCompletedAllTheSame() {
-        Eventually.holds(BOUND, () -> {
-            long scriptsBefore = redis.scriptCalls();
-            acquired();
-            return redis.scriptCalls() == scriptsBefore;
-        });
+        redis.repeatUntilScriptless(BOUND, this::acquired);
         redis.command("SCRIPT", "FLUSH");
 
         Thread.currentThread().interrupt();

@@ -192,11 +192,9 @@ class SharedConnectionTest {
                 RedisBackend client = RedisBackend.built(Samples.settings(redis.address(), PATIENCE));
                 RedisStore store =
                         new RedisStore(client.client(), Scripts.load("idempotent:"), Duration.ofSeconds(1), opening)) {
-            Eventually.holds(PATIENCE, () -> {
-                long scriptsBefore = redis.scriptCalls();
-                return store.acquire(Samples.reservation(Samples.hold())) instanceof Acquisition.Acquired
-                        && redis.scriptCalls() == scriptsBefore;
-            });
+            Eventually.holds(
+                    PATIENCE, () -> store.acquire(Samples.reservation(Samples.hold())) instanceof Acquisition.Acquired);
+            redis.repeatUntilScriptless(PATIENCE, () -> store.acquire(Samples.reservation(Samples.hold())));
             redis.command("CLIENT", "PAUSE", "" + BOUND.toMillis(), "ALL");
             FutureTask<Acquisition> call = new FutureTask<>(() -> store.acquire(Samples.reservation(Samples.hold())));
             Thread caller = new Thread(call);

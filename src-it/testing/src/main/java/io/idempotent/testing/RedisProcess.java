@@ -202,6 +202,15 @@ public final class RedisProcess implements AutoCloseable {
         return calls("evalsha") + calls("eval");
     }
 
+    /** Repeats a step until it needs no script. A reservation needs none once the connection that callers share is open. */
+    public void repeatUntilScriptless(Duration bound, Runnable step) {
+        Eventually.holds(bound, () -> {
+            long before = scriptCalls();
+            step.run();
+            return scriptCalls() == before;
+        });
+    }
+
     /** The keys that match, without those that the library's probe writes for a millisecond at any time. */
     public List<String> keys(String pattern) {
         return command("KEYS", pattern).stream()
