@@ -16,5 +16,25 @@ public enum TransactionBoundary {
      * there is none, in none: for effects that no transaction covers, so that a durable operation must say with
      * {@link OperationBuilder#recovery} what an unknown end means.
      */
-    CALLERS
+    CALLERS,
+    /** In none: the caller's transaction is suspended. For effects elsewhere, as {@link #CALLERS} outside of a transaction. */
+    NOT_SUPPORTED;
+
+    /**
+     * Whether the business runs in the transaction that its caller is in.
+     *
+     * @return true for {@link #REQUIRED} and {@link #CALLERS}
+     */
+    public boolean joins() {
+        return this == REQUIRED || this == CALLERS;
+    }
+
+    /**
+     * Whether the business always runs in a transaction.
+     *
+     * @return true for {@link #REQUIRED} and {@link #REQUIRES_NEW}
+     */
+    public boolean isTransactional() {
+        return this == REQUIRED || this == REQUIRES_NEW;
+    }
 }

@@ -36,7 +36,7 @@ class SizeTest {
             Map.entry(ROOT, 32),
             Map.entry(ROOT + ".spi", 38),
             Map.entry(INTERNAL + "background", 5),
-            Map.entry(INTERNAL + "call", 26),
+            Map.entry(INTERNAL + "call", 25),
             Map.entry(INTERNAL + "cdi", 17),
             Map.entry(INTERNAL + "deployment", 11),
             Map.entry(INTERNAL + "key", 11),

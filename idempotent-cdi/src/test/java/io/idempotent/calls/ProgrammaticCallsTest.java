@@ -246,6 +246,22 @@ class ProgrammaticCallsTest {
             assertThat(deployed.rows(order)).isEqualTo(1);
         }
 
+        @Test
+        void notSupported_runsOutsideOfTheCallersTransaction_andOutlivesItsRollback() throws Exception {
+            String order = anyOrder();
+            IdempotentOperation<Receipt> outside = idempotency
+                    .operation("programmatic.suspended", Receipt.class)
+                    .transaction(TransactionBoundary.NOT_SUPPORTED)
+                    .recovery(Recovery.RETRY)
+                    .build();
+            transaction().begin();
+            Receipt first = outside.key(order).call(() -> booked(order));
+            transaction().rollback();
+
+            assertThat(outside.key(order).call(() -> booked(order))).isEqualTo(first);
+            assertThat(deployed.rows(order)).isEqualTo(1);
+        }
+
         /** A duplicate by call() would get null. */
         @Test
         void operationWithAResult_isNotRunWithoutOne() throws Exception {

@@ -3,6 +3,7 @@
 package io.idempotent.internal.call;
 
 import io.idempotent.Recovery;
+import io.idempotent.TransactionBoundary;
 import io.idempotent.internal.key.KeyTemplate;
 import io.idempotent.internal.result.OutcomeFormat;
 import io.idempotent.spi.AnswerFormat;
@@ -23,7 +24,7 @@ public record Operation(
         Definition definition,
         IdempotencyStore store,
         OutcomeFormat outcomes,
-        Transaction.Attribute transaction,
+        TransactionBoundary transaction,
         KeyTemplate keys,
         boolean isStaged,
         AsyncCommit asyncCommit) {

@@ -336,7 +336,8 @@ public class IdempotencyRuntime {
                 case REQUIRES_NEW ->
                     transaction()
                             .<@Nullable Object>suspending(() -> transaction().requiresNew(business));
-                default -> business.call();
+                case NOT_SUPPORTED -> transaction().<@Nullable Object>suspending(business);
+                case CALLERS -> business.call();
             };
         }
 

@@ -21,7 +21,6 @@ import io.idempotent.WhenSucceeded;
 import io.idempotent.internal.call.Definition;
 import io.idempotent.internal.call.Operation;
 import io.idempotent.internal.call.Operation.AsyncCommit;
-import io.idempotent.internal.call.Transaction;
 import io.idempotent.internal.deployment.BeanMethod;
 import io.idempotent.internal.deployment.DefinitionCheck;
 import io.idempotent.internal.deployment.DeploymentContext;
@@ -48,7 +47,7 @@ import io.idempotent.spi.ResultCodec;
  */
 final class Operations {
     private static final String NOT_TRANSACTIONAL =
-            "runs in a transaction only where its caller has one, so a crash can leave its outcome unknown. Choose"
+            "can run outside of a transaction, so a crash can leave its outcome unknown. Choose"
                     + " another transaction boundary, or say with 'recovery' what shall happen then: RETRY runs again,"
                     + " RECONCILE asks your Reconciler bean";
 
@@ -167,12 +166,8 @@ final class Operations {
         String place = "operation '" + members.get("name") + "'";
         List<Problem> problems = new ArrayList<>();
         Definition definition = Definition.ofProgram(place, members, settings, problems);
-        Transaction.Attribute transaction = switch (boundary.orElse(
-                definition.isDurable() ? TransactionBoundary.REQUIRED : TransactionBoundary.CALLERS)) {
-            case REQUIRED -> Transaction.Attribute.REQUIRED;
-            case REQUIRES_NEW -> Transaction.Attribute.REQUIRES_NEW;
-            case CALLERS -> Transaction.Attribute.SUPPORTS;
-        };
+        TransactionBoundary transaction =
+                boundary.orElse(definition.isDurable() ? TransactionBoundary.REQUIRED : TransactionBoundary.CALLERS);
         problems.addAll(new DefinitionCheck(place, context)
                 .claim(definition, transaction)
                 .all(
@@ -207,7 +202,7 @@ final class Operations {
     }
 
     private Operation operation(
-            Definition definition, Type result, Transaction.Attribute transaction, KeyTemplate keys, boolean isStaged) {
+            Definition definition, Type result, TransactionBoundary transaction, KeyTemplate keys, boolean isStaged) {
         // One token runs one operation once, so all that take tokens ask the same store.
         boolean isDurable = definition.isDurable()
                 || (definition.type() == KeyType.TOKEN && stores.durable().isPresent());

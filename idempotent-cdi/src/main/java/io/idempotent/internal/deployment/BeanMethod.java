@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.idempotent.KeyType;
-import io.idempotent.internal.call.Transaction;
+import io.idempotent.TransactionBoundary;
 import io.idempotent.internal.types.DeclaredTypes;
 import io.idempotent.spi.Binding;
 
@@ -258,23 +258,32 @@ public record BeanMethod(Method method, Class<?> beanClass) {
     }
 
     /** In which transaction the business runs: what a stage stands for runs in none. */
-    public Transaction.Attribute transactionOfBusiness() {
-        return isStaged() ? Transaction.Attribute.NOT_SUPPORTED : transaction();
+    public TransactionBoundary transactionOfBusiness() {
+        return isStaged() ? TransactionBoundary.NOT_SUPPORTED : transaction();
     }
 
     /** In which transaction the container runs the method. */
-    Transaction.Attribute transaction() {
+    TransactionBoundary transaction() {
+        return switch (attribute()) {
+            case "REQUIRED", "MANDATORY" -> TransactionBoundary.REQUIRED;
+            case "REQUIRES_NEW" -> TransactionBoundary.REQUIRES_NEW;
+            case "SUPPORTS" -> TransactionBoundary.CALLERS;
+            default -> TransactionBoundary.NOT_SUPPORTED;
+        };
+    }
+
+    /** The name that Jakarta Transactions and Enterprise Beans have for it. */
+    private String attribute() {
         if (!isEnterpriseBean()) {
             return value(TRANSACTIONAL, method)
                     .or(() -> value(
                             TRANSACTIONAL, DeclaredTypes.superclasses(beanClass).toArray(AnnotatedElement[]::new)))
-                    .map(Transaction.Attribute::valueOf)
-                    .orElse(Transaction.Attribute.SUPPORTS);
+                    .orElse("SUPPORTS");
         }
         return isManagedByItself()
-                ? Transaction.Attribute.NOT_SUPPORTED
-                : Transaction.Attribute.valueOf(value(ATTRIBUTE, method, method.getDeclaringClass(), beanClass)
-                        .orElse("REQUIRED"));
+                ? "NOT_SUPPORTED"
+                : value(ATTRIBUTE, method, method.getDeclaringClass(), beanClass)
+                        .orElse("REQUIRED");
     }
 
     /**
@@ -282,8 +291,7 @@ public record BeanMethod(Method method, Class<?> beanClass) {
      * enterprise bean has begun before any interceptor runs.
      */
     boolean alwaysJoins() {
-        return transaction() == Transaction.Attribute.MANDATORY
-                || (transaction() == Transaction.Attribute.REQUIRED && isEnterpriseBean());
+        return attribute().equals("MANDATORY") || (attribute().equals("REQUIRED") && isEnterpriseBean());
     }
 
     private boolean isManagedByItself() {

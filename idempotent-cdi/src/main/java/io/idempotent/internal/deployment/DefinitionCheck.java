@@ -12,10 +12,10 @@ import java.util.Optional;
 
 import io.idempotent.Durability;
 import io.idempotent.Recovery;
+import io.idempotent.TransactionBoundary;
 import io.idempotent.WhenInProgress;
 import io.idempotent.WhenSucceeded;
 import io.idempotent.internal.call.Definition;
-import io.idempotent.internal.call.Transaction;
 import io.idempotent.internal.result.JsonbResultCodec;
 import io.idempotent.internal.result.ResultTypes;
 import io.idempotent.internal.settings.Problem;
@@ -172,7 +172,7 @@ public final class DefinitionCheck {
     }
 
     /** A claim is a part of one transaction: nothing of it outlives a rollback, and it waits for no other one. */
-    public DefinitionCheck claim(Definition definition, Transaction.Attribute transaction) {
+    public DefinitionCheck claim(Definition definition, TransactionBoundary transaction) {
         if (definition.durability() != Durability.CLAIMED) {
             return this;
         }

@@ -11,6 +11,7 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import io.idempotent.IdempotencyException;
+import io.idempotent.TransactionBoundary;
 import io.idempotent.internal.key.CanonicalValue;
 import io.idempotent.internal.key.DigestEncoder;
 import io.idempotent.internal.redis.RedisBackend;
@@ -112,7 +113,7 @@ class NothingLeftTest {
                         "pay",
                         store,
                         outcomes,
-                        Transaction.Attribute.SUPPORTS,
+                        TransactionBoundary.CALLERS,
                         Map.of(
                                 "lease", StagedApplication.LEASE.toString(),
                                 "maximumHold", StagedApplication.MAXIMUM_HOLD.toString())),

@@ -18,6 +18,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 
 import io.idempotent.IdempotencyException;
+import io.idempotent.TransactionBoundary;
 import io.idempotent.internal.background.DaemonThreads;
 import io.idempotent.internal.key.CanonicalValue;
 import io.idempotent.internal.key.DigestEncoder;
@@ -199,7 +200,7 @@ class NothingLeftWhileRenewedTest {
         OutcomeFormat outcomes = new OutcomeFormat("pay", new TextCodec(), String.class, 100, List.of());
         return new Call(
                 TestOperations.of(
-                        "pay", store, outcomes, Transaction.Attribute.SUPPORTS, Map.of("lease", LEASE.toString())),
+                        "pay", store, outcomes, TransactionBoundary.CALLERS, Map.of("lease", LEASE.toString())),
                 DigestEncoder.digest(
                         Optional.empty(),
                         Optional.empty(),

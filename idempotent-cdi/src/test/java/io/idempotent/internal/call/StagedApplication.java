@@ -18,6 +18,7 @@ import java.util.function.Function;
 
 import io.idempotent.IdempotencyEvent;
 import io.idempotent.Recovery;
+import io.idempotent.TransactionBoundary;
 import io.idempotent.WhenInProgress;
 import io.idempotent.WhenSucceeded;
 import io.idempotent.internal.call.Operation.AsyncCommit;
@@ -89,7 +90,7 @@ final class StagedApplication {
     Operation operation() {
         OutcomeFormat outcomes = new OutcomeFormat(
                 "pay", new TextCodec(), String.class, MAX_RESULT, List.of(NoStock.class, Declined.class));
-        return TestOperations.of("pay", store, outcomes, Transaction.Attribute.SUPPORTS, members);
+        return TestOperations.of("pay", store, outcomes, TransactionBoundary.CALLERS, members);
     }
 
     Call call(int key) {
@@ -121,11 +122,11 @@ final class StagedApplication {
     /** A method with a transaction of its own, which ends as that of {@code @Transactional} does. */
     Object transactional(Call call, Callable<?> business) throws Exception {
         return guard.outside(
-                with(call, Transaction.Attribute.REQUIRES_NEW),
+                with(call, TransactionBoundary.REQUIRES_NEW),
                 attempt -> inOwnTransaction(() -> inside(attempt, business)));
     }
 
-    private static Call with(Call call, Transaction.Attribute transaction) {
+    private static Call with(Call call, TransactionBoundary transaction) {
         Operation operation = call.operation();
         return new Call(
                 new Operation(

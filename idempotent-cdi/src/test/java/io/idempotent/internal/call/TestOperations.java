@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
+import io.idempotent.TransactionBoundary;
 import io.idempotent.internal.call.Operation.AsyncCommit;
 import io.idempotent.internal.key.KeyTemplate;
 import io.idempotent.internal.result.OutcomeFormat;
@@ -27,7 +28,7 @@ public final class TestOperations {
             String name,
             IdempotencyStore store,
             OutcomeFormat outcomes,
-            Transaction.Attribute transaction,
+            TransactionBoundary transaction,
             Map<String, Object> members) {
         Map<String, Object> said = new HashMap<>(members);
         said.put("name", name);

@@ -14,13 +14,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 import io.idempotent.IdempotencyEvent.Outcome;
 import io.idempotent.Recovery;
+import io.idempotent.TransactionBoundary;
 import io.idempotent.WhenSucceeded;
 import io.idempotent.internal.call.EventPublisher;
 import io.idempotent.internal.call.ManualTicker;
 import io.idempotent.internal.call.Operation;
 import io.idempotent.internal.call.TestOperations;
 import io.idempotent.internal.call.TextCodec;
-import io.idempotent.internal.call.Transaction;
 import io.idempotent.internal.memory.MemoryStore;
 import io.idempotent.internal.result.OutcomeFormat;
 import io.idempotent.internal.settings.Settings;
@@ -85,7 +85,7 @@ abstract class ReconciliationFixture {
                 name,
                 store,
                 new OutcomeFormat(name, new TextCodec(), resultType, 100, List.of()),
-                Transaction.Attribute.REQUIRED,
+                TransactionBoundary.REQUIRED,
                 Map.of(
                         "lease",
                         LEASE.toString(),

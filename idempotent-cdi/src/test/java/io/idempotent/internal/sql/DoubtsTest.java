@@ -16,10 +16,10 @@ import java.util.concurrent.TimeUnit;
 
 import io.idempotent.Recovery;
 import io.idempotent.Refusal;
+import io.idempotent.TransactionBoundary;
 import io.idempotent.internal.call.EventPublisher;
 import io.idempotent.internal.call.Operation;
 import io.idempotent.internal.call.TestOperations;
-import io.idempotent.internal.call.Transaction;
 import io.idempotent.internal.reconcile.InDoubtRecords;
 import io.idempotent.internal.reconcile.InDoubtRecords.InDoubtRecord;
 import io.idempotent.internal.reconcile.ReconciliationDecision;
@@ -289,7 +289,7 @@ class DoubtsTest extends OnDatabase {
                 OPERATION,
                 store,
                 new OutcomeFormat(OPERATION, new JsonbResultCodec(), String.class, 100, List.of()),
-                Transaction.Attribute.REQUIRED,
+                TransactionBoundary.REQUIRED,
                 Map.of(
                         "lease", LEASE.toString(),
                         "retention", RETENTION.toString(),

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 
+import io.idempotent.TransactionBoundary;
 import io.idempotent.internal.background.DaemonThreads;
 import io.idempotent.internal.call.Call;
 import io.idempotent.internal.call.Definition;
@@ -20,7 +21,6 @@ import io.idempotent.internal.call.Operation;
 import io.idempotent.internal.call.Operation.AsyncCommit;
 import io.idempotent.internal.call.Renewals;
 import io.idempotent.internal.call.RequestAttempt;
-import io.idempotent.internal.call.Transaction;
 import io.idempotent.internal.call.Waiters;
 import io.idempotent.internal.key.KeyTemplate;
 import io.idempotent.internal.result.JsonbResultCodec;
@@ -58,7 +58,7 @@ final class OpenAttempts implements AutoCloseable {
                 definition,
                 store,
                 new OutcomeFormat("open", new JsonbResultCodec(), String.class, 1000, List.of()),
-                Transaction.Attribute.SUPPORTS,
+                TransactionBoundary.CALLERS,
                 KeyTemplate.none(),
                 false,
                 new AsyncCommit(false));
