@@ -34,7 +34,7 @@ class SizeTest {
     /** Classes, records, enums, interfaces and annotations with a name, nested ones too. */
     private static final Map<String, Integer> MOST_TYPES = Map.ofEntries(
             Map.entry(ROOT, 32),
-            Map.entry(ROOT + ".spi", 38),
+            Map.entry(ROOT + ".spi", 37),
             Map.entry(INTERNAL + "background", 5),
             Map.entry(INTERNAL + "call", 25),
             Map.entry(INTERNAL + "cdi", 17),

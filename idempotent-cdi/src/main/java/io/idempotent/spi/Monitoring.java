@@ -4,7 +4,7 @@ package io.idempotent.spi;
 
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 
 /**
  * How the library does: its stores, the calls in doubt, and what this node did in the last hour. For health checks and for
@@ -17,9 +17,9 @@ public interface Monitoring {
     /**
      * Asks each store whether it answers.
      *
-     * @return the stores that the settings name
+     * @return the stores that the settings name: {@code database} or {@code memory}, then {@code redis}
      */
-    List<Store> stores();
+    Map<String, State> stores();
 
     /**
      * Counts the calls in doubt, on all nodes.
@@ -36,24 +36,14 @@ public interface Monitoring {
      */
     List<Minute> lastHour();
 
-    /**
-     * A store.
-     *
-     * @param name {@code database}, {@code redis} or {@code memory}
-     * @param state whether calls can use it
-     * @param note what follows, where it is not up
-     */
-    record Store(String name, State state, Optional<String> note) {
-
-        /** Whether calls can use a store. */
-        public enum State {
-            /** It answers. */
-            UP,
-            /** It does not answer, and operations with a database go on without it. */
-            DEGRADED,
-            /** It does not answer, and calls that need it are refused. */
-            DOWN
-        }
+    /** Whether calls can use a store. */
+    enum State {
+        /** It answers. */
+        UP,
+        /** It does not answer, and operations with a database go on without it. */
+        DEGRADED,
+        /** It does not answer, and calls that need it are refused. */
+        DOWN
     }
 
     /**

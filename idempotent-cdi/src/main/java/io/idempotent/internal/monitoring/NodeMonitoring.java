@@ -6,11 +6,11 @@ import java.time.Clock;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,7 +25,6 @@ import io.idempotent.internal.reconcile.InDoubtRecords;
 import io.idempotent.internal.tiered.CircuitBreaker;
 import io.idempotent.spi.Monitoring;
 import io.idempotent.spi.Monitoring.Minute;
-import io.idempotent.spi.Monitoring.Store.State;
 
 /**
  * How the library does on this node: asks the stores that the settings name, and counts the calls of the last hour minute by
@@ -78,34 +77,22 @@ public final class NodeMonitoring implements Monitoring, Consumer<IdempotencyEve
     }
 
     @Override
-    public List<Store> stores() {
-        List<Store> stores = new ArrayList<>();
-        doubts.ifPresent(records -> stores.add(keeper(records)));
-        redis.ifPresent(breaker -> stores.add(redis(breaker)));
+    public Map<String, State> stores() {
+        Map<String, State> stores = new LinkedHashMap<>();
+        doubts.ifPresent(records -> stores.put(keeper, state(records)));
+        State withoutRedis = doubts.isPresent() ? State.DEGRADED : State.DOWN;
+        redis.ifPresent(breaker -> stores.put("redis", breaker.isClosed() ? State.UP : withoutRedis));
         return stores;
     }
 
     /** To count a few rows by an index is as quick as any question that proves the tables to be there. */
-    private Store keeper(InDoubtRecords records) {
+    private static State state(InDoubtRecords records) {
         try {
             records.operations();
-            return new Store(keeper, State.UP, Optional.empty());
+            return State.UP;
         } catch (Exception failure) {
-            return new Store(keeper, State.DOWN, Optional.of("It gives no clear answer. Guarded calls are refused."));
+            return State.DOWN;
         }
-    }
-
-    private Store redis(CircuitBreaker breaker) {
-        if (breaker.isClosed()) {
-            return new Store("redis", State.UP, Optional.empty());
-        }
-        return doubts.isPresent()
-                ? new Store(
-                        "redis",
-                        State.DEGRADED,
-                        Optional.of(
-                                "It does not answer. Durable operations use the database alone; others are refused."))
-                : new Store("redis", State.DOWN, Optional.of("It does not answer. Guarded calls are refused."));
     }
 
     @Override

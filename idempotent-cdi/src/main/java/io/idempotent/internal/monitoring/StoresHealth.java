@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.monitoring;
 
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -16,7 +15,7 @@ import jakarta.enterprise.inject.build.compatible.spi.SyntheticComponents;
 import jakarta.enterprise.inject.spi.CDI;
 
 import io.idempotent.spi.Monitoring;
-import io.idempotent.spi.Monitoring.Store;
+import io.idempotent.spi.Monitoring.State;
 import org.eclipse.microprofile.health.HealthCheck;
 import org.eclipse.microprofile.health.HealthCheckResponse;
 import org.eclipse.microprofile.health.HealthCheckResponse.Status;
@@ -48,11 +47,11 @@ public final class StoresHealth implements SyntheticBeanCreator<HealthCheck> {
         return () -> response(CDI.current().select(Monitoring.class).get().stores());
     }
 
-    private static HealthCheckResponse response(List<Store> stores) {
-        boolean isReady = stores.stream().noneMatch(store -> store.state() == Store.State.DOWN);
-        Map<String, Object> states = stores.stream()
+    private static HealthCheckResponse response(Map<String, State> stores) {
+        boolean isReady = !stores.containsValue(State.DOWN);
+        Map<String, Object> states = stores.entrySet().stream()
                 .collect(Collectors.toMap(
-                        Store::name, store -> store.state().name().toLowerCase(Locale.ROOT)));
+                        Map.Entry::getKey, store -> store.getValue().name().toLowerCase(Locale.ROOT)));
         return new HealthCheckResponse("idempotent", isReady ? Status.UP : Status.DOWN, Optional.of(states));
     }
 }

@@ -33,7 +33,7 @@ import io.idempotent.jaxrs.internal.problem.ProblemDocument;
 import io.idempotent.spi.Monitoring;
 import io.idempotent.spi.Monitoring.InDoubt;
 import io.idempotent.spi.Monitoring.Minute;
-import io.idempotent.spi.Monitoring.Store;
+import io.idempotent.spi.Monitoring.State;
 import org.jspecify.annotations.Nullable;
 
 /** The documents that operators get and send. They hold neither keys nor results. */
@@ -75,13 +75,17 @@ public final class RecordsJson {
 
     /** What happens on this node, and what is in doubt on all. A store that does not answer is told, not thrown. */
     public static JsonObject of(Monitoring monitoring, Instant now) {
-        List<Store> stores = monitoring.stores();
+        Map<String, State> stores = monitoring.stores();
         JsonObjectBuilder json = ProblemDocument.JSON
                 .createObjectBuilder()
                 .add("now", now.toString())
                 .add("operations", operations(monitoring.lastHour()))
-                .add("stores", array(stores.stream().map(RecordsJson::of).toList()));
-        if (stores.stream().noneMatch(store -> store.state() == Store.State.DOWN)) {
+                .add(
+                        "stores",
+                        array(stores.entrySet().stream()
+                                .map(store -> store(store.getKey(), store.getValue()))
+                                .toList()));
+        if (!stores.containsValue(State.DOWN)) {
             json.add("inDoubt", inDoubt(monitoring.inDoubt()));
         }
         return json.build();
@@ -110,13 +114,18 @@ public final class RecordsJson {
                 .build();
     }
 
-    private static JsonObject of(Store store) {
-        JsonObjectBuilder json = ProblemDocument.JSON
-                .createObjectBuilder()
-                .add("name", store.name())
-                .add("state", word(store.state()));
-        store.note().ifPresent(note -> json.add("note", note));
-        return json.build();
+    private static JsonObject store(String name, State state) {
+        JsonObjectBuilder json =
+                ProblemDocument.JSON.createObjectBuilder().add("name", name).add("state", word(state));
+        return switch (state) {
+            case UP -> json.build();
+            case DEGRADED ->
+                json.add("note", "It does not answer. Durable operations use the database alone; others are refused.")
+                        .build();
+            case DOWN ->
+                json.add("note", "It does not answer. Guarded calls are refused.")
+                        .build();
+        };
     }
 
     private static JsonObject inDoubt(List<InDoubt> operations) {
