@@ -44,7 +44,7 @@ class SizeTest {
             Map.entry(INTERNAL + "monitoring", 3),
             Map.entry(INTERNAL + "reconcile", 5),
             Map.entry(INTERNAL + "redis", 13),
-            Map.entry(INTERNAL + "result", 11),
+            Map.entry(INTERNAL + "result", 10),
             Map.entry(INTERNAL + "settings", 7),
             Map.entry(INTERNAL + "sql", 31),
             Map.entry(INTERNAL + "tiered", 3),

@@ -30,7 +30,6 @@ import io.idempotent.internal.key.KeyTemplate;
 import io.idempotent.internal.memory.MemoryStore;
 import io.idempotent.internal.result.JsonbResultCodec;
 import io.idempotent.internal.result.OutcomeFormat;
-import io.idempotent.internal.result.ResultTypes;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.settings.Settings;
 import io.idempotent.internal.settings.SettingsReader;
@@ -78,8 +77,7 @@ final class Operations {
         this.context = new DeploymentContext(
                 settings,
                 stores.forgetful().isPresent(),
-                !(codec instanceof JsonbResultCodec),
-                new ResultTypes(codec),
+                Optional.of(codec).filter(JsonbResultCodec.class::isInstance),
                 answers.isPresent(),
                 server::reconcilers);
     }

@@ -61,8 +61,7 @@ public final class DefinitionCheck {
      * @param notTransactional why the operation is not itself transactional; empty where it is
      */
     public DefinitionCheck all(Definition definition, Type result, Optional<String> notTransactional) {
-        context.results()
-                .problem(result, use(definition))
+        ResultTypes.problem(result, use(definition), context.json())
                 .ifPresent(text -> refuseIf(true, "111", "the result type " + text));
         return allButResult(definition, result, notTransactional);
     }
@@ -83,7 +82,7 @@ public final class DefinitionCheck {
         if (definition.isForRequests()) {
             return ResultTypes.Use.ANSWER;
         }
-        return context.hasOwnCodec() ? ResultTypes.Use.OTHER : ResultTypes.Use.JSON;
+        return context.json().isPresent() ? ResultTypes.Use.JSON : ResultTypes.Use.OTHER;
     }
 
     /** A duplicate that is skipped is told nothing, so there must be nothing to tell. */

@@ -31,7 +31,7 @@ import io.idempotent.KeyType;
 import io.idempotent.Reconciles;
 import io.idempotent.WhenSucceeded;
 import io.idempotent.internal.monitoring.StoresHealth;
-import io.idempotent.internal.result.ResultTypes;
+import io.idempotent.internal.result.JsonbResultCodec;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.settings.ServerLookup;
 import io.idempotent.internal.settings.Settings;
@@ -201,15 +201,14 @@ public class DeploymentChecks implements BuildCompatibleExtension {
     @Validation
     public void check(Messages messages) {
         Set<String> guarded = guarded();
-        Optional<Problem> withoutJson =
-                hasOwnCodec() || guarded.isEmpty() ? Optional.empty() : DefinitionCheck.withoutJson();
+        Optional<Problem> withoutJson = needsJson(guarded) ? DefinitionCheck.withoutJson() : Optional.empty();
         // Without JSON-B, no type of a result can be checked.
         Set<Problem> problems = withoutJson.map(Set::of).orElseGet(() -> problems(guarded, messages));
         problems.forEach(problem -> messages.error(problem.toString()));
     }
 
-    private boolean hasOwnCodec() {
-        return provided.contains(ResultCodec.class.getName());
+    private boolean needsJson(Set<String> guarded) {
+        return !guarded.isEmpty() && !provided.contains(ResultCodec.class.getName());
     }
 
     private Set<Problem> problems(Set<String> guarded, Messages messages) {
@@ -217,8 +216,7 @@ public class DeploymentChecks implements BuildCompatibleExtension {
         BeanClassCheck check = new BeanClassCheck(new DeploymentContext(
                 settings,
                 hasRedisBean || settings.redis().isConfigured(),
-                hasOwnCodec(),
-                new ResultTypes(),
+                needsJson(guarded) ? Optional.of(new JsonbResultCodec()) : Optional.empty(),
                 hasHttpModule,
                 this::reconcilers));
         boolean isArc = messages.getClass().getName().startsWith("io.quarkus.arc.");

@@ -7,17 +7,16 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.ToIntFunction;
 
-import io.idempotent.internal.result.ResultTypes;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.settings.Settings;
+import io.idempotent.spi.ResultCodec;
 
 /**
  * What an operation is checked against. Thread-safe.
  *
  * @param settings the settings
  * @param hasRedis whether there is Redis, by the settings or by the application's own client
- * @param hasOwnCodec whether the application writes and reads results itself
- * @param results tells which results can be stored
+ * @param json writes and reads results; empty where the application does that itself
  * @param hasHttpModule whether keys can come with requests
  * @param reconcilers how many reconciler beans an operation has
  * @param names which operation has which name. Two operations with one name would take each other's records
@@ -25,8 +24,7 @@ import io.idempotent.internal.settings.Settings;
 public record DeploymentContext(
         Settings settings,
         boolean hasRedis,
-        boolean hasOwnCodec,
-        ResultTypes results,
+        Optional<ResultCodec> json,
         boolean hasHttpModule,
         ToIntFunction<String> reconcilers,
         Map<String, Object> names) {
@@ -35,11 +33,10 @@ public record DeploymentContext(
     public DeploymentContext(
             Settings settings,
             boolean hasRedis,
-            boolean hasOwnCodec,
-            ResultTypes results,
+            Optional<ResultCodec> json,
             boolean hasHttpModule,
             ToIntFunction<String> reconcilers) {
-        this(settings, hasRedis, hasOwnCodec, results, hasHttpModule, reconcilers, new ConcurrentHashMap<>());
+        this(settings, hasRedis, json, hasHttpModule, reconcilers, new ConcurrentHashMap<>());
     }
 
     boolean hasVolatileStore() {

@@ -9,6 +9,7 @@ import java.util.regex.Pattern;
 import io.idempotent.IdempotencyException;
 import io.idempotent.KeyInvalidException;
 import io.idempotent.Refusal;
+import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.types.UnusableValueException;
 import io.idempotent.spi.Fingerprint;
 import org.jspecify.annotations.Nullable;
@@ -81,11 +82,8 @@ public final class KeyTemplate {
 
         /** The type only: messages of the application may contain values. */
         private static String unreadable(RuntimeException failure) {
-            Throwable root = failure;
-            while (root.getCause() != null) {
-                root = root.getCause();
-            }
-            return "cannot be read from the arguments (" + root.getClass().getSimpleName() + ")";
+            return "cannot be read from the arguments ("
+                    + Problem.rootCause(failure).getClass().getSimpleName() + ")";
         }
     }
 

@@ -19,6 +19,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
+import io.idempotent.internal.settings.Problem;
 import org.redisson.api.RScript;
 import org.redisson.api.RedissonClient;
 import org.redisson.client.codec.ByteArrayCodec;
@@ -122,10 +123,7 @@ public final class RedisProbe {
 
     /** Of the innermost cause: the others only say that there was no connection. */
     private static String reason(Throwable failure) {
-        Throwable cause = failure;
-        while (cause.getCause() != null) {
-            cause = cause.getCause();
-        }
+        Throwable cause = Problem.rootCause(failure);
         return SENT.matcher(cause.getClass().getSimpleName() + ", " + cause.getMessage())
                 .replaceFirst("");
     }

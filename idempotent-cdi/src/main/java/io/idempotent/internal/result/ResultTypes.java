@@ -41,6 +41,7 @@ import java.util.stream.Stream;
 import jakarta.json.JsonValue;
 import jakarta.json.bind.JsonbException;
 
+import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.types.DeclaredTypes;
 import io.idempotent.internal.types.UnusableValueException;
 import io.idempotent.spi.ResultCodec;
@@ -74,25 +75,11 @@ public final class ResultTypes {
 
     private static final Set<String> READ_ONCE_NAMES = Set.of("jakarta.ws.rs.core.StreamingOutput");
 
-    private volatile @Nullable ResultCodec json;
+    private final Use use;
+    private final Set<Type> around = new HashSet<>();
 
-    /** Before an application runs; makes a codec when it is needed. */
-    public ResultTypes() {}
-
-    /**
-     * For a running application.
-     *
-     * @param codec the codec of results that are stored as JSON
-     */
-    public ResultTypes(ResultCodec codec) {
-        this.json = codec;
-    }
-
-    private ResultCodec json() {
-        ResultCodec known = json;
-        ResultCodec codec = known != null ? known : new JsonbResultCodec();
-        json = codec;
-        return codec;
+    private ResultTypes(Use use) {
+        this.use = use;
     }
 
     /** What becomes of the results of an operation. */
@@ -112,15 +99,18 @@ public final class ResultTypes {
      *
      * @param declared a method's generic return type
      * @param use what becomes of it
+     * @param json the codec of {@link Use#JSON}
      * @return what is wrong and what to do, as the rest of a sentence that begins with "the result type"; empty when
      *     nothing is
      */
-    public Optional<String> problem(Type declared, Use use) {
+    public static Optional<String> problem(Type declared, Use use, Optional<ResultCodec> json) {
         boolean isOpen = declared instanceof TypeVariable || declared instanceof WildcardType;
         Type type = isOpen ? Object.class : declared;
         try {
-            Object sample = new Sample(use).of(type);
-            return sample == null || use != Use.JSON ? Optional.empty() : problem(declared, type, sample);
+            Object sample = new ResultTypes(use).of(type);
+            return sample == null || use != Use.JSON
+                    ? Optional.empty()
+                    : problem(declared, new Proof(json.orElseThrow(), type), sample);
         } catch (UnusableValueException whateverTheValue) {
             return Optional.ofNullable(whateverTheValue.getMessage());
         } catch (RuntimeException | StackOverflowError | LinkageError failure) {
@@ -128,9 +118,9 @@ public final class ResultTypes {
         }
     }
 
-    private Optional<String> problem(Type declared, Type type, Object sample) {
+    private static Optional<String> problem(Type declared, Proof proof, Object sample) {
         try {
-            new Proof(json(), type).write(sample);
+            proof.write(sample);
             return Optional.empty();
         } catch (UnusableValueException refuted) {
             return Optional.of(notAgain(declared, String.valueOf(refuted.getMessage())));
@@ -143,10 +133,7 @@ public final class ResultTypes {
 
     /** What a class of the application throws, it may throw because of the sample. */
     private static Optional<String> saidByJson(Type declared, Throwable failure) {
-        Throwable root = failure;
-        while (root.getCause() != null) {
-            root = root.getCause();
-        }
+        Throwable root = Problem.rootCause(failure);
         if (root instanceof IllegalAccessException) {
             return Optional.of(declared.getTypeName()
                     + " could not be given again: JSON-B reads public classes only; make it public, and the classes of"
@@ -157,189 +144,181 @@ public final class ResultTypes {
                 : Optional.empty();
     }
 
-    /** Makes up results. Null stands for what cannot be made up, or has nothing to prove. */
-    private record Sample(Use use, Set<Type> around) {
-        Sample(Use use) {
-            this(use, new HashSet<>());
+    /** Makes up a result. Null stands for what cannot be made up, or has nothing to prove. */
+    private @Nullable Object of(Type type) {
+        if (!around.add(type)) {
+            return null;
         }
-
-        @Nullable
-        Object of(Type type) {
-            if (!around.add(type)) {
-                return null;
-            }
-            Object sample = null;
+        try {
             if (type instanceof ParameterizedType generic) {
-                sample = of((Class<?>) generic.getRawType(), generic.getActualTypeArguments());
-            } else if (type instanceof GenericArrayType array) {
+                return of((Class<?>) generic.getRawType(), generic.getActualTypeArguments());
+            }
+            if (type instanceof WildcardType wildcard) {
+                return of(wildcard.getUpperBounds()[0]);
+            }
+            if (type instanceof GenericArrayType array) {
                 of(array.getGenericComponentType());
-            } else if (type instanceof WildcardType wildcard) {
-                sample = of(wildcard.getUpperBounds()[0]);
-            } else if (type instanceof Class<?> simple) {
-                sample = of(simple, new Type[0]);
             }
+            return type instanceof Class<?> simple ? of(simple, new Type[0]) : null;
+        } finally {
             around.remove(type);
-            return sample;
         }
+    }
 
-        private @Nullable Object of(Class<?> type, Type[] arguments) {
-            requireValue(type);
-            List<@Nullable Object> inside = new ArrayList<>();
-            for (Type argument : arguments) {
-                inside.add(of(argument));
-            }
-            if (type.isRecord()) {
-                return record(type, inside);
-            }
-            if (type.isArray()) {
-                return array(type.getComponentType());
-            }
-            if (use != Use.JSON) {
-                return null;
-            }
-            return inside.isEmpty() ? single(type) : inside.contains(null) ? null : container(type, inside);
+    private @Nullable Object of(Class<?> type, Type[] arguments) {
+        requireValue(type);
+        List<@Nullable Object> inside = new ArrayList<>();
+        for (Type argument : arguments) {
+            inside.add(of(argument));
         }
-
-        private void requireValue(Class<?> type) {
-            if (is(type, LATER, LATER_NAMES)) {
-                throw new UnusableValueException(type.getTypeName()
-                        + " is asynchronous where only a value can be stored: return the value itself, or a"
-                        + " CompletionStage of it");
-            }
-            if ((use == Use.JSON || use == Use.OTHER) && is(type, READ_ONCE, READ_ONCE_NAMES)) {
-                throw new UnusableValueException(type.getTypeName()
-                        + " can be read only once or lies elsewhere, so that a duplicate would get nothing: return a"
-                        + " value, such as byte[], String, List or a record");
-            }
+        if (type.isRecord()) {
+            return record(type, inside);
         }
-
-        private static boolean is(Class<?> type, List<Class<?>> families, Set<String> names) {
-            return families.stream().anyMatch(family -> family.isAssignableFrom(type))
-                    || DeclaredTypes.hierarchy(type).stream().anyMatch(each -> names.contains(each.getName()));
+        if (type.isArray()) {
+            return array(type.getComponentType());
         }
-
-        private @Nullable Object array(Class<?> of) {
-            Object element = of(of);
-            if (element == null) {
-                return null;
-            }
-            Object array = Array.newInstance(of, 1);
-            Array.set(array, 0, element);
-            return array;
+        if (use != Use.JSON) {
+            return null;
         }
+        return inside.isEmpty() ? single(type) : inside.contains(null) ? null : container(type, inside);
+    }
 
-        private static @Nullable Object container(Class<?> type, List<@Nullable Object> inside) {
-            Object first = inside.get(0);
-            if (type == Optional.class) {
-                return Optional.ofNullable(first);
-            }
-            if (type == Set.class) {
-                return Collections.singleton(first);
-            }
-            if (type == Map.class) {
-                return Collections.singletonMap(first, inside.get(1));
-            }
-            if (type == Map.Entry.class) {
-                return new AbstractMap.SimpleEntry<>(first, inside.get(1));
-            }
-            return type.isAssignableFrom(List.class) ? Collections.singletonList(first) : null;
+    private void requireValue(Class<?> type) {
+        if (is(type, LATER, LATER_NAMES)) {
+            throw new UnusableValueException(type.getTypeName()
+                    + " is asynchronous where only a value can be stored: return the value itself, or a"
+                    + " CompletionStage of it");
         }
-
-        private @Nullable Object single(Class<?> type) {
-            Object known =
-                    Proof.SINGLE_VALUES.get(MethodType.methodType(type).wrap().returnType());
-            if (known != null || type.isEnum()) {
-                return known != null
-                        ? known
-                        : Arrays.stream(type.getEnumConstants()).findFirst().orElse(null);
-            }
-            return Comparison.isOfPlatform(type) || tellsJsonItself(type) ? null : bean(type);
+        if ((use == Use.JSON || use == Use.OTHER) && is(type, READ_ONCE, READ_ONCE_NAMES)) {
+            throw new UnusableValueException(type.getTypeName()
+                    + " can be read only once or lies elsewhere, so that a duplicate would get nothing: return a"
+                    + " value, such as byte[], String, List or a record");
         }
+    }
 
-        private static boolean tellsJsonItself(Class<?> type) {
-            return JsonValue.class.isAssignableFrom(type)
-                    || Stream.of(
-                                    new AnnotatedElement[] {type},
-                                    type.getDeclaredConstructors(),
-                                    type.getDeclaredMethods())
-                            .flatMap(Arrays::stream)
-                            .anyMatch(Proof::hasJsonAnnotation);
+    private static boolean is(Class<?> type, List<Class<?>> families, Set<String> names) {
+        return families.stream().anyMatch(family -> family.isAssignableFrom(type))
+                || DeclaredTypes.hierarchy(type).stream().anyMatch(each -> names.contains(each.getName()));
+    }
+
+    private @Nullable Object array(Class<?> of) {
+        Object element = of(of);
+        if (element == null) {
+            return null;
         }
+        Object array = Array.newInstance(of, 1);
+        Array.set(array, 0, element);
+        return array;
+    }
 
-        private @Nullable Object record(Class<?> type, List<@Nullable Object> arguments) {
-            List<TypeVariable<?>> variables = List.of(type.getTypeParameters());
-            RecordComponent[] components = type.getRecordComponents();
-            @Nullable Object[] values = new Object[components.length];
-            for (int i = 0; i < values.length; i++) {
-                int variable = variables.indexOf(components[i].getGenericType());
-                values[i] = variable >= 0 && variable < arguments.size()
-                        ? arguments.get(variable)
-                        : of(components[i].getGenericType());
-            }
-            Class<?>[] types =
-                    Arrays.stream(components).map(RecordComponent::getType).toArray(Class<?>[]::new);
-            try {
-                return use == Use.JSON ? made(type.getDeclaredConstructor(types), values) : null;
-            } catch (NoSuchMethodException impossible) {
-                return null;
-            }
+    private static @Nullable Object container(Class<?> type, List<@Nullable Object> inside) {
+        Object first = inside.get(0);
+        if (type == Optional.class) {
+            return Optional.ofNullable(first);
         }
-
-        private @Nullable Object bean(Class<?> type) {
-            if (Modifier.isAbstract(type.getModifiers())) {
-                throw new UnusableValueException(type.getTypeName()
-                        + " is abstract, so that JSON-B cannot build it: declare a concrete type, or annotate it with"
-                        + " @JsonbTypeInfo");
-            }
-            try {
-                Object bean = made(type.getDeclaredConstructor());
-                return bean != null && fill(bean) ? bean : null;
-            } catch (NoSuchMethodException none) {
-                throw new UnusableValueException(type.getTypeName()
-                        + " has no constructor without parameters, so that JSON-B cannot build it: add one, annotate"
-                        + " another one with @JsonbCreator, or make it a record");
-            }
+        if (type == Set.class) {
+            return Collections.singleton(first);
         }
-
-        /** Null where the class refuses to be made of samples. */
-        private static @Nullable Object made(Constructor<?> constructor, @Nullable Object... values) {
-            try {
-                constructor.setAccessible(true);
-                return constructor.newInstance(values);
-            } catch (ReflectiveOperationException | RuntimeException refused) {
-                return null;
-            }
+        if (type == Map.class) {
+            return Collections.singletonMap(first, inside.get(1));
         }
-
-        private boolean fill(Object bean) {
-            boolean isFilled = false;
-            Set<String> seen = new HashSet<>();
-            for (Field field : Comparison.state(bean)) {
-                // What a subclass hides, its setters leave alone.
-                boolean isOpen = seen.add(field.getName())
-                        && (field.getModifiers() & (Modifier.FINAL | Modifier.TRANSIENT)) == 0;
-                Object value = isOpen ? of(field) : null;
-                isFilled |= value != null && isSet(field, bean, value);
-            }
-            return isFilled;
+        if (type == Map.Entry.class) {
+            return new AbstractMap.SimpleEntry<>(first, inside.get(1));
         }
+        return type.isAssignableFrom(List.class) ? Collections.singletonList(first) : null;
+    }
 
-        /** What no result can be made of may still be null in all results. */
-        private @Nullable Object of(Field field) {
-            try {
-                return of(field.getGenericType());
-            } catch (UnusableValueException unusual) {
-                return null;
-            }
+    private @Nullable Object single(Class<?> type) {
+        Object known =
+                Proof.SINGLE_VALUES.get(MethodType.methodType(type).wrap().returnType());
+        if (known != null || type.isEnum()) {
+            return known != null
+                    ? known
+                    : Arrays.stream(type.getEnumConstants()).findFirst().orElse(null);
         }
+        return Comparison.isOfPlatform(type) || tellsJsonItself(type) ? null : bean(type);
+    }
 
-        private static boolean isSet(Field field, Object bean, Object value) {
-            try {
-                field.set(bean, value);
-                return true;
-            } catch (IllegalAccessException closed) {
-                return false;
-            }
+    private static boolean tellsJsonItself(Class<?> type) {
+        return JsonValue.class.isAssignableFrom(type)
+                || Stream.of(new AnnotatedElement[] {type}, type.getDeclaredConstructors(), type.getDeclaredMethods())
+                        .flatMap(Arrays::stream)
+                        .anyMatch(Proof::hasJsonAnnotation);
+    }
+
+    private @Nullable Object record(Class<?> type, List<@Nullable Object> arguments) {
+        List<TypeVariable<?>> variables = List.of(type.getTypeParameters());
+        RecordComponent[] components = type.getRecordComponents();
+        @Nullable Object[] values = new Object[components.length];
+        for (int i = 0; i < values.length; i++) {
+            int variable = variables.indexOf(components[i].getGenericType());
+            values[i] = variable >= 0 && variable < arguments.size()
+                    ? arguments.get(variable)
+                    : of(components[i].getGenericType());
+        }
+        Class<?>[] types =
+                Arrays.stream(components).map(RecordComponent::getType).toArray(Class<?>[]::new);
+        try {
+            return use == Use.JSON ? made(type.getDeclaredConstructor(types), values) : null;
+        } catch (NoSuchMethodException impossible) {
+            return null;
+        }
+    }
+
+    private @Nullable Object bean(Class<?> type) {
+        if (Modifier.isAbstract(type.getModifiers())) {
+            throw new UnusableValueException(type.getTypeName()
+                    + " is abstract, so that JSON-B cannot build it: declare a concrete type, or annotate it with"
+                    + " @JsonbTypeInfo");
+        }
+        try {
+            Object bean = made(type.getDeclaredConstructor());
+            return bean != null && fill(bean) ? bean : null;
+        } catch (NoSuchMethodException none) {
+            throw new UnusableValueException(type.getTypeName()
+                    + " has no constructor without parameters, so that JSON-B cannot build it: add one, annotate"
+                    + " another one with @JsonbCreator, or make it a record");
+        }
+    }
+
+    /** Null where the class refuses to be made of samples. */
+    private static @Nullable Object made(Constructor<?> constructor, @Nullable Object... values) {
+        try {
+            constructor.setAccessible(true);
+            return constructor.newInstance(values);
+        } catch (ReflectiveOperationException | RuntimeException refused) {
+            return null;
+        }
+    }
+
+    private boolean fill(Object bean) {
+        boolean isFilled = false;
+        Set<String> seen = new HashSet<>();
+        for (Field field : Comparison.state(bean)) {
+            // What a subclass hides, its setters leave alone.
+            boolean isOpen =
+                    seen.add(field.getName()) && (field.getModifiers() & (Modifier.FINAL | Modifier.TRANSIENT)) == 0;
+            Object value = isOpen ? of(field) : null;
+            isFilled |= value != null && isSet(field, bean, value);
+        }
+        return isFilled;
+    }
+
+    /** What no result can be made of may still be null in all results. */
+    private @Nullable Object of(Field field) {
+        try {
+            return of(field.getGenericType());
+        } catch (UnusableValueException unusual) {
+            return null;
+        }
+    }
+
+    private static boolean isSet(Field field, Object bean, Object value) {
+        try {
+            field.set(bean, value);
+            return true;
+        } catch (IllegalAccessException closed) {
+            return false;
         }
     }
 }

@@ -4,7 +4,9 @@ package io.idempotent.internal.settings;
 
 import java.lang.reflect.Method;
 import java.util.Arrays;
+import java.util.Objects;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import io.idempotent.IdempotencyException;
 import io.idempotent.Refusal;
@@ -18,12 +20,21 @@ import io.idempotent.Refusal;
  */
 public record Problem(String id, String place, String text) {
 
+    private static final int DEEPEST_CAUSE = 20;
+
     /** How problems name a method. */
     public static String place(Method method) {
         return method.getDeclaringClass().getName() + "#" + method.getName()
                 + Arrays.stream(method.getParameterTypes())
                         .map(Class::getSimpleName)
                         .collect(Collectors.joining(", ", "(", ")"));
+    }
+
+    /** The innermost cause of a failure, which tells most of a problem. Causes can go in a circle. */
+    public static Throwable rootCause(Throwable failure) {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                .limit(DEEPEST_CAUSE)
+                .reduce(failure, (outer, inner) -> inner);
     }
 
     /** Refuses a call that only now shows what is wrong. */

@@ -7,7 +7,7 @@ import java.util.Optional;
 import io.idempotent.Idempotent;
 import io.idempotent.internal.deployment.BeanClassCheck;
 import io.idempotent.internal.deployment.DeploymentContext;
-import io.idempotent.internal.result.ResultTypes;
+import io.idempotent.internal.result.JsonbResultCodec;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.settings.Settings;
 import io.idempotent.internal.settings.SettingsReader;
@@ -27,8 +27,8 @@ class FinalMethodTest {
     void finalMethod_isRefused() {
         Settings settings =
                 SettingsReader.read(name -> name.equals("idempotent.store") ? Optional.of("memory") : Optional.empty());
-        assertThat(new BeanClassCheck(
-                                new DeploymentContext(settings, false, false, new ResultTypes(), false, none -> 0))
+        assertThat(new BeanClassCheck(new DeploymentContext(
+                                settings, false, Optional.of(new JsonbResultCodec()), false, none -> 0))
                         .problems(Bean.class.getName()))
                 .extracting(Problem::toString)
                 .containsExactly("IDEMPOTENT-107 " + Bean.class.getName()

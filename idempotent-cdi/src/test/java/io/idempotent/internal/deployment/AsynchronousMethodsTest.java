@@ -16,7 +16,7 @@ import jakarta.transaction.Transactional;
 import io.idempotent.Idempotent;
 import io.idempotent.KeyType;
 import io.idempotent.Recovery;
-import io.idempotent.internal.result.ResultTypes;
+import io.idempotent.internal.result.JsonbResultCodec;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.settings.Settings;
 import io.idempotent.internal.settings.SettingsReader;
@@ -115,7 +115,8 @@ class AsynchronousMethodsTest {
     private static List<String> problems(Class<?> bean) {
         Map<String, String> config = Map.of("idempotent.datasource", "default");
         Settings settings = SettingsReader.read(name -> Optional.ofNullable(config.get(name)));
-        return new BeanClassCheck(new DeploymentContext(settings, false, false, new ResultTypes(), false, none -> 0))
+        return new BeanClassCheck(
+                        new DeploymentContext(settings, false, Optional.of(new JsonbResultCodec()), false, none -> 0))
                 .problems(bean.getName()).stream().map(Problem::toString).toList();
     }
 }

@@ -8,7 +8,7 @@ import java.util.Optional;
 import io.idempotent.Idempotent;
 import io.idempotent.KeyType;
 import io.idempotent.WhenSucceeded;
-import io.idempotent.internal.result.ResultTypes;
+import io.idempotent.internal.result.JsonbResultCodec;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.settings.Settings;
 import io.idempotent.internal.settings.SettingsReader;
@@ -84,8 +84,8 @@ class RequestKeyCheckTest {
     private static List<String> problems(Class<?> bean, boolean hasHttpModule) {
         Settings settings =
                 SettingsReader.read(name -> name.equals("idempotent.store") ? Optional.of("memory") : Optional.empty());
-        return new BeanClassCheck(
-                        new DeploymentContext(settings, false, false, new ResultTypes(), hasHttpModule, none -> 0))
+        return new BeanClassCheck(new DeploymentContext(
+                        settings, false, Optional.of(new JsonbResultCodec()), hasHttpModule, none -> 0))
                 .problems(bean.getName()).stream().map(Problem::toString).toList();
     }
 

@@ -29,6 +29,7 @@ import javax.xml.datatype.XMLGregorianCalendar;
 
 import jakarta.json.bind.JsonbException;
 
+import io.idempotent.spi.ResultCodec;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -39,7 +40,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 class JsonbResultCodecTest {
-    private static final ResultTypes TYPES = new ResultTypes();
+    private static final Optional<ResultCodec> JSON = Optional.of(new JsonbResultCodec());
 
     private final JsonbResultCodec codec = new JsonbResultCodec();
 
@@ -211,7 +212,7 @@ class JsonbResultCodecTest {
     @ParameterizedTest
     @MethodSource("results")
     void result_comesBackEqual(Object result, Type type) {
-        assertThat(TYPES.problem(type, ResultTypes.Use.JSON)).isEmpty();
+        assertThat(ResultTypes.problem(type, ResultTypes.Use.JSON, JSON)).isEmpty();
 
         Object read = codec.read(codec.write(result, type), type);
 

@@ -28,13 +28,14 @@ import jakarta.json.bind.annotation.JsonbProperty;
 import jakarta.json.bind.annotation.JsonbSubtype;
 import jakarta.json.bind.annotation.JsonbTypeInfo;
 
+import io.idempotent.spi.ResultCodec;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 class ResultTypesTest {
-    private static final ResultTypes TYPES = new ResultTypes();
+    private static final Optional<ResultCodec> JSON = Optional.of(new JsonbResultCodec());
 
     public record Line(String sku) {}
 
@@ -53,6 +54,13 @@ class ResultTypesTest {
     }
 
     record Hidden(String a) {}
+
+    /** Its stream may be null in all results. */
+    public static class Attachment {
+        public InputStream content;
+    }
+
+    public record Letter(Attachment attachment, InputStream text) {}
 
     public static class Bean {}
 
@@ -158,6 +166,8 @@ class ResultTypesTest {
 
         Optional<InputStream> hidden();
 
+        Letter behindABean();
+
         List<Stream<String>> inside();
 
         Object object();
@@ -188,14 +198,14 @@ class ResultTypesTest {
     @ParameterizedTest
     @MethodSource("storable")
     void storable_hasNoProblem(Method method) {
-        assertThat(TYPES.problem(method.getGenericReturnType(), ResultTypes.Use.JSON))
+        assertThat(ResultTypes.problem(method.getGenericReturnType(), ResultTypes.Use.JSON, JSON))
                 .isEmpty();
     }
 
     @ParameterizedTest
     @MethodSource("unstorable")
     void unstorable_hasAProblemWithARemedy(Method method) {
-        assertThat(TYPES.problem(method.getGenericReturnType(), ResultTypes.Use.JSON))
+        assertThat(ResultTypes.problem(method.getGenericReturnType(), ResultTypes.Use.JSON, JSON))
                 .hasValueSatisfying(problem -> assertThat(problem).contains(": "));
     }
 
@@ -215,9 +225,10 @@ class ResultTypesTest {
                         "slow",
                         "published",
                         "hidden",
+                        "behindABean",
                         "inside")
                 .contains(method.getName());
-        assertThat(TYPES.problem(method.getGenericReturnType(), ResultTypes.Use.OTHER)
+        assertThat(ResultTypes.problem(method.getGenericReturnType(), ResultTypes.Use.OTHER, JSON)
                         .isPresent())
                 .isEqualTo(later);
     }
