@@ -46,7 +46,7 @@ class SizeTest {
             Map.entry(INTERNAL + "redis", 13),
             Map.entry(INTERNAL + "result", 10),
             Map.entry(INTERNAL + "settings", 7),
-            Map.entry(INTERNAL + "sql", 31),
+            Map.entry(INTERNAL + "sql", 30),
             Map.entry(INTERNAL + "tiered", 3),
             Map.entry(INTERNAL + "types", 4));
 

@@ -33,8 +33,11 @@ public final class SqlDocumentNumbers implements DocumentNumbers {
     private final Supplier<Optional<String>> tenant;
     private final int block;
 
-    /** What a forgotten series had left is never given: a gap, as after a restart. */
-    private final Map<Digest, HiLoAllocator> allocators;
+    /**
+     * What this process has drawn of each series and not yet given: the last number of each block, by the first one that is left. What a
+     * forgotten series had left is never given: a gap, as after a restart.
+     */
+    private final Map<Digest, NavigableMap<Long, Long>> blocks;
 
     SqlDocumentNumbers(SqlDatabase database, Supplier<Optional<String>> tenant, int block) {
         this(database, tenant, block, SERIES_IN_MEMORY);
@@ -44,7 +47,7 @@ public final class SqlDocumentNumbers implements DocumentNumbers {
         this.database = database;
         this.tenant = tenant;
         this.block = block;
-        this.allocators = SqlStore.lastUsed(series);
+        this.blocks = SqlStore.lastUsed(series);
     }
 
     @Override
@@ -55,33 +58,30 @@ public final class SqlDocumentNumbers implements DocumentNumbers {
         }
         Optional<String> owner = tenant.get();
         Digest digest = DigestEncoder.digest(owner, Optional.empty(), DOMAIN, List.of(CanonicalValue.text(series)));
-        HiLoAllocator allocator = allocators.computeIfAbsent(digest, any -> new HiLoAllocator());
-        OptionalLong number = allocator.next();
+        OptionalLong number = atHand(digest);
         if (number.isPresent()) {
             return number.getAsLong();
         }
         long last = drawn(digest, owner, series);
-        return allocator.firstOf(last - block + 1, last);
+        return firstOf(digest, last - block + 1, last);
     }
 
-    /** The numbers of one series that this process has drawn and not yet given. Thread-safe; no caller waits in it. */
-    private static final class HiLoAllocator {
-        /** The last number of each block, by the first one that is left. */
-        private final NavigableMap<Long, Long> blocks = new TreeMap<>();
+    /** The smallest number that is left of a series. */
+    private synchronized OptionalLong atHand(Digest series) {
+        Map.Entry<Long, Long> left = blocksOf(series).pollFirstEntry();
+        return left == null ? OptionalLong.empty() : OptionalLong.of(firstOf(series, left.getKey(), left.getValue()));
+    }
 
-        /** The smallest number at hand; empty where there is none. */
-        synchronized OptionalLong next() {
-            Map.Entry<Long, Long> block = blocks.pollFirstEntry();
-            return block == null ? OptionalLong.empty() : OptionalLong.of(firstOf(block.getKey(), block.getValue()));
+    /** The first number of a block, whose others are for later calls. */
+    private synchronized long firstOf(Digest series, long first, long last) {
+        if (first < last) {
+            blocksOf(series).put(first + 1, last);
         }
+        return first;
+    }
 
-        /** The first number of a block, whose others are for later calls. */
-        synchronized long firstOf(long first, long last) {
-            if (first < last) {
-                blocks.put(first + 1, last);
-            }
-            return first;
-        }
+    private NavigableMap<Long, Long> blocksOf(Digest series) {
+        return blocks.computeIfAbsent(series, any -> new TreeMap<>());
     }
 
     /** The last number of a new block. No lock is held meanwhile: a call that waits for a connection holds up no other one. */
