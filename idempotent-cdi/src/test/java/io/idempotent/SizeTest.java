@@ -40,7 +40,7 @@ class SizeTest {
             Map.entry(INTERNAL + "cdi", 17),
             Map.entry(INTERNAL + "deployment", 11),
             Map.entry(INTERNAL + "key", 11),
-            Map.entry(INTERNAL + "memory", 3),
+            Map.entry(INTERNAL + "memory", 2),
             Map.entry(INTERNAL + "monitoring", 3),
             Map.entry(INTERNAL + "reconcile", 5),
             Map.entry(INTERNAL + "redis", 13),

@@ -25,9 +25,11 @@ import io.idempotent.spi.Reservation;
  * @param owner whose
  * @param reservation how it was reserved; empty for one that was completed after it had gone
  * @param outcome what duplicates are answered from
- * @param doubt since when and why it is not known what became of it
+ * @param doubt why it is not known what became of it
+ * @param timesAsked how often the application was asked about that
  * @param reservedAtNanos when it was reserved
- * @param endsAtNanos when its lease or its retention ends
+ * @param doubtedAtNanos since when it is in doubt
+ * @param endsAtNanos when its lease or its retention ends; in doubt, when the application is to be asked
  */
 record Entry(
         Digest digest,
@@ -35,12 +37,11 @@ record Entry(
         Owner owner,
         Optional<Reservation> reservation,
         Optional<Bytes> outcome,
-        Optional<Open> doubt,
+        Optional<Doubt> doubt,
+        int timesAsked,
         long reservedAtNanos,
+        long doubtedAtNanos,
         long endsAtNanos) {
-
-    /** A doubt, and when the application is to be asked about it. */
-    record Open(Doubt reason, long sinceNanos, long askAtNanos, int timesAsked) {}
 
     static Entry inProgress(Reservation reservation, long now) {
         return new Entry(
@@ -50,7 +51,9 @@ record Entry(
                 Optional.of(reservation),
                 Optional.empty(),
                 Optional.empty(),
+                0,
                 now,
+                0,
                 now + reservation.lease().toNanos());
     }
 
@@ -62,6 +65,8 @@ record Entry(
                 reservation,
                 Optional.of(outcome),
                 Optional.empty(),
+                0,
+                0,
                 0,
                 endsAt);
     }
@@ -86,20 +91,30 @@ record Entry(
     }
 
     Entry until(long nanos) {
-        return new Entry(digest, fingerprint, owner, reservation, outcome, doubt, reservedAtNanos, nanos);
+        return askedAgainAt(nanos, timesAsked);
     }
 
     Entry inDoubt(Doubt reason, Duration askAfter, long now) {
-        return open(new Open(reason, now, now + askAfter.toNanos(), 0));
+        return new Entry(
+                digest,
+                fingerprint,
+                owner,
+                reservation,
+                outcome,
+                Optional.of(reason),
+                0,
+                reservedAtNanos,
+                now,
+                now + askAfter.toNanos());
     }
 
     long dueIn(long now) {
-        return doubt.orElseThrow().askAtNanos() - now;
+        return endsAtNanos - now;
     }
 
-    Entry askedAgainAt(long nanos, int timesAsked) {
-        Open open = doubt.orElseThrow();
-        return open(new Open(open.reason(), open.sinceNanos(), nanos, timesAsked));
+    Entry askedAgainAt(long nanos, int times) {
+        return new Entry(
+                digest, fingerprint, owner, reservation, outcome, doubt, times, reservedAtNanos, doubtedAtNanos, nanos);
     }
 
     /** With a new owner: the former one must not take it for its own success. */
@@ -112,19 +127,13 @@ record Entry(
     }
 
     InDoubtRecord seen(Instant at, long now) {
-        Open open = doubt.orElseThrow();
         return new InDoubtRecord(
                 new Hold(digest, fingerprint, owner, OptionalLong.empty()),
                 reservation.orElseThrow().origin(),
                 at.minusNanos(now - reservedAtNanos),
-                at.minusNanos(now - open.sinceNanos()),
+                at.minusNanos(now - doubtedAtNanos),
                 at,
-                open.reason(),
-                open.timesAsked());
-    }
-
-    private Entry open(Open open) {
-        return new Entry(
-                digest, fingerprint, owner, reservation, outcome, Optional.of(open), reservedAtNanos, endsAtNanos);
+                doubt.orElseThrow(),
+                timesAsked);
     }
 }

@@ -225,9 +225,7 @@ public final class MemoryStore implements IdempotencyStore, InDoubtRecords {
     private Optional<Entry> unchanged(InDoubtRecord seen) {
         return present(seen.hold().digest())
                 .filter(entry -> entry.owner().equals(seen.owner()))
-                .filter(entry -> entry.doubt()
-                        .filter(open -> open.timesAsked() == seen.timesAsked())
-                        .isPresent());
+                .filter(entry -> entry.doubt().isPresent() && entry.timesAsked() == seen.timesAsked());
     }
 
     private void keep(Digest digest, Optional<Entry> after) {
