@@ -5,6 +5,7 @@ package io.idempotent.spi;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 import io.idempotent.Recovery;
 
@@ -95,6 +96,15 @@ public record Reservation(
     public Reservation(
             Digest digest, Fingerprint fingerprint, Owner owner, Duration lease, Duration retention, Origin origin) {
         this(digest, fingerprint, owner, lease, retention, origin, Recovery.UNSPECIFIED);
+    }
+
+    /**
+     * What the attempt holds once it has the record, in a store without fences.
+     *
+     * @return the hold
+     */
+    public Hold hold() {
+        return new Hold(digest, fingerprint, owner, OptionalLong.empty());
     }
 
     /**

@@ -11,7 +11,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -70,9 +69,7 @@ public final class MemoryStore implements IdempotencyStore, InDoubtRecords {
     }
 
     private static Acquisition acquired(Reservation reservation, boolean tookOver) {
-        Hold hold =
-                new Hold(reservation.digest(), reservation.fingerprint(), reservation.owner(), OptionalLong.empty());
-        return new Acquisition.Acquired(hold, tookOver);
+        return new Acquisition.Acquired(reservation.hold(), tookOver);
     }
 
     private Acquisition found(Entry present, Reservation reservation) {

@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
-import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
@@ -92,8 +91,7 @@ public final class RedisStore implements IdempotencyStore, AutoCloseable {
 
     @Override
     public Acquisition acquire(Reservation reservation) {
-        Hold hold =
-                new Hold(reservation.digest(), reservation.fingerprint(), reservation.owner(), OptionalLong.empty());
+        Hold hold = reservation.hold();
         Step step = scripts.acquire(hold, reservation.lease());
         return take(
                 step,

@@ -62,7 +62,7 @@ public record Settings(
     /**
      * How the job works; all durations are positive.
      *
-     * @param interval from the end of one round to the beginning of the next
+     * @param interval from the beginning of one round to that of the next
      * @param batch how many records are looked at together
      * @param turn how long one node has to ask about a record before another may
      * @param pause how long the application is not asked again after the first time that it did not know; doubled each time

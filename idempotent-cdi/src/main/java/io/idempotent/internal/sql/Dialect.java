@@ -127,7 +127,7 @@ abstract class Dialect {
 
     /**
      * What tells, without a trip, whether an error has aborted the connection's transaction. Valid until the transaction ends.
-     * Only asked where a transaction does not {@linkplain #goesOnAfterErrors go on after errors}.
+     * No error aborts one that {@linkplain #goesOnAfterErrors goes on after errors}.
      */
     BooleanSupplier isAborted(Connection connection) throws SQLException {
         return () -> false;

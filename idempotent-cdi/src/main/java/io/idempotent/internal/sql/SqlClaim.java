@@ -14,7 +14,6 @@ import io.idempotent.internal.sql.Row.State;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Completion;
 import io.idempotent.spi.Digest;
-import io.idempotent.spi.Hold;
 import io.idempotent.spi.Reservation;
 
 /**
@@ -161,8 +160,6 @@ final class SqlClaim {
     }
 
     private Acquisition acquired(boolean tookOver) {
-        return new Acquisition.Acquired(
-                new Hold(reservation.digest(), reservation.fingerprint(), reservation.owner(), OptionalLong.empty()),
-                tookOver);
+        return new Acquisition.Acquired(reservation.hold(), tookOver);
     }
 }

@@ -5,7 +5,6 @@ package io.idempotent.internal.tiered;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.LongSupplier;
@@ -129,19 +128,15 @@ public final class TieredStore implements IdempotencyStore {
     /** The fast record is this attempt's: it must not stay where the truth says otherwise. */
     private Acquisition decided(Acquisition answer, Reservation reservation) {
         if (answer instanceof Acquisition.Succeeded done) {
-            completeInFront(fastHold(reservation), kept(done));
+            completeInFront(reservation.hold(), kept(done));
         } else if (!(answer instanceof Acquisition.Acquired)) {
-            releaseInFront(fastHold(reservation));
+            releaseInFront(reservation.hold());
         }
         return answer;
     }
 
     private Completion kept(Acquisition.Succeeded done) {
         return Completion.keep(done.outcome(), shorter(done.remainingRetention()), Optional.empty());
-    }
-
-    private static Hold fastHold(Reservation reservation) {
-        return new Hold(reservation.digest(), reservation.fingerprint(), reservation.owner(), OptionalLong.empty());
     }
 
     /** Half of what is left in the truth: however late this is carried out, it does not outlive the true record. */
