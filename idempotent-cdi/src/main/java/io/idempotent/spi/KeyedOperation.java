@@ -20,7 +20,7 @@ public interface KeyedOperation {
     /**
      * Where its key comes from.
      *
-     * @return {@link KeyType#HEADER} or {@link KeyType#TOKEN}
+     * @return any type but {@link KeyType#PARAM}
      */
     KeyType type();
 

@@ -326,6 +326,7 @@ public final class Attempt {
         completion = null;
         hasReturned = false;
         result = null;
+        refusal = null;
     }
 
     /** Whether an earlier run of the business failed in the same transaction, which commits what that has written, too. */

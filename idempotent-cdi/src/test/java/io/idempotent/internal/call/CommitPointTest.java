@@ -272,6 +272,21 @@ class CommitPointTest {
     }
 
     @Test
+    void retryAfterARefusedCommit_throwsItsOwnFailure() {
+        Exception own = new IllegalArgumentException("the second try");
+        assertThatExceptionOfType(IllegalArgumentException.class)
+                .isThrownBy(() -> application.transactionalThenPlain(call, () -> {
+                    if (application.transactions.get().isEmpty()) {
+                        throw own;
+                    }
+                    RuntimeException refusal = new IllegalStateException("the first try");
+                    application.innermost().orElseThrow().refused(refusal);
+                    throw refusal;
+                }))
+                .isSameAs(own);
+    }
+
+    @Test
     void retryOfAFailureThatCommitted_doesNotRun() {
         AtomicReference<Integer> ran = new AtomicReference<>(0);
         assertThatExceptionOfType(IdempotencyException.class)

@@ -32,6 +32,7 @@ import io.idempotent.spi.Fingerprint;
 import org.hibernate.proxy.HibernateProxy;
 import org.hibernate.proxy.LazyInitializer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -252,6 +253,21 @@ class KeyTemplateTest {
     void fieldOfAReferenceToAnEntity_isNoKey() {
         assertThat(read("#{value.number}", new OpenEntity())).isEqualTo("0");
         assertThatThrownBy(() -> read("#{value.number}", new Reference())).isInstanceOf(KeyInvalidException.class);
+    }
+
+    /** Its failure is a cause of its own cause. */
+    public static class Circular {
+        public String getNumber() {
+            RuntimeException failure = new IllegalStateException();
+            failure.initCause(new IllegalStateException(failure));
+            throw failure;
+        }
+    }
+
+    @Test
+    @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void getterWithCircularCauses_refusesTheCall() {
+        assertThatThrownBy(() -> read("#{value.number}", new Circular())).isInstanceOf(KeyInvalidException.class);
     }
 
     @Test
