@@ -21,15 +21,6 @@ public enum TransactionBoundary {
     NOT_SUPPORTED;
 
     /**
-     * Whether the business runs in the transaction that its caller is in.
-     *
-     * @return true for {@link #REQUIRED} and {@link #CALLERS}
-     */
-    public boolean joins() {
-        return this == REQUIRED || this == CALLERS;
-    }
-
-    /**
      * Whether the business always runs in a transaction.
      *
      * @return true for {@link #REQUIRED} and {@link #REQUIRES_NEW}

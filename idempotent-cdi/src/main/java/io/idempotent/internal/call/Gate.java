@@ -118,8 +118,7 @@ final class Gate {
 
     private Decision decide(Call call, boolean mayClaim) {
         Optional<Transaction> transaction = transactions.get();
-        boolean joins =
-                transaction.isPresent() && call.operation().transaction().joins();
+        boolean joins = transaction.isPresent() && call.operation().joins();
         if (joins && !transaction.get().isActive()) {
             throw CommitPoint.lost(call.operation().name());
         }

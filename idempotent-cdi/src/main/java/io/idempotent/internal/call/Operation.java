@@ -40,6 +40,11 @@ public record Operation(
         return new Operation(definition, store, kept, transaction, keys, isStaged, asyncCommit);
     }
 
+    /** Whether its business runs in the transaction that its caller is in. */
+    boolean joins() {
+        return transaction == TransactionBoundary.REQUIRED || transaction == TransactionBoundary.CALLERS;
+    }
+
     /** Whether only a reconciler can tell what became of an attempt that did not succeed. */
     public boolean reconciles() {
         return definition.recovery() == Recovery.RECONCILE;

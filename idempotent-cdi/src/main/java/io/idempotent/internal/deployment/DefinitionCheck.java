@@ -179,7 +179,7 @@ public final class DefinitionCheck {
                 || !definition.replayOn().isEmpty()
                 || definition.recovery() == Recovery.RECONCILE;
         return refuseIf(
-                        !transaction.joins() || !transaction.isTransactional() || definition.isForRequests(),
+                        transaction != TransactionBoundary.REQUIRED || definition.isForRequests(),
                         "126",
                         "durability = CLAIMED is for a REQUIRED transaction, a key from the arguments and a result that is no stage;"
                                 + " choose DURABLE")
