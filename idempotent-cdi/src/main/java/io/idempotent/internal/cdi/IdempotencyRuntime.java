@@ -3,6 +3,7 @@
 package io.idempotent.internal.cdi;
 
 import java.lang.reflect.Type;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -110,10 +111,19 @@ public class IdempotencyRuntime {
     boolean isBean(Class<?> type) {
         Instance<Object> known = beans.orElseThrow();
         return !known.select(type).isUnsatisfied()
+                || isBean(type, container.orElseThrow())
                 || new CdiLookup(known, container.orElseThrow())
                         .jndi(BeanContainer.class, "java:comp/BeanManager")
-                        .filter(module -> !module.getBeans(type).isEmpty())
+                        .filter(module -> isBean(type, module))
                         .isPresent();
+    }
+
+    /** An enterprise bean with a business interface is known by that alone. */
+    private static boolean isBean(Class<?> type, BeanContainer module) {
+        return !module.getBeans(type).isEmpty()
+                || Arrays.stream(type.getInterfaces())
+                        .flatMap(view -> module.getBeans(view).stream())
+                        .anyMatch(bean -> bean.getBeanClass() == type);
     }
 
     /** Their names, as deployment has seen them. */

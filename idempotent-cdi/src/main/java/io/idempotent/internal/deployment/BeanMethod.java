@@ -224,7 +224,7 @@ public record BeanMethod(Method method, Class<?> beanClass) {
     }
 
     /** What it calls, itself or by other methods of its class. */
-    private Stream<ClassFile.Signature> calls() {
+    Stream<ClassFile.Signature> calls() {
         Class<?> owner = method.getDeclaringClass();
         List<ClassFile.Code> code = ClassFile.of(owner.getName(), owner.getClassLoader())
                 .map(ClassFile::code)
@@ -248,13 +248,17 @@ public record BeanMethod(Method method, Class<?> beanClass) {
 
     /** JAX-RS annotations are inherited from an overridden or implemented method, also of a generic type. */
     private boolean anyOverridden(Predicate<Method> asked) {
+        return declarations().anyMatch(asked);
+    }
+
+    /** The method, and those that it overrides or implements. */
+    Stream<Method> declarations() {
         Class<?> owner = method.getDeclaringClass();
         return DeclaredTypes.hierarchy(owner).stream()
                 .flatMap(type -> Arrays.stream(type.getDeclaredMethods()))
                 .filter(other -> overrides(other)
                         || (other.getName().equals(method.getName())
-                                && Arrays.equals(parameters(other, owner), method.getParameterTypes())))
-                .anyMatch(asked);
+                                && Arrays.equals(parameters(other, owner), method.getParameterTypes())));
     }
 
     /** In which transaction the business runs: what a stage stands for runs in none. */
@@ -298,7 +302,7 @@ public record BeanMethod(Method method, Class<?> beanClass) {
         return value(MANAGEMENT, beanClass).filter("BEAN"::equals).isPresent();
     }
 
-    private boolean isEnterpriseBean() {
+    boolean isEnterpriseBean() {
         return DeclaredTypes.superclasses(beanClass).stream()
                 .flatMap(type -> annotations(type).stream())
                 .anyMatch(EJBS::contains);

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
+import jakarta.decorator.Decorator;
 import jakarta.enterprise.context.Dependent;
 import jakarta.enterprise.inject.build.compatible.spi.BeanInfo;
 import jakarta.enterprise.inject.build.compatible.spi.BuildCompatibleExtension;
@@ -129,9 +130,12 @@ public class DeploymentChecks implements BuildCompatibleExtension {
      * Notes the class of a message-driven bean, which is guarded, and of a decorator, which is not: both are no beans to
      * {@link #note}.
      *
-     * @param type a class with a guarded method
+     * @param type a class with a guarded method, or a decorator
      */
-    @Enhancement(types = Object.class, withSubtypes = true, withAnnotations = Idempotent.class)
+    @Enhancement(
+            types = Object.class,
+            withSubtypes = true,
+            withAnnotations = {Idempotent.class, Decorator.class})
     public void noteOther(ClassInfo type) {
         if (type.hasAnnotation(annotation -> OTHERS.contains(annotation.name()))) {
             beanClasses.add(type.name());

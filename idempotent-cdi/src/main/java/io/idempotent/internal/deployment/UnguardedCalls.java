@@ -2,12 +2,19 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.deployment;
 
+import java.lang.annotation.Annotation;
 import java.lang.invoke.MethodType;
+import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.lang.reflect.Parameter;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -20,6 +27,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import jakarta.decorator.Delegate;
+import jakarta.enterprise.event.Event;
+import jakarta.enterprise.event.Observes;
+import jakarta.enterprise.inject.Any;
+import jakarta.enterprise.inject.Default;
+import jakarta.inject.Qualifier;
+
 import io.idempotent.Idempotent;
 import io.idempotent.KeyType;
 import io.idempotent.internal.deployment.ClassFile.Code;
@@ -30,7 +44,7 @@ import io.idempotent.spi.Binding;
 
 /**
  * Finds calls that look guarded and are not: no interceptor runs around a method of an object that was made with {@code new},
- * nor, but on ArC, where a bean calls itself.
+ * nor around what a decorator calls of its delegate, nor, but on ArC, where a bean calls itself or observes its own event.
  *
  * <p>Objects are made by beans, and by what beans call: factories and builders are followed as far as their packages begin
  * like those of the bean.
@@ -38,6 +52,8 @@ import io.idempotent.spi.Binding;
 final class UnguardedCalls {
     private static final Set<String> FACTORIES =
             Set.of("jakarta.enterprise.inject.spi.InterceptionFactory", "io.quarkus.arc.InterceptionProxy");
+    private static final Set<String> SHARING_SCOPES =
+            Set.of("jakarta.enterprise.context.NormalScope", "jakarta.inject.Singleton");
     private static final String LIBRARY = "io.idempotent.internal.";
     private static final Pattern NEIGHBOURS = Pattern.compile("(?:[^.]+\\.){0,2}");
     private static final Pattern LAMBDA = Pattern.compile("lambda\\$(.*)\\$\\d+");
@@ -63,7 +79,11 @@ final class UnguardedCalls {
         List<Problem> problems = new ArrayList<>(madeWithNew(beanClass));
         if (!interceptsOwnCalls && guardedBeans.contains(beanClass.getName())) {
             problems.addAll(ownCalls(beanClass));
+            problems.addAll(ownEvents(beanClass));
         }
+        fields(beanClass)
+                .filter(field -> field.isAnnotationPresent(Delegate.class))
+                .forEach(delegate -> problems.addAll(delegateCalls(beanClass, delegate)));
         return problems;
     }
 
@@ -218,6 +238,91 @@ final class UnguardedCalls {
 
     private static String nameOf(Signature method) {
         return LAMBDA.matcher(method.name()).replaceFirst("$1");
+    }
+
+    private static Stream<Field> fields(Class<?> type) {
+        return DeclaredTypes.superclasses(type).stream().flatMap(each -> DeclaredTypes.fields(each).stream());
+    }
+
+    /** Weld takes such an event for a call on {@code this}. Not that of an enterprise bean, nor of a dependent one. */
+    private List<Problem> ownEvents(Class<?> beanClass) {
+        List<Code> code = allCode(beanClass.getName(), beanClass);
+        boolean fires = code.stream()
+                .flatMap(method -> method.calls().stream())
+                .anyMatch(called -> called.owner().equals(Event.class.getName())
+                        && called.name().equals("fire"));
+        if (!fires || Collections.disjoint(BeanMethod.annotations(beanClass), SHARING_SCOPES)) {
+            return List.of();
+        }
+        return BeanClassCheck.guarded(beanClass.getName()).stream()
+                .filter(guarded -> !guarded.isEnterpriseBean())
+                .flatMap(guarded -> Arrays.stream(guarded.method().getParameters()))
+                .filter(parameter -> parameter.isAnnotationPresent(Observes.class))
+                .flatMap(observed -> fields(beanClass)
+                        .filter(field -> reaches(field, observed, code))
+                        .map(field -> new Problem(
+                                "151",
+                                Problem.place((Method) observed.getDeclaringExecutable()),
+                                "observes what the same object fires by '" + field.getName()
+                                        + "', where nothing guards it; move the observer to another bean")))
+                .toList();
+    }
+
+    /** An event of a more general type counts where the bean makes what it observes. */
+    private static boolean reaches(Field field, Parameter observed, List<Code> code) {
+        if (field.getType() != Event.class
+                || !(field.getGenericType() instanceof ParameterizedType event)
+                || !qualifiers(field).containsAll(qualifiers(observed))) {
+            return false;
+        }
+        Type fired = event.getActualTypeArguments()[0];
+        if (!(observed.getParameterizedType() instanceof Class<?> wanted)) {
+            return fired.equals(observed.getParameterizedType());
+        }
+        return wanted.isAssignableFrom(DeclaredTypes.raw(fired))
+                || (DeclaredTypes.raw(fired).isAssignableFrom(wanted)
+                        && code.stream().anyMatch(method -> method.made().contains(wanted.getName())));
+    }
+
+    private static List<Annotation> qualifiers(AnnotatedElement element) {
+        return Arrays.stream(element.getAnnotations())
+                .filter(annotation -> annotation.annotationType().isAnnotationPresent(Qualifier.class))
+                .filter(qualifier -> !(qualifier instanceof Any || qualifier instanceof Default))
+                .toList();
+    }
+
+    /** Interceptors run before decorators. A decorator that has another reference of its delegate's type may call that one. */
+    private List<Problem> delegateCalls(Class<?> decorator, Field delegate) {
+        if (fields(decorator)
+                        .filter(field -> field.getType() == delegate.getType())
+                        .count()
+                > 1) {
+            return List.of();
+        }
+        Set<String> receivers = Set.of(delegate.getType().getName(), decorator.getName());
+        return guardedBeans.stream()
+                .flatMap(name -> BeanClassCheck.guarded(name).stream())
+                .filter(guarded -> delegate.getType().isAssignableFrom(guarded.beanClass())
+                        && qualifiers(guarded.beanClass()).containsAll(qualifiers(delegate)))
+                .flatMap(guarded -> DeclaredTypes.methods(decorator).stream()
+                        .filter(caller -> Modifier.isPublic(caller.getModifiers())
+                                && guarded.declarations().noneMatch(same -> isSame(caller, same)))
+                        .filter(caller -> new BeanMethod(caller, decorator)
+                                .calls()
+                                .anyMatch(called -> receivers.contains(called.owner())
+                                        && guarded.declarations().anyMatch(method -> isOf(called, method))))
+                        .map(caller -> new Problem(
+                                "151",
+                                Problem.place(guarded.method()),
+                                "is called by its decorator " + decorator.getSimpleName() + "#" + caller.getName()
+                                        + ", where nothing guards it; move that call to another bean, or let the caller use"
+                                        + " Idempotency")))
+                .toList();
+    }
+
+    private static boolean isSame(Method one, Method other) {
+        return one.getName().equals(other.getName())
+                && Arrays.equals(one.getParameterTypes(), other.getParameterTypes());
     }
 
     private static Problem ownCall(Signature caller, Class<?> type, Method method) {

@@ -29,6 +29,7 @@ import io.idempotent.spi.Fingerprint;
 public final class Schema {
     private static final String RESERVATION = "idempotency_reservation";
     private static final Pattern END_OF_STATEMENT = Pattern.compile(";\\s*(?:\\R|$)");
+    private static final Pattern INDEX = Pattern.compile("CREATE INDEX IF NOT EXISTS (\\w+)");
     private static final Pattern COMMENT = Pattern.compile("(?m)^--.*$");
 
     /** The columns of the reservation table. */
@@ -88,7 +89,13 @@ public final class Schema {
             return List.of();
         }
         try (Connection connection = database.source().getConnection()) {
-            Optional<SQLException> failure = mode == SchemaMode.CREATE ? create(connection) : Optional.empty();
+            List<String> differences = validate(connection);
+            // Even with IF NOT EXISTS, CREATE INDEX waits for all open transactions, and the calls of other nodes queue
+            // behind it.
+            if (mode == SchemaMode.VALIDATE || (differences.isEmpty() && hasIndexes(connection))) {
+                return differences;
+            }
+            Optional<SQLException> failure = create(connection);
             List<String> problems = new ArrayList<>(validate(connection));
             failure.filter(any -> !problems.isEmpty())
                     .ifPresent(why -> problems.add("The tables could not be created: " + why.getMessage()));
@@ -224,18 +231,34 @@ public final class Schema {
     }
 
     private static boolean isUnique(Connection connection) throws SQLException {
+        return indexes(connection, true).containsValue(List.of("digest"));
+    }
+
+    private boolean hasIndexes(Connection connection) throws SQLException {
+        return indexes(connection, false)
+                .keySet()
+                .containsAll(INDEX.matcher(script())
+                        .results()
+                        .map(index -> index.group(1))
+                        .toList());
+    }
+
+    /** The columns of each index of the reservations, all in lower case. */
+    private static Map<String, List<String>> indexes(Connection connection, boolean onlyUnique) throws SQLException {
         boolean upper = connection.getMetaData().storesUpperCaseIdentifiers();
         String table = upper ? RESERVATION.toUpperCase(Locale.ROOT) : RESERVATION;
         Map<String, List<String>> columnsOfIndex = new HashMap<>();
         try (ResultSet indexes = connection
                 .getMetaData()
-                .getIndexInfo(connection.getCatalog(), connection.getSchema(), table, true, true)) {
+                .getIndexInfo(connection.getCatalog(), connection.getSchema(), table, onlyUnique, true)) {
             while (indexes.next()) {
                 columnsOfIndex
-                        .computeIfAbsent(String.valueOf(indexes.getString("INDEX_NAME")), name -> new ArrayList<>())
+                        .computeIfAbsent(
+                                String.valueOf(indexes.getString("INDEX_NAME")).toLowerCase(Locale.ROOT),
+                                name -> new ArrayList<>())
                         .add(String.valueOf(indexes.getString("COLUMN_NAME")).toLowerCase(Locale.ROOT));
             }
         }
-        return columnsOfIndex.containsValue(List.of("digest"));
+        return columnsOfIndex;
     }
 }

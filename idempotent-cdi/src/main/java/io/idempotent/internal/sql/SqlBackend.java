@@ -11,11 +11,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
+import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import javax.sql.DataSource;
 
+import jakarta.transaction.Status;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 
 import io.idempotent.internal.call.Transaction;
@@ -57,20 +59,6 @@ public final class SqlBackend {
      */
     public static Optional<SqlStore> open(
             ServerLookup server, String datasource, SchemaMode schema, int maxNested, Consumer<String> problems) {
-        Optional<SqlDatabase> database = database(server, datasource, maxNested, problems);
-        Optional<SqlDatabase> onPayara = database.filter(opened -> PayaraPool.isBehind(opened.source()));
-        onPayara.ifPresent(opened -> PayaraPool.viewOfJpa(server, datasource).ifPresent(opened::joinBy));
-        List<String> found = database.map(opened -> problems(opened, schema)).orElse(List.of());
-        found.forEach(problems);
-        // After the probes, which must ask the pool itself.
-        onPayara.filter(any -> found.isEmpty()).ifPresent(SqlDatabase::findPayaraPool);
-        Optional<SqlDatabase> usable = database.filter(any -> found.isEmpty());
-        usable.ifPresent(SqlDatabase::findAborts);
-        return usable.map(SqlStore::new);
-    }
-
-    private static Optional<SqlDatabase> database(
-            ServerLookup server, String datasource, int maxNested, Consumer<String> problems) {
         Optional<DataSource> source = source(server, datasource);
         if (source.isEmpty()) {
             problems.accept("idempotent.datasource names '" + datasource
@@ -84,14 +72,42 @@ public final class SqlBackend {
             problems.accept("this server has no Jakarta Transactions, which durable operations need");
             return Optional.empty();
         }
+        Callable<Optional<SqlStore>> opening = () -> {
+            SqlDatabase database = SqlDatabase.open(
+                    source.get(), transactions.get(), registry.get(), SqlDatabase.Options.nesting(maxNested));
+            List<String> found = prepare(database, server, datasource, schema);
+            found.forEach(problems);
+            return found.isEmpty() ? Optional.of(new SqlStore(database)) : Optional.empty();
+        };
         try {
-            return Optional.of(SqlDatabase.open(
-                    source.get(), transactions.get(), registry.get(), SqlDatabase.Options.nesting(maxNested)));
-        } catch (SQLException | IllegalArgumentException unusable) {
+            // A bean that starts before the library, as a @Startup singleton, makes the first call in its own
+            // transaction.
+            return registry.get().getTransactionStatus() == Status.STATUS_NO_TRANSACTION
+                    ? opening.call()
+                    : transactions.get().suspending(opening);
+        } catch (Exception unusable) {
             problems.accept(
                     "the database behind idempotent.datasource '" + datasource + "' cannot be used: " + unusable);
             return Optional.empty();
         }
+    }
+
+    /** Looks at the tables, the pool and the driver, and tells what is wrong. */
+    private static List<String> prepare(
+            SqlDatabase database, ServerLookup server, String datasource, SchemaMode schema) {
+        boolean isOnPayara = PayaraPool.isBehind(database.source());
+        if (isOnPayara) {
+            PayaraPool.viewOfJpa(server, datasource).ifPresent(database::joinBy);
+        }
+        List<String> problems = problems(database, schema);
+        if (problems.isEmpty()) {
+            // After the probes, which must ask the pool itself.
+            if (isOnPayara) {
+                database.findPayaraPool();
+            }
+            database.findAborts();
+        }
+        return problems;
     }
 
     private static Optional<DataSource> source(ServerLookup server, String datasource) {

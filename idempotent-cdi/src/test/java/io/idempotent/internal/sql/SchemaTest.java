@@ -62,6 +62,15 @@ class SchemaTest {
     }
 
     @Test
+    void create_addsAMissingIndex() {
+        schema.apply(SchemaMode.CREATE);
+        server.execute("DROP INDEX ix_idem_expiry");
+
+        assertThat(schema.apply(SchemaMode.CREATE)).isEmpty();
+        server.execute("DROP INDEX ix_idem_expiry");
+    }
+
+    @Test
     void validate_namesEachDifference() {
         schema.apply(SchemaMode.CREATE);
         server.execute("ALTER TABLE idempotency_reservation DROP COLUMN failure_note");
