@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.jaxrs;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -52,11 +53,21 @@ public class IdempotencyFeature implements DynamicFeature {
         answers.register(context);
     }
 
-    /** RESTEasy names an interface where the path of the class stands there; the guard stands on its bean. */
+    /**
+     * RESTEasy names an interface where the path of the class stands there; the guard stands on its bean. An enterprise bean with
+     * {@code @LocalBean} is no bean of that interface.
+     */
     private static Class<?> served(Class<?> named) {
-        Set<Bean<?>> beans =
-                named.isInterface() ? CDI.current().getBeanContainer().getBeans(named) : Set.of();
-        return beans.size() == 1 ? beans.iterator().next().getBeanClass() : named;
+        if (!named.isInterface()) {
+            return named;
+        }
+        Set<Bean<?>> beans = CDI.current().getBeanContainer().getBeans(named);
+        List<Class<?>> classes = beans.isEmpty()
+                ? CDI.current().select(Attempts.class).get().guardedClasses().stream()
+                        .filter(named::isAssignableFrom)
+                        .toList()
+                : beans.stream().<Class<?>>map(Bean::getBeanClass).toList();
+        return classes.size() == 1 ? classes.get(0) : named;
     }
 
     /** What RESTEasy injects is known to the threads of requests alone, and some methods end on others. */

@@ -237,12 +237,16 @@ public final class SqlDatabase {
                 throw new IllegalStateException("This thread is in no transaction that can still commit");
             }
             if (refusesAutoCommit && session.isAutoCommit()) {
-                // Also logged: a client is only told to repeat, which does not help.
-                System.getLogger("io.idempotent").log(System.Logger.Level.WARNING, NOT_ENLISTED);
-                throw new IllegalStateException(NOT_ENLISTED);
+                throw logged(NOT_ENLISTED);
             }
             return work.apply(session);
         }
+    }
+
+    /** A mistake of the application. Its HTTP client is only told to repeat, which does not help. */
+    private static IllegalStateException logged(String mistake) {
+        System.getLogger("io.idempotent").log(System.Logger.Level.WARNING, mistake);
+        return new IllegalStateException(mistake);
     }
 
     /** Work in transactions of callers takes its connections from another view of the same pool. */
@@ -287,7 +291,7 @@ public final class SqlDatabase {
             BooleanSupplier isAborted = session.isAborted();
             Runnable check = () -> {
                 if (isAborted.getAsBoolean()) {
-                    throw new IllegalStateException(ABORTED);
+                    throw logged(ABORTED);
                 }
             };
             check.run();
@@ -306,7 +310,7 @@ public final class SqlDatabase {
             return sourceOfCallers.getConnection();
         } catch (SQLException refused) {
             List<SQLException> reasons = DatabaseRefusal.databaseErrors(refused);
-            throw new IllegalStateException("The transaction gets no connection of idempotent.datasource ("
+            throw logged("The transaction gets no connection of idempotent.datasource ("
                     + reasons.get(reasons.size() - 1).getMessage()
                     + "). If it writes to another datasource, name that one in idempotent.datasource, or make both XA");
         }

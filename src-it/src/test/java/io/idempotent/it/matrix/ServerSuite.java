@@ -347,6 +347,13 @@ abstract class ServerSuite implements Reported {
         assertThat(http().call("enterprise/CHECKED/" + checked).statusCode()).isGreaterThanOrEqualTo(500);
         assertProblem(http().call("enterprise/CHECKED/" + checked), 409, "failed");
         assertEffects(checked, 1);
+
+        String keyed = fresh();
+        assertSameAnswer(
+                http().keyed("enterprise-contract/bookings/NORMAL", keyed, keyed),
+                http().keyed("enterprise-contract/bookings/NORMAL", keyed, keyed),
+                200);
+        assertEffects(keyed, 1);
     }
 
     /** Payara's scheduler has one thread, which the job itself keeps busy. */
