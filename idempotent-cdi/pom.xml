@@ -222,7 +222,7 @@
               <goal>test</goal>
             </goals>
             <configuration>
-              <forkCount>6</forkCount>
+              <forkCount>8</forkCount>
               <groups>(slow | databases | each-database) &amp; !long</groups>
               <systemPropertyVariables>
                 <tests.tier>other</tests.tier>

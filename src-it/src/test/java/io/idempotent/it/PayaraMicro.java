@@ -134,6 +134,7 @@ public final class PayaraMicro implements AutoCloseable {
                 // A server that lives for a minute starts twice as fast without the second compiler.
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC",
+                "-XX:MetaspaceSize=256m",
                 "-Djava.io.tmpdir=" + created(directory.resolve("tmp")),
                 "-Dh2.bindAddress=" + Loopback.HOST,
                 "-jar",

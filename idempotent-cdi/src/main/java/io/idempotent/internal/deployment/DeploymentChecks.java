@@ -96,14 +96,15 @@ public class DeploymentChecks implements BuildCompatibleExtension {
             beanClasses.add(bean.declaringClass().name());
             noteSpecialized(bean.declaringClass());
         }
+        Set<String> types = bean.types().stream()
+                .filter(type -> type.isClass())
+                .map(type -> type.asClass().declaration().name())
+                .collect(Collectors.toSet());
         // A store of the application's own takes the place of Redis.
-        hasRedisBean |= hasType(bean, REDIS_CLIENT) || hasType(bean, IdempotencyStore.class.getName());
-        PROVIDED.stream()
-                .map(Class::getName)
-                .filter(type -> hasType(bean, type))
-                .forEach(provided::add);
-        hasHttpModule |= hasType(bean, AnswerFormat.class.getName());
-        if (hasType(bean, Reconciler.class.getName())) {
+        hasRedisBean |= types.contains(REDIS_CLIENT) || types.contains(IdempotencyStore.class.getName());
+        PROVIDED.stream().map(Class::getName).filter(types::contains).forEach(provided::add);
+        hasHttpModule |= types.contains(AnswerFormat.class.getName());
+        if (types.contains(Reconciler.class.getName())) {
             operation(bean.qualifiers()).ifPresent(reconciled::add);
         }
     }
@@ -147,12 +148,6 @@ public class DeploymentChecks implements BuildCompatibleExtension {
         if (bean.hasAnnotation(annotation -> annotation.name().equals(SPECIALIZES))) {
             specialized.add(bean.superClassDeclaration().name());
         }
-    }
-
-    private static boolean hasType(BeanInfo bean, String name) {
-        return bean.types().stream()
-                .anyMatch(type ->
-                        type.isClass() && type.asClass().declaration().name().equals(name));
     }
 
     /**

@@ -61,7 +61,9 @@ final class UnguardedCalls {
     private final Set<String> guardedBeans;
     private final boolean interceptsOwnCalls;
     private final Map<String, Optional<ClassFile>> files = new HashMap<>();
+    private final Map<String, List<Code>> withInherited = new HashMap<>();
     private final Set<Signature> followed = new HashSet<>();
+    private final Set<Signature> resolved = new HashSet<>();
 
     /**
      * Looks for calls of guarded beans.
@@ -76,7 +78,8 @@ final class UnguardedCalls {
 
     /** The problems of a bean, and of the classes that it uses and no bean before it did. */
     List<Problem> problems(Class<?> beanClass) {
-        List<Problem> problems = new ArrayList<>(madeWithNew(beanClass));
+        List<Problem> problems =
+                new ArrayList<>(beanClass.getName().startsWith(LIBRARY) ? List.of() : madeWithNew(beanClass));
         if (!interceptsOwnCalls && guardedBeans.contains(beanClass.getName())) {
             problems.addAll(ownCalls(beanClass));
             problems.addAll(ownEvents(beanClass));
@@ -107,7 +110,7 @@ final class UnguardedCalls {
                     madeWithNew(code, made, beanClass).ifPresent(problems::add);
                 });
                 code.calls().stream()
-                        .filter(called -> isNear.test(called.owner()))
+                        .filter(called -> isNear.test(called.owner()) && resolved.add(called))
                         .forEach(called -> open.addAll(code(called, beanClass)));
             }
         }
@@ -116,10 +119,15 @@ final class UnguardedCalls {
 
     /** All that an object may do, since others know it by its interfaces. */
     private List<Code> allCode(String className, Class<?> user) {
-        return file(className, user)
-                .map(file -> Stream.concat(file.code().stream(), allCode(file.superclass(), user).stream())
-                        .toList())
-                .orElse(List.of());
+        List<Code> all = withInherited.get(className);
+        if (all == null) {
+            all = file(className, user)
+                    .map(file -> Stream.concat(file.code().stream(), allCode(file.superclass(), user).stream())
+                            .toList())
+                    .orElse(List.of());
+            withInherited.put(className, all);
+        }
+        return all;
     }
 
     /** A method, wherever it is inherited from, and what fills the static fields beside it. */
@@ -132,12 +140,15 @@ final class UnguardedCalls {
     }
 
     private Optional<Problem> madeWithNew(Code maker, String made, Class<?> user) {
+        if (!guardedBeans.contains(made) && !looksGuarded(made, user)) {
+            return Optional.empty();
+        }
         String place = maker.method().owner();
         List<Code> all = file(place, user).map(ClassFile::code).orElse(List.of());
         boolean guards = all.stream()
                 .flatMap(method -> method.calls().stream())
                 .anyMatch(called -> FACTORIES.contains(called.owner()));
-        return guards || isForProxies(maker, all) || !(guardedBeans.contains(made) || looksGuarded(made, user))
+        return guards || isForProxies(maker, all)
                 ? Optional.empty()
                 : Optional.of(new Problem(
                         "150",
