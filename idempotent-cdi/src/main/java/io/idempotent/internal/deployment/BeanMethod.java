@@ -27,6 +27,7 @@ import java.util.stream.Stream;
 import io.idempotent.KeyType;
 import io.idempotent.TransactionBoundary;
 import io.idempotent.internal.types.DeclaredTypes;
+import io.idempotent.internal.types.PerClass;
 import io.idempotent.spi.Binding;
 
 /**
@@ -61,6 +62,12 @@ public record BeanMethod(Method method, Class<?> beanClass) {
     private static final String MANAGEMENT = "jakarta.ejb.TransactionManagement";
     private static final Set<String> EJBS = Set.of(
             "jakarta.ejb.Stateless", "jakarta.ejb.Stateful", "jakarta.ejb.Singleton", "jakarta.ejb.MessageDriven");
+
+    /** Each resource method is asked about more than once, and a class has many. */
+    private static final PerClass<List<ClassFile.Code>> CODE =
+            new PerClass<>(type -> ClassFile.of(type.getName(), type.getClassLoader())
+                    .map(ClassFile::code)
+                    .orElse(List.of()));
 
     /** The names of the annotations on elements, and of those that they carry, as stereotypes do. */
     static Set<String> annotations(AnnotatedElement... elements) {
@@ -225,10 +232,7 @@ public record BeanMethod(Method method, Class<?> beanClass) {
 
     /** What it calls, itself or by other methods of its class. */
     Stream<ClassFile.Signature> calls() {
-        Class<?> owner = method.getDeclaringClass();
-        List<ClassFile.Code> code = ClassFile.of(owner.getName(), owner.getClassLoader())
-                .map(ClassFile::code)
-                .orElse(List.of());
+        List<ClassFile.Code> code = CODE.get(method.getDeclaringClass());
         List<ClassFile.Code> reached = new ArrayList<>(code.stream()
                 .filter(one -> UnguardedCalls.isOf(one.method(), method))
                 .toList());
