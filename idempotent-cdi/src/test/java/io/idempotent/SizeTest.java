@@ -37,7 +37,7 @@ class SizeTest {
             Map.entry(ROOT + ".spi", 37),
             Map.entry(INTERNAL + "background", 5),
             Map.entry(INTERNAL + "call", 25),
-            Map.entry(INTERNAL + "cdi", 17),
+            Map.entry(INTERNAL + "cdi", 19),
             Map.entry(INTERNAL + "deployment", 11),
             Map.entry(INTERNAL + "key", 11),
             Map.entry(INTERNAL + "memory", 2),

@@ -2,6 +2,8 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.deployment;
 
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -9,27 +11,26 @@ import jakarta.annotation.Priority;
 import jakarta.decorator.Decorator;
 import jakarta.decorator.Delegate;
 import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.enterprise.context.Dependent;
 import jakarta.enterprise.event.Event;
 import jakarta.enterprise.event.Observes;
+import jakarta.enterprise.inject.spi.EventMetadata;
 import jakarta.inject.Inject;
-import jakarta.inject.Named;
+import jakarta.inject.Qualifier;
 
 import io.idempotent.Idempotent;
 import io.idempotent.testing.Application;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.assertThatNoException;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
-/** An event and a decorator's delegate can bring a call to a guarded method past its interceptors. */
+/** An event, a template and a decorator's delegate can bring a call to a guarded method past its interceptors. */
 class IndirectCallsTest {
     private static final String PLACE = "IDEMPOTENT-151 " + IndirectCallsTest.class.getName() + "$";
 
-    public interface Happened {}
-
-    public record Paid(String order) implements Happened {}
-
-    public record Shipped(String order) implements Happened {}
+    public record Paid(String order) {}
 
     @ApplicationScoped
     static class Runs {
@@ -45,63 +46,6 @@ class IndirectCallsTest {
         @Inject
         Event<Paid> events;
 
-        public void receive(Paid paid) {
-            events.fire(paid);
-        }
-
-        @Idempotent(name = "own", key = "#{paid.order}")
-        public void book(@Observes Paid paid) {}
-    }
-
-    @ApplicationScoped
-    static class OwnEventOfAFamily {
-        @Inject
-        Event<Happened> events;
-
-        public void receive(String order) {
-            events.fire(new Paid(order));
-        }
-
-        @Idempotent(name = "family", key = "#{paid.order}")
-        public void book(@Observes Paid paid) {}
-    }
-
-    @Test
-    void observerOfWhatItsOwnBeanFires_isRefused() {
-        for (Class<?> bean : List.of(OwnEvent.class, OwnEventOfAFamily.class)) {
-            assertThat(Refusal.of(Refusal.MEMORY, bean))
-                    .containsExactly(
-                            PLACE + bean.getSimpleName() + "#book(Paid): observes what the same object fires by"
-                                    + " 'events', where nothing guards it; move the observer to another bean");
-        }
-    }
-
-    @ApplicationScoped
-    static class OtherEvents {
-        @Inject
-        Event<Happened> events;
-
-        @Inject
-        Event<Paid> unnamed;
-
-        public void ship(String order) {
-            events.fire(new Shipped(order));
-        }
-
-        public void receive(Paid paid) {
-            unnamed.fire(paid);
-        }
-
-        @Idempotent(name = "named", key = "#{paid.order}")
-        public void book(@Observes @Named("cash") Paid paid) {}
-    }
-
-    /** Each event gets an instance of its own. */
-    @Dependent
-    static class OfEachEvent {
-        @Inject
-        Event<Paid> events;
-
         @Inject
         Runs runs;
 
@@ -109,21 +53,60 @@ class IndirectCallsTest {
             events.fire(paid);
         }
 
-        @Idempotent(name = "dependent", key = "#{paid.order}")
-        public void book(@Observes Paid paid) {
-            runs.next();
+        @Idempotent(name = "own", key = "#{paid.order}")
+        public void book(@Observes Paid paid, EventMetadata event) {
+            assertThat(event.getType()).isEqualTo(Paid.class);
+            if (runs.next() == 1) {
+                throw new IllegalStateException("The first try fails");
+            }
         }
     }
 
     @Test
-    void observersOfOtherEvents_andOfOtherObjects_deploy() {
-        try (Application application =
-                Application.start(Refusal.MEMORY, OtherEvents.class, OfEachEvent.class, Runs.class)) {
-            OfEachEvent bean = application.bean(OfEachEvent.class);
+    void observerOfWhatItsOwnBeanFires_isGuarded() {
+        try (Application application = Application.start(Refusal.MEMORY, OwnEvent.class, Runs.class)) {
+            OwnEvent bean = application.bean(OwnEvent.class);
+            assertThatIllegalStateException().isThrownBy(() -> bean.receive(new Paid("1")));
             bean.receive(new Paid("1"));
             bean.receive(new Paid("1"));
-            assertThat(application.bean(Runs.class).next()).isEqualTo(2);
+
+            assertThat(application.bean(Runs.class).next()).isEqualTo(3);
         }
+    }
+
+    abstract static class Template<T> {
+        public void run(T order) {
+            process(order);
+        }
+
+        public abstract void process(T order);
+    }
+
+    @ApplicationScoped
+    static class OfAGenericTemplate extends Template<String> {
+        @Override
+        @Idempotent(name = "template", key = "#{order}")
+        public void process(String order) {}
+    }
+
+    @ApplicationScoped
+    static class Overloaded {
+        public void book(List<String> orders) {
+            orders.forEach(order -> book(order));
+        }
+
+        @Idempotent(name = "overloaded", key = "#{order}")
+        public void book(String order) {}
+    }
+
+    @Test
+    void genericTemplate_andLambdaInAnOverload_areOwnCalls() {
+        assertThat(Refusal.of(Refusal.MEMORY, OfAGenericTemplate.class))
+                .singleElement(STRING)
+                .startsWith(PLACE + "OfAGenericTemplate#process(String): is called by run of the same object");
+        assertThat(Refusal.of(Refusal.MEMORY, Overloaded.class))
+                .singleElement(STRING)
+                .startsWith(PLACE + "Overloaded#book(String): is called by book of the same object");
     }
 
     public interface Till<T> {
@@ -182,6 +165,37 @@ class IndirectCallsTest {
         assertThat(Refusal.of(Refusal.MEMORY, GuardedTill.class, Runs.class, OneByOne.class))
                 .containsExactly(PLACE + "GuardedTill#book(String): is called by its decorator OneByOne#bookAll, where"
                         + " nothing guards it; move that call to another bean, or let the caller use Idempotency");
+    }
+
+    @Decorator
+    @Priority(2000)
+    abstract static class OfNumbers implements Till<Integer> {
+        @Inject
+        @Delegate
+        Till<Integer> next;
+
+        @Override
+        public void bookAll(List<Integer> orders) {
+            orders.forEach(next::book);
+        }
+    }
+
+    @Qualifier
+    @Retention(RetentionPolicy.RUNTIME)
+    @interface Cash {}
+
+    @Cash
+    @ApplicationScoped
+    static class CashTill extends GuardedTill {}
+
+    @Test
+    void decoratorsOfOtherBeans_deploy() {
+        assertThatNoException().isThrownBy(() -> {
+            Application.start(Refusal.MEMORY, GuardedTill.class, Runs.class, OfNumbers.class)
+                    .close();
+            Application.start(Refusal.MEMORY, CashTill.class, Runs.class, OneByOne.class)
+                    .close();
+        });
     }
 
     @Test

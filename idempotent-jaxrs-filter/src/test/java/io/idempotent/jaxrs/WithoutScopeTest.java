@@ -15,6 +15,9 @@ import java.util.stream.Stream;
 
 import jakarta.batch.api.Batchlet;
 import jakarta.servlet.ServletContext;
+import jakarta.servlet.http.HttpServlet;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
 
 import io.idempotent.Idempotent;
 import io.idempotent.Recovery;
@@ -57,13 +60,50 @@ class WithoutScopeTest {
         }
     }
 
+    /** The server calls {@code service}, which calls this method on {@code this}. */
+    public static class Orders extends HttpServlet {
+        private static final long serialVersionUID = 1L;
+
+        @Override
+        @Idempotent(key = "#{request.queryString}", recovery = Recovery.RETRY)
+        protected void doPost(HttpServletRequest request, HttpServletResponse response) {
+            // What it does does not matter.
+        }
+    }
+
+    /** As a resource without a scope. */
+    static class CallingItself {
+        void closeToday() {
+            close("today");
+        }
+
+        @Idempotent(key = "#{day}", recovery = Recovery.RETRY)
+        void close(String day) {
+            // What it does does not matter.
+        }
+
+        @Idempotent(key = "#{day}", recovery = Recovery.RETRY)
+        static void open(String day) {
+            // What it does does not matter.
+        }
+    }
+
+    @Test
+    void servlet_ownCall_andStaticMethod_areRefused() {
+        assertThat(problems(List.of()))
+                .anyMatch(problem -> problem.startsWith("IDEMPOTENT-165 " + Orders.class.getName()))
+                .anyMatch(problem -> problem.startsWith("IDEMPOTENT-151 " + CallingItself.class.getName() + "#close"))
+                .anyMatch(problem -> problem.startsWith("IDEMPOTENT-106 " + CallingItself.class.getName() + "#open"));
+    }
+
     @Test
     void partOfABatchJob_isRefused_unlessItIsABean() {
-        assertThat(problems(List.of()))
+        assertThat(problems(List.of(Orders.class.getName(), CallingItself.class.getName())))
                 .containsExactly("IDEMPOTENT-165 " + Closing.class.getName()
                         + ": the server makes objects of this class itself, and without a scope they are no beans, so that"
                         + " nothing guards their @Idempotent methods; annotate the class with @Dependent");
-        assertThat(problems(List.of(Closing.class.getName()))).isEmpty();
+        assertThat(problems(List.of(Orders.class.getName(), CallingItself.class.getName(), Closing.class.getName())))
+                .isEmpty();
     }
 
     @Test

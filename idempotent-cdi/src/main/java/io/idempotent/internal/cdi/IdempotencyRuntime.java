@@ -21,6 +21,8 @@ import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.Produces;
 import jakarta.enterprise.inject.spi.BeanContainer;
+import jakarta.enterprise.inject.spi.EventContext;
+import jakarta.enterprise.inject.spi.ObserverMethod;
 import jakarta.enterprise.util.TypeLiteral;
 import jakarta.inject.Inject;
 import jakarta.interceptor.Interceptor;
@@ -92,6 +94,11 @@ public class IdempotencyRuntime {
 
     Guard guard() {
         return started().guard();
+    }
+
+    /** See {@link GuardedObservers}. */
+    <T> void deliver(ObserverMethod<T> observer, EventContext<T> event) {
+        observer.notify(event);
     }
 
     Callers callers() {

@@ -3,6 +3,7 @@
 package io.idempotent.internal.cdi;
 
 import java.io.Serializable;
+import java.lang.reflect.Method;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -73,8 +74,11 @@ public class OutsideInterceptor implements Serializable {
             return InvocationState.proceed(runtime, invocation, Optional.empty(), false);
         }
         Bootstrap library = runtime.started();
-        Operation operation = library.operations()
-                .of(invocation.getMethod(), invocation.getTarget().getClass());
+        // ArC intercepts static methods, too. They have no target, and are refused.
+        Object target = invocation.getTarget();
+        Method method = invocation.getMethod();
+        Operation operation =
+                library.operations().of(method, target == null ? method.getDeclaringClass() : target.getClass());
         try {
             return guard(library, operation, invocation);
         } catch (IdempotencyException refusal) {

@@ -31,7 +31,7 @@ public final class BeanClassCheck {
 
     private static final Set<String> ENDPOINTS =
             Set.of("jakarta.websocket.server.ServerEndpoint", "jakarta.websocket.ClientEndpoint");
-    private static final String BATCH = "jakarta.batch.api.";
+    private static final Pattern MADE_BY_SERVER = Pattern.compile("jakarta\\.(batch\\.api|servlet)\\..*");
 
     private final DeploymentContext context;
 
@@ -68,8 +68,8 @@ public final class BeanClassCheck {
     }
 
     /**
-     * Web applications can have guarded classes that no extension of CDI sees, since they have no scope. Those of WebSocket
-     * endpoints and of the parts of batch jobs are used all the same: the server makes their objects itself.
+     * Web applications can have guarded classes that no extension of CDI sees, since they have no scope. The server
+     * makes objects of servlets, WebSocket endpoints and the parts of batch jobs itself. Others, as resources, can call themselves.
      *
      * @param application the {@code ServletContext} of a web application, which knows all its classes; else anything
      * @param guardedBeans the names of the guarded classes that are beans
@@ -79,13 +79,26 @@ public final class BeanClassCheck {
         return DeclaredTypes.hierarchy(application.getClass()).stream()
                 .filter(type -> type.getName().equals(SERVLET_CONTEXT))
                 .flatMap(type -> classNames(application, type, CLASSES))
-                .filter(name -> !guardedBeans.contains(name) && isMadeByServer(name))
-                .map(name -> new Problem(
-                        "165",
-                        name,
-                        "the server makes objects of this class itself, and without a scope they are no beans, so that nothing"
-                                + " guards their @Idempotent methods; annotate the class with @Dependent"))
+                .filter(name -> !guardedBeans.contains(name)
+                        && ClassFile.mentions(
+                                name, Idempotent.class, Thread.currentThread().getContextClassLoader()))
+                .flatMap(name -> load(name).stream())
+                .flatMap(type -> withoutScope(type).stream())
                 .toList();
+    }
+
+    private static List<Problem> withoutScope(Class<?> type) {
+        List<BeanMethod> guarded = guarded(type.getName());
+        if (!guarded.isEmpty() && isMadeByServer(type)) {
+            return List.of(new Problem(
+                    "165",
+                    type.getName(),
+                    "the server makes objects of this class itself, and without a scope they are no beans, so that nothing"
+                            + " guards their @Idempotent methods; annotate the class with @Dependent"));
+        }
+        List<Problem> problems = new ArrayList<>(new UnguardedCalls(Set.of(), false).ownCalls(type));
+        guarded.forEach(method -> MethodCheck.ofStatic(method.method()).ifPresent(problems::add));
+        return problems;
     }
 
     private static Stream<String> classNames(Object application, Class<?> type, String directory) {
@@ -106,15 +119,12 @@ public final class BeanClassCheck {
         }
     }
 
-    private static boolean isMadeByServer(String className) {
-        return ClassFile.mentions(
-                        className, Idempotent.class, Thread.currentThread().getContextClassLoader())
-                && load(className)
-                        .filter(type -> !Collections.disjoint(BeanMethod.annotations(type), ENDPOINTS)
-                                || DeclaredTypes.hierarchy(type).stream()
-                                        .anyMatch(each -> each.getName().startsWith(BATCH)))
-                        .isPresent()
-                && !guarded(className).isEmpty();
+    private static boolean isMadeByServer(Class<?> type) {
+        return !Modifier.isAbstract(type.getModifiers())
+                && (!Collections.disjoint(BeanMethod.annotations(type), ENDPOINTS)
+                        || DeclaredTypes.hierarchy(type).stream()
+                                .anyMatch(each ->
+                                        MADE_BY_SERVER.matcher(each.getName()).matches()));
     }
 
     /** The guarded methods of a class. */

@@ -49,6 +49,7 @@ public final class MethodCheck {
             "jakarta.interceptor.AroundInvoke",
             "jakarta.ejb.PostActivate",
             "jakarta.ejb.PrePassivate");
+    private static final String STATIC = "a static method is not intercepted; make it an instance method";
     private static final String DECORATOR = "jakarta.decorator.Decorator";
 
     /** What a client sends again until it succeeds: replaying one of these would keep it from ever succeeding. */
@@ -116,10 +117,7 @@ public final class MethodCheck {
                         Modifier.isPrivate(modifiers),
                         "105",
                         "a private method is not intercepted; make it package-private")
-                .refuseIf(
-                        Modifier.isStatic(modifiers),
-                        "106",
-                        "a static method is not intercepted; make it an instance method")
+                .refuseIf(Modifier.isStatic(modifiers), "106", STATIC)
                 .refuseIf(Modifier.isFinal(modifiers), "107", "a final method cannot be intercepted; remove 'final'")
                 .refuseIf(
                         (modifiers & (Modifier.PUBLIC | Modifier.PROTECTED | Modifier.PRIVATE)) == 0
@@ -267,5 +265,12 @@ public final class MethodCheck {
                 "166",
                 "the guard has read the body of the request before, so that HttpServletRequest has none; take it as an"
                         + " argument, such as byte[]");
+    }
+
+    /** For a class that is no bean. */
+    static Optional<Problem> ofStatic(Method method) {
+        return Modifier.isStatic(method.getModifiers())
+                ? Optional.of(new Problem("106", Problem.place(method), STATIC))
+                : Optional.empty();
     }
 }

@@ -8,13 +8,11 @@ import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
-import java.lang.reflect.Parameter;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -25,13 +23,14 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import jakarta.decorator.Delegate;
-import jakarta.enterprise.event.Event;
-import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.Default;
+import jakarta.inject.Named;
 import jakarta.inject.Qualifier;
 
 import io.idempotent.Idempotent;
@@ -44,7 +43,7 @@ import io.idempotent.spi.Binding;
 
 /**
  * Finds calls that look guarded and are not: no interceptor runs around a method of an object that was made with {@code new},
- * nor around what a decorator calls of its delegate, nor, but on ArC, where a bean calls itself or observes its own event.
+ * nor around what a decorator calls of its delegate, nor, but on ArC, where a bean calls itself.
  *
  * <p>Objects are made by beans, and by what beans call: factories and builders are followed as far as their packages begin
  * like those of the bean.
@@ -52,8 +51,7 @@ import io.idempotent.spi.Binding;
 final class UnguardedCalls {
     private static final Set<String> FACTORIES =
             Set.of("jakarta.enterprise.inject.spi.InterceptionFactory", "io.quarkus.arc.InterceptionProxy");
-    private static final Set<String> SHARING_SCOPES =
-            Set.of("jakarta.enterprise.context.NormalScope", "jakarta.inject.Singleton");
+
     private static final String LIBRARY = "io.idempotent.internal.";
     private static final Pattern NEIGHBOURS = Pattern.compile("(?:[^.]+\\.){0,2}");
     private static final Pattern LAMBDA = Pattern.compile("lambda\\$(.*)\\$\\d+");
@@ -82,7 +80,6 @@ final class UnguardedCalls {
                 new ArrayList<>(beanClass.getName().startsWith(LIBRARY) ? List.of() : madeWithNew(beanClass));
         if (!interceptsOwnCalls && guardedBeans.contains(beanClass.getName())) {
             problems.addAll(ownCalls(beanClass));
-            problems.addAll(ownEvents(beanClass));
         }
         fields(beanClass)
                 .filter(field -> field.isAnnotationPresent(Delegate.class))
@@ -178,21 +175,20 @@ final class UnguardedCalls {
                 .isPresent();
     }
 
-    private List<Problem> ownCalls(Class<?> beanClass) {
-        List<Method> guarded = BeanClassCheck.guarded(beanClass.getName()).stream()
-                .filter(method -> !method.isHelper())
-                .map(BeanMethod::method)
-                .filter(method -> !Modifier.isPrivate(method.getModifiers()))
+    List<Problem> ownCalls(Class<?> beanClass) {
+        List<BeanMethod> guarded = BeanClassCheck.guarded(beanClass.getName()).stream()
+                .filter(one ->
+                        !one.isHelper() && !Modifier.isPrivate(one.method().getModifiers()))
                 .toList();
         return DeclaredTypes.hierarchy(beanClass).stream()
                 .flatMap(type -> withInnerClasses(type)
                         .flatMap(name -> file(name, beanClass).stream())
                         .flatMap(file -> file.code().stream())
                         .flatMap(caller -> guarded.stream()
-                                .filter(method -> !isWithin(caller.method(), method)
-                                        && (callsOwn(caller, type.getName(), method)
-                                                || callsInherited(caller, type, method)))
-                                .map(method -> ownCall(caller.method(), type, method))))
+                                .filter(one -> (callsOwn(caller, type.getName(), one)
+                                                || callsInherited(caller, type, one.method()))
+                                        && !isWithin(caller.method(), one))
+                                .map(one -> ownCall(caller.method(), type, one.method()))))
                 .distinct()
                 .toList();
     }
@@ -209,14 +205,14 @@ final class UnguardedCalls {
     }
 
     /** Whether the object that is called can only be the bean itself: the caller gets no other one of its type. */
-    private static boolean callsOwn(Code caller, String type, Method method) {
+    private static boolean callsOwn(Code caller, String type, BeanMethod guarded) {
         boolean isOfType = caller.method().owner().equals(type);
         boolean hasOwn = isOfType ? !caller.isStatic() : caller.enclosing().contains(type);
         return hasOwn
                 && !caller.others().contains(type)
                 && !caller.made().contains(type)
                 && !caller.method().hasParameter(type)
-                && caller.calls().stream().anyMatch(called -> called.owner().equals(type) && isOf(called, method));
+                && caller.calls().stream().anyMatch(called -> called.owner().equals(type) && means(called, guarded));
     }
 
     /** As {@code super.pay()}, which passes by a method that overrides it. */
@@ -242,9 +238,19 @@ final class UnguardedCalls {
     }
 
     /** A method that calls itself, also from a lambda, is part of one call. */
-    private static boolean isWithin(Signature caller, Method method) {
-        return isOf(caller, method)
-                || (LAMBDA.matcher(caller.name()).matches() && nameOf(caller).equals(method.getName()));
+    private static boolean isWithin(Signature caller, BeanMethod guarded) {
+        return means(caller, guarded)
+                || (LAMBDA.matcher(caller.name()).matches()
+                        && nameOf(caller).equals(guarded.method().getName())
+                        && guarded.declarations()
+                                .flatMap(method -> new BeanMethod(method, guarded.beanClass()).calls())
+                                .anyMatch(caller::equals));
+    }
+
+    /** Also as a generic superclass or interface declares the method. */
+    private static boolean means(Signature signature, BeanMethod guarded) {
+        return signature.name().equals(guarded.method().getName())
+                && guarded.declarations().anyMatch(method -> isOf(signature, method));
     }
 
     private static String nameOf(Signature method) {
@@ -255,73 +261,49 @@ final class UnguardedCalls {
         return DeclaredTypes.superclasses(type).stream().flatMap(each -> DeclaredTypes.fields(each).stream());
     }
 
-    /** Weld takes such an event for a call on {@code this}. Not that of an enterprise bean, nor of a dependent one. */
-    private List<Problem> ownEvents(Class<?> beanClass) {
-        List<Code> code = allCode(beanClass.getName(), beanClass);
-        boolean fires = code.stream()
-                .flatMap(method -> method.calls().stream())
-                .anyMatch(called -> called.owner().equals(Event.class.getName())
-                        && called.name().equals("fire"));
-        if (!fires || Collections.disjoint(BeanMethod.annotations(beanClass), SHARING_SCOPES)) {
-            return List.of();
-        }
-        return BeanClassCheck.guarded(beanClass.getName()).stream()
-                .filter(guarded -> !guarded.isEnterpriseBean())
-                .flatMap(guarded -> Arrays.stream(guarded.method().getParameters()))
-                .filter(parameter -> parameter.isAnnotationPresent(Observes.class))
-                .flatMap(observed -> fields(beanClass)
-                        .filter(field -> reaches(field, observed, code))
-                        .map(field -> new Problem(
-                                "151",
-                                Problem.place((Method) observed.getDeclaringExecutable()),
-                                "observes what the same object fires by '" + field.getName()
-                                        + "', where nothing guards it; move the observer to another bean")))
-                .toList();
+    /** By type, type arguments and qualifiers. */
+    private static boolean decorates(Field delegate, Class<?> beanClass) {
+        Set<Annotation> wanted = qualifiers(delegate);
+        boolean isDefault = wanted.isEmpty() && !delegate.isAnnotationPresent(Any.class);
+        return delegate.getType().isAssignableFrom(beanClass)
+                && hasArguments(beanClass, delegate.getGenericType())
+                && (isDefault
+                        ? qualifiers(beanClass).isEmpty()
+                        : qualifiers(beanClass).containsAll(wanted));
     }
 
-    /** An event of a more general type counts where the bean makes what it observes. */
-    private static boolean reaches(Field field, Parameter observed, List<Code> code) {
-        if (field.getType() != Event.class
-                || !(field.getGenericType() instanceof ParameterizedType event)
-                || !qualifiers(field).containsAll(qualifiers(observed))) {
-            return false;
-        }
-        Type fired = event.getActualTypeArguments()[0];
-        if (!(observed.getParameterizedType() instanceof Class<?> wanted)) {
-            return fired.equals(observed.getParameterizedType());
-        }
-        return wanted.isAssignableFrom(DeclaredTypes.raw(fired))
-                || (DeclaredTypes.raw(fired).isAssignableFrom(wanted)
-                        && code.stream().anyMatch(method -> method.made().contains(wanted.getName())));
+    private static boolean hasArguments(Class<?> beanClass, Type wanted) {
+        Type[] variables = DeclaredTypes.raw(wanted).getTypeParameters();
+        return !(wanted instanceof ParameterizedType generic)
+                || IntStream.range(0, variables.length)
+                        .allMatch(i -> DeclaredTypes.raw(generic.getActualTypeArguments()[i])
+                                .isAssignableFrom(DeclaredTypes.raw(DeclaredTypes.resolved(variables[i], beanClass))));
     }
 
-    private static List<Annotation> qualifiers(AnnotatedElement element) {
+    /** Without those that leave a bean the default one. */
+    private static Set<Annotation> qualifiers(AnnotatedElement element) {
         return Arrays.stream(element.getAnnotations())
                 .filter(annotation -> annotation.annotationType().isAnnotationPresent(Qualifier.class))
-                .filter(qualifier -> !(qualifier instanceof Any || qualifier instanceof Default))
-                .toList();
+                .filter(qualifier ->
+                        !(qualifier instanceof Any || qualifier instanceof Default || qualifier instanceof Named))
+                .collect(Collectors.toSet());
     }
 
     /** Interceptors run before decorators. A decorator that has another reference of its delegate's type may call that one. */
     private List<Problem> delegateCalls(Class<?> decorator, Field delegate) {
-        if (fields(decorator)
-                        .filter(field -> field.getType() == delegate.getType())
-                        .count()
-                > 1) {
+        if (fields(decorator).anyMatch(field -> field.getType() == delegate.getType() && !field.equals(delegate))) {
             return List.of();
         }
         Set<String> receivers = Set.of(delegate.getType().getName(), decorator.getName());
         return guardedBeans.stream()
                 .flatMap(name -> BeanClassCheck.guarded(name).stream())
-                .filter(guarded -> delegate.getType().isAssignableFrom(guarded.beanClass())
-                        && qualifiers(guarded.beanClass()).containsAll(qualifiers(delegate)))
+                .filter(guarded -> decorates(delegate, guarded.beanClass()))
                 .flatMap(guarded -> DeclaredTypes.methods(decorator).stream()
                         .filter(caller -> Modifier.isPublic(caller.getModifiers())
                                 && guarded.declarations().noneMatch(same -> isSame(caller, same)))
                         .filter(caller -> new BeanMethod(caller, decorator)
                                 .calls()
-                                .anyMatch(called -> receivers.contains(called.owner())
-                                        && guarded.declarations().anyMatch(method -> isOf(called, method))))
+                                .anyMatch(called -> receivers.contains(called.owner()) && means(called, guarded)))
                         .map(caller -> new Problem(
                                 "151",
                                 Problem.place(guarded.method()),
