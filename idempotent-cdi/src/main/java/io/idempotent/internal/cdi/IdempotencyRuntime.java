@@ -96,8 +96,8 @@ public class IdempotencyRuntime {
         return started().guard();
     }
 
-    /** See {@link GuardedObservers}. */
-    <T> void deliver(ObserverMethod<T> observer, EventContext<T> event) {
+    /** See {@link GuardedObservers}. Public, since Weld's client proxy does what is needed for public methods only. */
+    public <T> void deliver(ObserverMethod<T> observer, EventContext<T> event) {
         observer.notify(event);
     }
 
