@@ -4,7 +4,9 @@ package io.idempotent.internal.cdi;
 
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Type;
+import java.util.Objects;
 import java.util.Set;
+import java.util.function.Supplier;
 
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.event.Reception;
@@ -15,10 +17,12 @@ import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.enterprise.inject.spi.EventContext;
 import jakarta.enterprise.inject.spi.Extension;
 import jakarta.enterprise.inject.spi.ObserverMethod;
+import jakarta.enterprise.inject.spi.ProcessManagedBean;
 import jakarta.enterprise.inject.spi.ProcessObserverMethod;
 import jakarta.enterprise.inject.spi.ProcessSyntheticObserverMethod;
 
 import io.idempotent.spi.Binding;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps guarded observers intercepted. Weld takes an event for a call on {@code this} while a method of the observer's own bean is
@@ -26,9 +30,22 @@ import io.idempotent.spi.Binding;
  * loads no portable extension, and intercepts such events anyway.
  */
 public class GuardedObservers implements Extension {
+    /** On some servers the archive of an extension does not see the library's beans, so this one cannot be looked up. */
+    private volatile @Nullable Bean<?> runtime;
+
     /** For the container. */
     public GuardedObservers() {
-        // Nothing to keep.
+        // It is told the rest by events.
+    }
+
+    void note(@Observes ProcessManagedBean<IdempotencyRuntime> found) {
+        runtime = found.getBean();
+    }
+
+    private IdempotencyRuntime clientProxy(BeanManager beans) {
+        Bean<?> bean = Objects.requireNonNull(runtime);
+        return (IdempotencyRuntime)
+                beans.getReference(bean, IdempotencyRuntime.class, beans.createCreationalContext(bean));
     }
 
     <T> void reroute(@Observes ProcessObserverMethod<T, ?> found, BeanManager beans) {
@@ -39,15 +56,16 @@ public class GuardedObservers implements Extension {
                 && !observer.isAsync()
                 && Binding.find(method.getJavaMember(), observer.getBeanClass()).isPresent()) {
             // Not configureObserverMethod, which wraps the observer's exceptions.
-            found.setObserverMethod(new Rerouted<>(observer, beans));
+            found.setObserverMethod(new Rerouted<>(observer, () -> clientProxy(beans)));
         }
     }
 
     /** The same observer in all but the way of its events. */
-    private record Rerouted<T>(ObserverMethod<T> observer, BeanManager beans) implements ObserverMethod<T> {
+    private record Rerouted<T>(ObserverMethod<T> observer, Supplier<IdempotencyRuntime> runtime)
+            implements ObserverMethod<T> {
         @Override
         public void notify(EventContext<T> event) {
-            beans.createInstance().select(IdempotencyRuntime.class).get().deliver(observer, event);
+            runtime.get().deliver(observer, event);
         }
 
         @Override

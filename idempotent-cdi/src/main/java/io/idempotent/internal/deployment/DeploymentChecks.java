@@ -37,6 +37,7 @@ import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.settings.ServerLookup;
 import io.idempotent.internal.settings.Settings;
 import io.idempotent.internal.settings.SettingsReader;
+import io.idempotent.internal.sql.ContainerTransactions;
 import io.idempotent.spi.AnswerFormat;
 import io.idempotent.spi.Binding;
 import io.idempotent.spi.IdempotencyStore;
@@ -160,7 +161,7 @@ public class DeploymentChecks implements BuildCompatibleExtension {
         beanClasses.removeAll(specialized);
         String[] guarded = guarded().toArray(String[]::new);
         components
-                .addBean(GuardedClasses.class)
+                .addBean(beanClass(components, GuardedClasses.class))
                 .type(GuardedClasses.class)
                 .scope(Dependent.class)
                 .withParam(GuardedClasses.NAMES, guarded)
@@ -178,12 +179,25 @@ public class DeploymentChecks implements BuildCompatibleExtension {
     public void addHealth(SyntheticComponents components) {
         // On Quarkus, extensions for messages bring the annotations, which the build knows only with the one for
         // health.
-        String needed = components.getClass().getName().startsWith("io.quarkus.arc.")
+        String needed = isArc(components)
                 ? "io.smallrye.health.SmallRyeHealthReporter"
                 : "org.eclipse.microprofile.health.HealthCheck";
         if (ServerLookup.hasClass(needed)) {
-            StoresHealth.addTo(components);
+            StoresHealth.addTo(components, type -> beanClass(components, type));
         }
+    }
+
+    /**
+     * The class by which the container finds the archive of a synthetic bean. Payara makes a new archive for a class that is no bean's,
+     * and then cannot deploy an application with {@code @Specializes}. ArC needs the true class.
+     */
+    @SuppressWarnings("unchecked") // only the archive is taken from it
+    private static <T> Class<T> beanClass(SyntheticComponents components, Class<T> type) {
+        return isArc(components) ? type : (Class<T>) ContainerTransactions.class;
+    }
+
+    private static boolean isArc(Object ofTheContainer) {
+        return ofTheContainer.getClass().getName().startsWith("io.quarkus.arc.");
     }
 
     private Set<String> guarded() {
@@ -218,7 +232,7 @@ public class DeploymentChecks implements BuildCompatibleExtension {
                 needsJson(guarded) ? Optional.of(new JsonbResultCodec()) : Optional.empty(),
                 hasHttpModule,
                 this::reconcilers));
-        boolean isArc = messages.getClass().getName().startsWith("io.quarkus.arc.");
+        boolean isArc = isArc(messages);
         UnguardedCalls calls = new UnguardedCalls(guarded, isArc);
         Set<Problem> problems = new LinkedHashSet<>();
         for (String beanClass : beanClasses) {

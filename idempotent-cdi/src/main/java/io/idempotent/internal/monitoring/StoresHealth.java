@@ -5,6 +5,7 @@ package io.idempotent.internal.monitoring;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 import jakarta.enterprise.context.ApplicationScoped;
@@ -32,9 +33,9 @@ public final class StoresHealth implements SyntheticBeanCreator<HealthCheck> {
     }
 
     /** Makes the check a bean, which is how MicroProfile Health finds it. */
-    public static void addTo(SyntheticComponents components) {
+    public static void addTo(SyntheticComponents components, UnaryOperator<Class<HealthCheck>> beanClass) {
         components
-                .addBean(HealthCheck.class)
+                .addBean(beanClass.apply(HealthCheck.class))
                 .type(HealthCheck.class)
                 .qualifier(Readiness.Literal.INSTANCE)
                 .scope(ApplicationScoped.class)

@@ -328,6 +328,18 @@ abstract class ServerSuite implements Reported {
 
     @Test
     @Order(3)
+    @DisplayName("observer of its own bean's event")
+    void ownEvent() {
+        String key = fresh();
+
+        assertThat(http().call("observing/" + key).statusCode()).isEqualTo(204);
+        assertThat(http().call("observing/" + key).statusCode()).isEqualTo(204);
+
+        assertEffects(key, 1);
+    }
+
+    @Test
+    @Order(3)
     @DisplayName("EJB with a container's transaction")
     void enterpriseBean() {
         assumeTrue(applications.hasEnterpriseBeans(), "there are no enterprise beans");

@@ -1,0 +1,15 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.it.scenarios.ee;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.Specializes;
+
+/** Only has to deploy. With such a pair of beans, Payara refuses each archive that an extension adds late. */
+@ApplicationScoped
+public class Specialized {
+    /** Takes its place. */
+    @Specializes
+    @ApplicationScoped
+    public static class Special extends Specialized {}
+}
