@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Proxy;
 import java.net.URISyntaxException;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -24,6 +26,7 @@ import io.idempotent.Recovery;
 import io.idempotent.internal.deployment.BeanClassCheck;
 import io.idempotent.internal.settings.Problem;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -104,6 +107,26 @@ class WithoutScopeTest {
                         + " nothing guards their @Idempotent methods; annotate the class with @Dependent");
         assertThat(problems(List.of(Orders.class.getName(), CallingItself.class.getName(), Closing.class.getName())))
                 .isEmpty();
+    }
+
+    /** As on Payara. */
+    @Test
+    void applicationThatGivesNoContext_isFoundOnTheDisk(@TempDir Path war) throws IOException {
+        Path root = war.resolve(CLASSES.substring(1));
+        String file = Closing.class.getName().replace('.', '/') + ".class";
+        Files.createDirectories(root.resolve(file).getParent());
+        Files.copy(classes().resolve(file), root.resolve(file));
+        Thread thread = Thread.currentThread();
+        ClassLoader own = thread.getContextClassLoader();
+        try (URLClassLoader web = new URLClassLoader(new URL[] {root.toUri().toURL()}, own)) {
+            thread.setContextClassLoader(web);
+
+            assertThat(BeanClassCheck.withoutScope(new Object(), List.of()))
+                    .extracting(Problem::place)
+                    .containsExactly(Closing.class.getName());
+        } finally {
+            thread.setContextClassLoader(own);
+        }
     }
 
     @Test

@@ -2,8 +2,14 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.deployment;
 
+import java.io.File;
+import java.io.IOException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.net.URISyntaxException;
+import java.net.URL;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -71,14 +77,17 @@ public final class BeanClassCheck {
      * Web applications can have guarded classes that no extension of CDI sees, since they have no scope. The server
      * makes objects of servlets, WebSocket endpoints and the parts of batch jobs itself. Others, as resources, can call themselves.
      *
-     * @param application the {@code ServletContext} of a web application, which knows all its classes; else anything
+     * @param application the {@code ServletContext} of a web application, which knows all its classes; else anything, and its
+     *     classes are looked for on the disk
      * @param guardedBeans the names of the guarded classes that are beans
      * @return a problem for each class whose objects nothing would guard
      */
     public static List<Problem> withoutScope(Object application, List<String> guardedBeans) {
         return DeclaredTypes.hierarchy(application.getClass()).stream()
                 .filter(type -> type.getName().equals(SERVLET_CONTEXT))
-                .flatMap(type -> classNames(application, type, CLASSES))
+                .findFirst()
+                .map(type -> classNames(application, type, CLASSES))
+                .orElseGet(BeanClassCheck::classNamesOnDisk)
                 .filter(name -> !guardedBeans.contains(name)
                         && ClassFile.mentions(
                                 name, Idempotent.class, Thread.currentThread().getContextClassLoader()))
@@ -107,16 +116,33 @@ public final class BeanClassCheck {
             return paths instanceof Set<?> found
                     ? found.stream()
                             .map(String::valueOf)
-                            .flatMap(path -> path.endsWith("/")
-                                    ? classNames(application, type, path)
-                                    : CLASS_FILE
-                                            .matcher(path)
-                                            .results()
-                                            .map(file -> file.group(1).replace('/', '.')))
+                            .flatMap(path -> path.endsWith("/") ? classNames(application, type, path) : className(path))
                     : Stream.empty();
         } catch (ReflectiveOperationException unreadable) {
             throw new IllegalStateException("The classes of the application cannot be listed", unreadable);
         }
+    }
+
+    /** Payara gives a library no {@code ServletContext} at the start, but has unpacked the application. */
+    private static Stream<String> classNamesOnDisk() {
+        return Thread.currentThread()
+                .getContextClassLoader()
+                .resources("")
+                .filter(root ->
+                        root.getProtocol().equals("file") && root.getPath().endsWith(CLASSES))
+                .flatMap(BeanClassCheck::classNames);
+    }
+
+    private static Stream<String> classNames(URL root) {
+        try (Stream<Path> files = Files.walk(Path.of(root.toURI()))) {
+            return files.flatMap(file -> className(file.toString().replace(File.separatorChar, '/'))).toList().stream();
+        } catch (IOException | URISyntaxException unreadable) {
+            throw new IllegalStateException("The classes of the application cannot be listed", unreadable);
+        }
+    }
+
+    private static Stream<String> className(String path) {
+        return CLASS_FILE.matcher(path).results().map(file -> file.group(1).replace('/', '.'));
     }
 
     private static boolean isMadeByServer(Class<?> type) {
