@@ -114,7 +114,8 @@ public final class OperationBuilder<T> {
     /**
      * What happens to an attempt whose end is not known.
      *
-     * @param recovery must be named for a durable operation under {@link TransactionBoundary#CALLERS}
+     * @param recovery must be named for a durable operation under {@link TransactionBoundary#CALLERS} and
+     *     {@link TransactionBoundary#NOT_SUPPORTED}
      * @return the definition with this choice
      */
     public OperationBuilder<T> recovery(Recovery recovery) {

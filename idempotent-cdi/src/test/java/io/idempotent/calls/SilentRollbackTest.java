@@ -16,6 +16,7 @@ import jakarta.transaction.Synchronization;
 
 import io.idempotent.calls.JoinedCallsTest.Facade;
 import io.idempotent.testing.Application;
+import io.idempotent.testing.LogBook;
 import io.idempotent.testing.RedisProcess;
 import io.idempotent.testing.TestDatabase;
 import org.junit.jupiter.api.AfterAll;
@@ -125,6 +126,18 @@ class SilentRollbackTest {
         application.bean(Steps.class).clear(order);
         assertNextDeliveryRuns();
         assertThat(told).hasStackTraceContaining("its SQLException was caught");
+    }
+
+    @Test
+    void methodThatLetsAnErrorPass_isNotWarnedOf() throws Exception {
+        application.bean(Steps.class).on(order, () -> ledger.add("too long".repeat(100)));
+        try (LogBook log = LogBook.open()) {
+            assertThat(catchThrowable(() -> desk.book(order, BigDecimal.ONE))).isInstanceOf(SQLException.class);
+
+            assertThat(log.warnings()).noneMatch(warning -> warning.contains("was caught"));
+        }
+        application.bean(Steps.class).clear(order);
+        assertNextDeliveryRuns();
     }
 
     @Test

@@ -13,6 +13,7 @@ import jakarta.decorator.Delegate;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Event;
 import jakarta.enterprise.event.Observes;
+import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.enterprise.inject.spi.EventMetadata;
 import jakarta.inject.Inject;
 import jakarta.inject.Qualifier;
@@ -55,7 +56,8 @@ class IndirectCallsTest {
 
         @Idempotent(name = "own", key = "#{paid.order}")
         public void book(@Observes Paid paid, EventMetadata event) {
-            assertThat(event.getType()).isEqualTo(Paid.class);
+            assertThat(paid.order().equals("2") || event.getType() == Paid.class)
+                    .isTrue();
             if (runs.next() == 1) {
                 throw new IllegalStateException("The first try fails");
             }
@@ -70,7 +72,13 @@ class IndirectCallsTest {
             bean.receive(new Paid("1"));
             bean.receive(new Paid("1"));
 
-            assertThat(application.bean(Runs.class).next()).isEqualTo(3);
+            // As a framework does that delivers events itself.
+            application
+                    .bean(BeanManager.class)
+                    .resolveObserverMethods(new Paid("2"))
+                    .forEach(observer -> observer.notify(new Paid("2")));
+
+            assertThat(application.bean(Runs.class).next()).isEqualTo(4);
         }
     }
 
@@ -133,9 +141,12 @@ class IndirectCallsTest {
     @Decorator
     @Priority(2000)
     abstract static class OneByOne implements Till<String> {
+        private final Till<String> next;
+
         @Inject
-        @Delegate
-        Till<String> next;
+        OneByOne(@Delegate Till<String> next) {
+            this.next = next;
+        }
 
         @Override
         public void bookAll(List<String> orders) {
@@ -169,14 +180,27 @@ class IndirectCallsTest {
 
     @Decorator
     @Priority(2000)
-    abstract static class OfNumbers implements Till<Integer> {
+    abstract static class OfOtherTexts implements Till<CharSequence> {
         @Inject
         @Delegate
-        Till<Integer> next;
+        Till<CharSequence> next;
 
         @Override
-        public void bookAll(List<Integer> orders) {
+        public void bookAll(List<CharSequence> orders) {
             orders.forEach(next::book);
+        }
+    }
+
+    @Decorator
+    @Priority(2001)
+    abstract static class Passing<T extends CharSequence> implements Till<T> {
+        @Inject
+        @Delegate
+        Till<T> next;
+
+        @Override
+        public int book(T order) {
+            return next.book(order);
         }
     }
 
@@ -189,9 +213,9 @@ class IndirectCallsTest {
     static class CashTill extends GuardedTill {}
 
     @Test
-    void decoratorsOfOtherBeans_deploy() {
+    void decoratorsOfOtherBeans_andGenericOnes_deploy() {
         assertThatNoException().isThrownBy(() -> {
-            Application.start(Refusal.MEMORY, GuardedTill.class, Runs.class, OfNumbers.class)
+            Application.start(Refusal.MEMORY, GuardedTill.class, Runs.class, OfOtherTexts.class, Passing.class)
                     .close();
             Application.start(Refusal.MEMORY, CashTill.class, Runs.class, OneByOne.class)
                     .close();

@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import jakarta.batch.api.Batchlet;
+import jakarta.enterprise.context.Dependent;
 import jakarta.servlet.ServletContext;
 import jakarta.servlet.http.HttpServlet;
 import jakarta.servlet.http.HttpServletRequest;
@@ -74,6 +75,16 @@ class WithoutScopeTest {
         }
     }
 
+    /** A bean, though the deployment of an enterprise archive may not have seen it. */
+    @Dependent
+    public static class Scoped extends Closing {
+        @Override
+        @Idempotent(name = "scoped", key = "#{day}", recovery = Recovery.RETRY)
+        public void close(String day) {
+            // What it does does not matter.
+        }
+    }
+
     /** As a resource without a scope. */
     static class CallingItself {
         void closeToday() {
@@ -89,6 +100,12 @@ class WithoutScopeTest {
         static void open(String day) {
             // What it does does not matter.
         }
+    }
+
+    @Test
+    void superclassOfABean_isNotRefused() {
+        assertThat(problems(List.of(Scoped.class.getName())))
+                .noneMatch(problem -> problem.contains(Closing.class.getName()));
     }
 
     @Test

@@ -65,7 +65,12 @@ public class GuardedObservers implements Extension {
             implements ObserverMethod<T> {
         @Override
         public void notify(EventContext<T> event) {
-            runtime.get().deliver(observer, event);
+            runtime.get().deliver(() -> observer.notify(event));
+        }
+
+        @Override
+        public void notify(T event) {
+            runtime.get().deliver(() -> observer.notify(event));
         }
 
         @Override

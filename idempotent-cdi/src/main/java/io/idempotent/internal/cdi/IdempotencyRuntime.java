@@ -21,8 +21,6 @@ import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.Produces;
 import jakarta.enterprise.inject.spi.BeanContainer;
-import jakarta.enterprise.inject.spi.EventContext;
-import jakarta.enterprise.inject.spi.ObserverMethod;
 import jakarta.enterprise.util.TypeLiteral;
 import jakarta.inject.Inject;
 import jakarta.interceptor.Interceptor;
@@ -97,8 +95,8 @@ public class IdempotencyRuntime {
     }
 
     /** See {@link GuardedObservers}. Public, since Weld's client proxy does what is needed for public methods only. */
-    public <T> void deliver(ObserverMethod<T> observer, EventContext<T> event) {
-        observer.notify(event);
+    public void deliver(Runnable notification) {
+        notification.run();
     }
 
     Callers callers() {

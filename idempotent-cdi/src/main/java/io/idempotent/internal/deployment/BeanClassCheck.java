@@ -37,6 +37,8 @@ public final class BeanClassCheck {
 
     private static final Set<String> ENDPOINTS =
             Set.of("jakarta.websocket.server.ServerEndpoint", "jakarta.websocket.ClientEndpoint");
+    private static final Set<String> SCOPES = Set.of(
+            "jakarta.enterprise.context.NormalScope", "jakarta.inject.Scope", "jakarta.enterprise.inject.Stereotype");
     private static final Pattern MADE_BY_SERVER = Pattern.compile("jakarta\\.(batch\\.api|servlet)\\..*");
 
     private final DeploymentContext context;
@@ -92,6 +94,10 @@ public final class BeanClassCheck {
                         && ClassFile.mentions(
                                 name, Idempotent.class, Thread.currentThread().getContextClassLoader()))
                 .flatMap(name -> load(name).stream())
+                .filter(type -> Collections.disjoint(BeanMethod.annotations(type), SCOPES)
+                        && guardedBeans.stream()
+                                .flatMap(name -> load(name).stream())
+                                .noneMatch(type::isAssignableFrom))
                 .flatMap(type -> withoutScope(type).stream())
                 .toList();
     }

@@ -5,11 +5,14 @@ package io.idempotent.internal.deployment;
 import java.lang.annotation.Annotation;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
+import java.lang.reflect.TypeVariable;
+import java.lang.reflect.WildcardType;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -27,6 +30,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import jakarta.decorator.Decorator;
 import jakarta.decorator.Delegate;
 import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.Default;
@@ -81,9 +85,9 @@ final class UnguardedCalls {
         if (!interceptsOwnCalls && guardedBeans.contains(beanClass.getName())) {
             problems.addAll(ownCalls(beanClass));
         }
-        fields(beanClass)
-                .filter(field -> field.isAnnotationPresent(Delegate.class))
-                .forEach(delegate -> problems.addAll(delegateCalls(beanClass, delegate)));
+        if (beanClass.isAnnotationPresent(Decorator.class)) {
+            delegates(beanClass).forEach((delegate, type) -> problems.addAll(delegateCalls(beanClass, delegate, type)));
+        }
         return problems;
     }
 
@@ -261,23 +265,38 @@ final class UnguardedCalls {
         return DeclaredTypes.superclasses(type).stream().flatMap(each -> DeclaredTypes.fields(each).stream());
     }
 
+    /** The field or parameter, with its type. */
+    private static Map<AnnotatedElement, Type> delegates(Class<?> decorator) {
+        Map<AnnotatedElement, Type> all = new HashMap<>();
+        fields(decorator).forEach(field -> all.put(field, field.getGenericType()));
+        Stream.<Executable>concat(
+                        Arrays.stream(decorator.getDeclaredConstructors()), DeclaredTypes.methods(decorator).stream())
+                .flatMap(executable -> Arrays.stream(executable.getParameters()))
+                .forEach(parameter -> all.put(parameter, parameter.getParameterizedType()));
+        all.keySet().removeIf(element -> !element.isAnnotationPresent(Delegate.class));
+        return all;
+    }
+
     /** By type, type arguments and qualifiers. */
-    private static boolean decorates(Field delegate, Class<?> beanClass) {
+    private static boolean decorates(AnnotatedElement delegate, Type type, Class<?> beanClass) {
         Set<Annotation> wanted = qualifiers(delegate);
         boolean isDefault = wanted.isEmpty() && !delegate.isAnnotationPresent(Any.class);
-        return delegate.getType().isAssignableFrom(beanClass)
-                && hasArguments(beanClass, delegate.getGenericType())
+        Type[] variables = DeclaredTypes.raw(type).getTypeParameters();
+        return DeclaredTypes.raw(type).isAssignableFrom(beanClass)
+                && (!(type instanceof ParameterizedType generic)
+                        || IntStream.range(0, variables.length)
+                                .allMatch(i -> fits(
+                                        generic.getActualTypeArguments()[i],
+                                        DeclaredTypes.resolved(variables[i], beanClass))))
                 && (isDefault
                         ? qualifiers(beanClass).isEmpty()
                         : qualifiers(beanClass).containsAll(wanted));
     }
 
-    private static boolean hasArguments(Class<?> beanClass, Type wanted) {
-        Type[] variables = DeclaredTypes.raw(wanted).getTypeParameters();
-        return !(wanted instanceof ParameterizedType generic)
-                || IntStream.range(0, variables.length)
-                        .allMatch(i -> DeclaredTypes.raw(generic.getActualTypeArguments()[i])
-                                .isAssignableFrom(DeclaredTypes.raw(DeclaredTypes.resolved(variables[i], beanClass))));
+    private static boolean fits(Type wanted, Type argument) {
+        return wanted instanceof TypeVariable || wanted instanceof WildcardType
+                ? DeclaredTypes.raw(wanted).isAssignableFrom(DeclaredTypes.raw(argument))
+                : DeclaredTypes.raw(wanted) == DeclaredTypes.raw(argument);
     }
 
     /** Without those that leave a bean the default one. */
@@ -290,17 +309,19 @@ final class UnguardedCalls {
     }
 
     /** Interceptors run before decorators. A decorator that has another reference of its delegate's type may call that one. */
-    private List<Problem> delegateCalls(Class<?> decorator, Field delegate) {
-        if (fields(decorator).anyMatch(field -> field.getType() == delegate.getType() && !field.equals(delegate))) {
+    private List<Problem> delegateCalls(Class<?> decorator, AnnotatedElement delegate, Type type) {
+        Class<?> raw = DeclaredTypes.raw(type);
+        long references =
+                fields(decorator).filter(field -> field.getType() == raw).count();
+        if (references > 1) {
             return List.of();
         }
-        Set<String> receivers = Set.of(delegate.getType().getName(), decorator.getName());
+        Set<String> receivers = Set.of(raw.getName(), decorator.getName());
         return guardedBeans.stream()
                 .flatMap(name -> BeanClassCheck.guarded(name).stream())
-                .filter(guarded -> decorates(delegate, guarded.beanClass()))
+                .filter(guarded -> decorates(delegate, type, guarded.beanClass()))
                 .flatMap(guarded -> DeclaredTypes.methods(decorator).stream()
-                        .filter(caller -> Modifier.isPublic(caller.getModifiers())
-                                && guarded.declarations().noneMatch(same -> isSame(caller, same)))
+                        .filter(caller -> Modifier.isPublic(caller.getModifiers()) && !isSame(caller, guarded.method()))
                         .filter(caller -> new BeanMethod(caller, decorator)
                                 .calls()
                                 .anyMatch(called -> receivers.contains(called.owner()) && means(called, guarded)))
@@ -313,9 +334,13 @@ final class UnguardedCalls {
                 .toList();
     }
 
-    private static boolean isSame(Method one, Method other) {
-        return one.getName().equals(other.getName())
-                && Arrays.equals(one.getParameterTypes(), other.getParameterTypes());
+    /** A generic decorator has type variables where the bean has classes, and a generic superclass of the bean the reverse. */
+    private static boolean isSame(Method decorating, Method guarded) {
+        Type[] own = decorating.getGenericParameterTypes();
+        Type[] other = guarded.getGenericParameterTypes();
+        return decorating.getName().equals(guarded.getName())
+                && own.length == other.length
+                && IntStream.range(0, own.length).allMatch(i -> fits(own[i], other[i]) || fits(other[i], own[i]));
     }
 
     private static Problem ownCall(Signature caller, Class<?> type, Method method) {

@@ -39,8 +39,8 @@ public final class SqlDatabase {
                     + " and call no guarded method from a BEFORE_COMPLETION observer.";
 
     private static final String ABORTED =
-            "A statement of this transaction has failed, and its SQLException was caught. The database would answer the commit with"
-                    + " a rollback. Let the exception pass, or run that statement in a transaction of its own.";
+            "A statement of this transaction has failed, so the database would answer the commit with a rollback. If its"
+                    + " SQLException was caught, let it pass, or run that statement in a transaction of its own.";
 
     private final DataSource source;
     private final TransactionSynchronizationRegistry registry;
@@ -289,13 +289,15 @@ public final class SqlDatabase {
     void refuseSilentRollback(Session session) throws SQLException {
         if (tellsAborts) {
             BooleanSupplier isAborted = session.isAborted();
-            Runnable check = () -> {
+            if (isAborted.getAsBoolean()) {
+                // Not logged: the business may just have thrown that exception.
+                throw new IllegalStateException(ABORTED);
+            }
+            new JtaTransaction(registry, registry.getTransactionKey()).beforeCommit(() -> {
                 if (isAborted.getAsBoolean()) {
                     throw logged(ABORTED);
                 }
-            };
-            check.run();
-            new JtaTransaction(registry, registry.getTransactionKey()).beforeCommit(check);
+            });
         }
     }
 

@@ -398,6 +398,7 @@ class DoubtsTest extends OnDatabase {
         });
     }
 
+    /** PostgreSQL reads its clock anew for each of the two times. */
     @Test
     void verdict_isKeptWithItsReasonAndItsTime() throws Exception {
         inDoubt();
@@ -406,7 +407,7 @@ class DoubtsTest extends OnDatabase {
 
         assertThat(server().number("SELECT COUNT(*) FROM idempotency_reservation WHERE state = 'S'"
                         + " AND verdict_note = 'happened: booked' AND handled_at >= doubt_at AND doubt_reason = 'F'"
-                        + " AND expires_at - handled_at = " + RETENTION.toMillis()))
+                        + " AND ABS(expires_at - handled_at - " + RETENTION.toMillis() + ") < 10000"))
                 .isOne();
     }
 
