@@ -9,7 +9,6 @@ import jakarta.ws.rs.Path;
 import io.idempotent.Idempotent;
 import io.idempotent.KeyType;
 import io.idempotent.it.scenarios.CheckedFailure;
-import io.idempotent.it.scenarios.ContractApi;
 import io.idempotent.it.scenarios.End;
 import io.idempotent.it.scenarios.Receipt;
 import io.idempotent.it.scenarios.Work;
@@ -17,7 +16,7 @@ import io.idempotent.it.scenarios.Work;
 /** An enterprise bean that implements a contract. CDI knows it by that interface alone. */
 @Path("enterprise-contract")
 @Stateless
-public class EnterpriseContract implements ContractApi {
+public class EnterpriseContract implements EnterpriseApi {
     @Inject
     Work work;
 
