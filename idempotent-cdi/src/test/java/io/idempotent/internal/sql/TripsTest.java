@@ -54,7 +54,9 @@ class TripsTest extends Samples {
                 CountingProxy proxy = CountingProxy.before(fixture.server().url());
                 AgroalDataSource pool = JtaServer.isolatedPool(proxy.url(), 1, TransactionIsolation.UNDEFINED)) {
             JtaServer server = fixture.server();
-            SqlStore store = new SqlStore(fixture.database(pool, SqlFixture.PATIENT));
+            SqlDatabase counted = fixture.database(pool, SqlFixture.PATIENT);
+            counted.findAborts();
+            SqlStore store = new SqlStore(counted);
             Map<String, Integer> found = new TreeMap<>();
             for (int i = 0; i < WARM; i++) {
                 found.putAll(steps(store, server, proxy));
