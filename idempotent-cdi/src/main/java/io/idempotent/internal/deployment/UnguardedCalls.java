@@ -294,7 +294,7 @@ final class UnguardedCalls {
     }
 
     private static boolean fits(Type wanted, Type argument) {
-        return wanted instanceof TypeVariable || wanted instanceof WildcardType
+        return (wanted instanceof TypeVariable || wanted instanceof WildcardType)
                 ? DeclaredTypes.raw(wanted).isAssignableFrom(DeclaredTypes.raw(argument))
                 : DeclaredTypes.raw(wanted) == DeclaredTypes.raw(argument);
     }
