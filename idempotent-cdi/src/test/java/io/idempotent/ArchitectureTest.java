@@ -28,6 +28,7 @@ import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nam
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * The arrows between the packages, each written as what a package may use, and the few habits that a compiler does not
@@ -106,6 +107,16 @@ class ArchitectureTest {
             Map.entry("io.idempotent.internal.deployment.ClassFile.superclass", "one thread reads one class"),
             Map.entry("io.idempotent.internal.deployment.DeploymentChecks.hasRedisBean", "one thread deploys"),
             Map.entry("io.idempotent.internal.deployment.DeploymentChecks.hasHttpModule", "one thread deploys"));
+
+    /** GlassFish takes the first method of that name, in an order that differs from start to start. */
+    @ArchTest
+    static void interceptorMethods_haveNoOverloads(JavaClasses all) {
+        assertThat(all.stream().filter(type -> type.isAnnotatedWith("jakarta.interceptor.Interceptor")))
+                .isNotEmpty()
+                .allSatisfy(type -> assertThat(type.getMethods())
+                        .extracting(method -> method.getName())
+                        .doesNotHaveDuplicates());
+    }
 
     @ArchTest
     static void arrows_only_go_down(JavaClasses all) {

@@ -80,7 +80,7 @@ public class OutsideInterceptor implements Serializable {
         Operation operation =
                 library.operations().of(method, target == null ? method.getDeclaringClass() : target.getClass());
         try {
-            return guard(library, operation, invocation);
+            return call(library, operation, invocation);
         } catch (IdempotencyException refusal) {
             if (operation.isStaged()) {
                 CompletionStage<?> refused = CompletableFuture.failedFuture(refusal);
@@ -90,7 +90,7 @@ public class OutsideInterceptor implements Serializable {
         }
     }
 
-    private @Nullable Object guard(Bootstrap library, Operation operation, InvocationContext invocation)
+    private @Nullable Object call(Bootstrap library, Operation operation, InvocationContext invocation)
             throws Exception {
         Guard guard = library.guard();
         Business business = attempt -> InvocationState.proceed(runtime, invocation, attempt, operation.isStaged());
