@@ -4,7 +4,6 @@ package io.idempotent.internal.call;
 
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -12,6 +11,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 
 import io.idempotent.IdempotencyException;
+import io.idempotent.internal.settings.Problem;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,9 +31,6 @@ final class BusinessRuns {
     /** How messages begin where no connection was made or free: java.net, OkHttp, Redisson. */
     private static final List<String> NOT_SENT =
             List.of("connect", "failed to connect", "unable to acquire connection");
-
-    /** Chains of causes can be circular. */
-    private static final int DEEPEST_CAUSE = 20;
 
     /** Runs that have begun and did not throw. */
     private int open;
@@ -139,9 +136,7 @@ final class BusinessRuns {
 
     /** Whether something may be at work behind a failure. */
     static boolean mayHideWork(@Nullable Throwable failure) {
-        List<Throwable> chain = Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
-                .limit(DEEPEST_CAUSE)
-                .toList();
+        List<Throwable> chain = Problem.causes(failure).toList();
         return chain.stream().anyMatch(BusinessRuns::isCancellation)
                 || (chain.stream().anyMatch(BusinessRuns::isTimeout)
                         && chain.stream().noneMatch(BusinessRuns::isHarmless));

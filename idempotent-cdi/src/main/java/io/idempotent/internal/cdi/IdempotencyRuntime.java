@@ -37,6 +37,7 @@ import io.idempotent.internal.call.Call;
 import io.idempotent.internal.call.Guard;
 import io.idempotent.internal.call.Operation;
 import io.idempotent.internal.deployment.BeanClassCheck;
+import io.idempotent.internal.deployment.DeploymentChecks;
 import io.idempotent.internal.deployment.GuardedClasses;
 import io.idempotent.internal.key.DigestEncoder;
 import io.idempotent.internal.key.KeyTemplate;
@@ -87,7 +88,7 @@ public class IdempotencyRuntime {
 
     /** Quarkus fires the first event while it prepares beans that depend on the settings of the run. */
     private boolean isBuiltEarlier() {
-        return container.orElseThrow().getClass().getName().startsWith("io.quarkus.arc.");
+        return DeploymentChecks.isArc(container.orElseThrow());
     }
 
     Guard guard() {

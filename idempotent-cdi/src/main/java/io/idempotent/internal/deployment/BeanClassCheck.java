@@ -278,17 +278,14 @@ public final class BeanClassCheck {
 
     /** Whether a bean has an {@link IdempotencyContext} and asks it for fences. */
     static boolean readsFences(String beanClass) {
-        List<Class<?>> classes =
-                load(beanClass).map(DeclaredTypes::superclasses).orElse(List.of());
-        boolean hasContext = classes.stream()
-                .flatMap(type -> DeclaredTypes.fields(type).stream())
-                .anyMatch(field -> field.getType() == IdempotencyContext.class);
-        return hasContext
-                && classes.stream()
-                        .flatMap(type -> ClassFile.of(type.getName(), type.getClassLoader()).stream())
-                        .flatMap(file -> file.code().stream())
-                        .flatMap(code -> code.calls().stream())
-                        .anyMatch(called -> called.owner().equals(IdempotencyContext.class.getName())
-                                && called.name().equals("fence"));
+        return load(beanClass).stream()
+                .filter(type ->
+                        UnguardedCalls.fields(type).anyMatch(field -> field.getType() == IdempotencyContext.class))
+                .flatMap(type -> DeclaredTypes.superclasses(type).stream())
+                .flatMap(type -> ClassFile.of(type.getName(), type.getClassLoader()).stream())
+                .flatMap(file -> file.code().stream())
+                .flatMap(code -> code.calls().stream())
+                .anyMatch(called -> called.owner().equals(IdempotencyContext.class.getName())
+                        && called.name().equals("fence"));
     }
 }

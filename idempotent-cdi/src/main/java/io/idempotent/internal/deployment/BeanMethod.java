@@ -306,7 +306,7 @@ public record BeanMethod(Method method, Class<?> beanClass) {
         return value(MANAGEMENT, beanClass).filter("BEAN"::equals).isPresent();
     }
 
-    boolean isEnterpriseBean() {
+    private boolean isEnterpriseBean() {
         return DeclaredTypes.superclasses(beanClass).stream()
                 .flatMap(type -> annotations(type).stream())
                 .anyMatch(EJBS::contains);

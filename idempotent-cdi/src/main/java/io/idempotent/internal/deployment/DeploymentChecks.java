@@ -196,7 +196,8 @@ public class DeploymentChecks implements BuildCompatibleExtension {
         return isArc(components) ? type : (Class<T>) ContainerTransactions.class;
     }
 
-    private static boolean isArc(Object ofTheContainer) {
+    /** Whether an object that the container has made is of ArC, the container of Quarkus. */
+    public static boolean isArc(Object ofTheContainer) {
         return ofTheContainer.getClass().getName().startsWith("io.quarkus.arc.");
     }
 

@@ -261,7 +261,8 @@ final class UnguardedCalls {
         return LAMBDA.matcher(method.name()).replaceFirst("$1");
     }
 
-    private static Stream<Field> fields(Class<?> type) {
+    /** With the inherited ones. */
+    static Stream<Field> fields(Class<?> type) {
         return DeclaredTypes.superclasses(type).stream().flatMap(each -> DeclaredTypes.fields(each).stream());
     }
 

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 
 import io.idempotent.IdempotencyException;
 import io.idempotent.Refusal;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Something that a program or its configuration gets wrong.
@@ -30,11 +31,14 @@ public record Problem(String id, String place, String text) {
                         .collect(Collectors.joining(", ", "(", ")"));
     }
 
-    /** The innermost cause of a failure, which tells most of a problem. Causes can go in a circle. */
+    /** A failure and its causes, the outermost first. Causes can go in a circle, so there is a limit. */
+    public static Stream<Throwable> causes(@Nullable Throwable failure) {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause).limit(DEEPEST_CAUSE);
+    }
+
+    /** The innermost cause of a failure, which tells most of a problem. */
     public static Throwable rootCause(Throwable failure) {
-        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
-                .limit(DEEPEST_CAUSE)
-                .reduce(failure, (outer, inner) -> inner);
+        return causes(failure).reduce(failure, (outer, inner) -> inner);
     }
 
     /** Refuses a call that only now shows what is wrong. */
