@@ -112,20 +112,12 @@ class SilentRollbackTest {
 
     @Test
     void observerThatCatchesAnErrorBeforeTheCommit_failsTheCall_andTheNextDeliveryRuns() throws Exception {
-        application.bean(Steps.class).on(order, audit::failBeforeTheCommit);
-        Throwable told = catchThrowable(() -> desk.book(order, BigDecimal.ONE));
-        application.bean(Steps.class).clear(order);
-        assertNextDeliveryRuns();
-        assertThat(told).hasStackTraceContaining("its SQLException was caught");
+        assertFailsAndTellsWhy(audit::failBeforeTheCommit);
     }
 
     @Test
     void methodThatCatchesAnError_isToldWhy_andTheNextDeliveryRuns() throws Exception {
-        application.bean(Steps.class).on(order, audit::failInSilence);
-        Throwable told = catchThrowable(() -> desk.book(order, BigDecimal.ONE));
-        application.bean(Steps.class).clear(order);
-        assertNextDeliveryRuns();
-        assertThat(told).hasStackTraceContaining("its SQLException was caught");
+        assertFailsAndTellsWhy(audit::failInSilence);
     }
 
     @Test
@@ -149,6 +141,14 @@ class SilentRollbackTest {
         });
         assertThat(desk.book(order, BigDecimal.ONE)).isEqualTo(first);
         assertThat(ledger.rows(order)).isOne();
+    }
+
+    private void assertFailsAndTellsWhy(Steps.Step inTheMethod) throws Exception {
+        application.bean(Steps.class).on(order, inTheMethod);
+        Throwable told = catchThrowable(() -> desk.book(order, BigDecimal.ONE));
+        application.bean(Steps.class).clear(order);
+        assertNextDeliveryRuns();
+        assertThat(told).hasStackTraceContaining("its SQLException was caught");
     }
 
     private void assertNextDeliveryRuns() throws Exception {

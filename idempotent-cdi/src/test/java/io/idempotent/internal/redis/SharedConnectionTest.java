@@ -192,9 +192,12 @@ class SharedConnectionTest {
                 RedisBackend client = RedisBackend.built(Samples.settings(redis.address(), PATIENCE));
                 RedisStore store =
                         new RedisStore(client.client(), Scripts.load("idempotent:"), Duration.ofSeconds(1), opening)) {
-            Eventually.holds(
-                    PATIENCE, () -> store.acquire(Samples.reservation(Samples.hold())) instanceof Acquisition.Acquired);
-            redis.repeatUntilScriptless(PATIENCE, () -> store.acquire(Samples.reservation(Samples.hold())));
+            // One and the same step: one that is unavailable needs no script either.
+            Eventually.holds(PATIENCE, () -> {
+                long scriptsBefore = redis.scriptCalls();
+                return store.acquire(Samples.reservation(Samples.hold())) instanceof Acquisition.Acquired
+                        && redis.scriptCalls() == scriptsBefore;
+            });
             redis.command("CLIENT", "PAUSE", "" + BOUND.toMillis(), "ALL");
             FutureTask<Acquisition> call = new FutureTask<>(() -> store.acquire(Samples.reservation(Samples.hold())));
             Thread caller = new Thread(call);

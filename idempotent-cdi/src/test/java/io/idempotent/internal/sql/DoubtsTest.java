@@ -41,6 +41,7 @@ import io.idempotent.spi.Transition;
 import io.idempotent.spi.Verdict;
 import io.idempotent.testing.LogBook;
 import io.idempotent.testing.OnDatabases;
+import io.idempotent.testing.TestDatabase;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -401,13 +402,14 @@ class DoubtsTest extends OnDatabase {
     /** PostgreSQL reads its clock anew for each of the two times. */
     @Test
     void verdict_isKeptWithItsReasonAndItsTime() throws Exception {
+        long tolerance = database == TestDatabase.POSTGRESQL ? 1000 : 0;
         inDoubt();
         InDoubtRecord turn = turn();
         doubts.settle(turn, ReconciliationDecision.done(Optional.of(Bytes.of(new byte[] {1})), "happened: booked"));
 
         assertThat(server().number("SELECT COUNT(*) FROM idempotency_reservation WHERE state = 'S'"
                         + " AND verdict_note = 'happened: booked' AND handled_at >= doubt_at AND doubt_reason = 'F'"
-                        + " AND ABS(expires_at - handled_at - " + RETENTION.toMillis() + ") < 10000"))
+                        + " AND ABS(expires_at - handled_at - " + RETENTION.toMillis() + ") <= " + tolerance))
                 .isOne();
     }
 
