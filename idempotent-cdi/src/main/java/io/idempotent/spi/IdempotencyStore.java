@@ -60,7 +60,7 @@ public interface IdempotencyStore {
     /**
      * Prolongs leases, each independently of the others.
      *
-     * @param renewals whose leases; any number
+     * @param renewals whose leases; any number, and no two of the same owner
      * @return one answer per renewal, in their order
      */
     List<Renewal.Answer> renew(List<Renewal> renewals);

@@ -51,11 +51,13 @@ final class SqlRenewal {
         try {
             return database.inNew(session -> renew(session, batch));
         } catch (Exception failure) {
-            return oneIsInTheWay(database.fault(failure)) && batch.size() > 1
-                    ? batch.stream()
-                            .flatMap(one -> batch(database, List.of(one)).stream())
-                            .toList()
-                    : Collections.nCopies(batch.size(), Renewal.Answer.UNKNOWN);
+            if (oneIsInTheWay(database.fault(failure)) && batch.size() > 1) {
+                return batch.stream()
+                        .flatMap(one -> batch(database, List.of(one)).stream())
+                        .toList();
+            }
+            DatabaseRefusal.log(System.Logger.Level.DEBUG, "Leases could not be renewed", failure);
+            return Collections.nCopies(batch.size(), Renewal.Answer.UNKNOWN);
         }
     }
 

@@ -13,48 +13,44 @@ import org.redisson.config.Config;
 import org.redisson.config.DelayStrategy;
 import org.redisson.config.EqualJitterDelay;
 
-/** A client that does not get the first answer to any script, and that does not wait long for it. */
+/** A client that does not get the first answer to any script. */
 public final class LossyClient implements AutoCloseable {
-    private static final int TIMEOUT_MILLIS = 250;
+    private static final Duration NO_TIME_OUT = Duration.ofMinutes(4);
 
-    /** Who asks once only must not give up for lack of time before the question is out. */
-    private static final int PATIENT_MILLIS = 1_000;
+    /** Long enough for the question to go out. */
+    private static final Duration TIME_OUT = Duration.ofSeconds(1);
 
-    /** Later and later: on a busy machine many callers that each ask four times a second would leave no time for the answers. */
-    private static final DelayStrategy RETRY_DELAY =
-            new EqualJitterDelay(Duration.ofMillis(20), Duration.ofSeconds(10));
-
+    private static final DelayStrategy RETRY_DELAY = new EqualJitterDelay(Duration.ofMillis(20), Duration.ofSeconds(1));
     private static final int ENDLESS = 1_000;
-    private static final int CONNECTIONS = 400;
 
     private final LossyProxy proxy;
     private final RedissonClient client;
 
-    private LossyClient(RedisProcess redis, int retries, int timeoutMillis) {
-        this.proxy = LossyProxy.before(redis);
-        this.client = Redisson.create(config(proxy.address(), retries, timeoutMillis));
-    }
-
-    /** Sends again until it has an answer. */
-    public static LossyClient thatSendsAgain(RedisProcess redis) {
-        return new LossyClient(redis, ENDLESS, TIMEOUT_MILLIS);
-    }
-
-    /** Never sends again, so that it stays in the dark. */
-    public static LossyClient thatGivesUp(RedisProcess redis) {
-        return new LossyClient(redis, 0, PATIENT_MILLIS);
-    }
-
-    private static Config config(String address, int retries, int timeoutMillis) {
+    private LossyClient(LossyProxy proxy, int retries, Duration timeOut) {
         Config config = new Config().setThreads(2).setNettyThreads(2).setLazyInitialization(true);
         config.useSingleServer()
-                .setAddress(address)
-                .setTimeout(timeoutMillis)
+                .setAddress(proxy.address())
+                .setTimeout(Math.toIntExact(timeOut.toMillis()))
                 .setRetryAttempts(retries)
                 .setRetryDelay(RETRY_DELAY)
-                .setConnectionPoolSize(CONNECTIONS)
                 .setConnectionMinimumIdleSize(2);
-        return config;
+        this.proxy = proxy;
+        this.client = Redisson.create(config);
+    }
+
+    /** Sends again when it is told to, however busy the machine is. */
+    public static LossyClient thatSendsAgain(RedisProcess redis) {
+        return new LossyClient(LossyProxy.askingAgain(redis), ENDLESS, NO_TIME_OUT);
+    }
+
+    /** Hears nothing, and sends again after its time-out. */
+    static LossyClient thatTimesOut(RedisProcess redis) {
+        return new LossyClient(LossyProxy.silent(redis), ENDLESS, TIME_OUT);
+    }
+
+    /** Hears nothing, and never sends again. */
+    static LossyClient thatGivesUp(RedisProcess redis) {
+        return new LossyClient(LossyProxy.silent(redis), 0, TIME_OUT);
     }
 
     public RedissonClient client() {

@@ -199,7 +199,7 @@ class RedisStoreUnavailableTest {
 
     @Test
     void interruptedWhileWaiting_isUnavailableAndKeepsTheFlag() throws IOException {
-        try (LossyClient lossy = LossyClient.thatSendsAgain(redis)) {
+        try (LossyClient lossy = LossyClient.thatTimesOut(redis)) {
             RedisStore slow = new RedisStore(lossy.client(), RedisStoreContract.PREFIX, BOUND);
             Hold wanted = free();
             assertThat(slow.acquire(Samples.reservation(free()))).isInstanceOf(Acquisition.Acquired.class);

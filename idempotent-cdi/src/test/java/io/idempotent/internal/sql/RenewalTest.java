@@ -4,7 +4,6 @@ package io.idempotent.internal.sql;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
@@ -13,6 +12,7 @@ import java.util.concurrent.FutureTask;
 import io.idempotent.internal.sql.Row.Fence;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Hold;
+import io.idempotent.spi.Owner;
 import io.idempotent.spi.Renewal;
 import io.idempotent.testing.OnDatabases;
 import org.junit.jupiter.api.Test;
@@ -55,21 +55,18 @@ class RenewalTest extends OnDatabase {
 
     @Test
     void moreThanABatch_isAnsweredInOrder() {
-        Hold live = acquired(anyDigest());
-        Hold lost = acquired(anyDigest());
-        store.release(lost);
-        List<Renewal> renewals = new ArrayList<>(Collections.nCopies(1500, renewal(live)));
-        renewals.set(700, renewal(lost));
-        renewals.set(1400, renewal(lost));
+        Hold released = acquired(anyDigest());
+        store.release(released);
+        List<Integer> live = List.of(0, 700, 999, 1000, 1400);
+        List<Renewal> renewals = new ArrayList<>();
+        List<Renewal.Answer> expected = new ArrayList<>();
+        for (int place = 0; place < 1500; place++) {
+            Hold lost = new Hold(released.digest(), released.fingerprint(), Owner.fresh(), released.fence());
+            renewals.add(renewal(live.contains(place) ? acquired(anyDigest()) : lost));
+            expected.add(live.contains(place) ? Renewal.Answer.CONFIRMED : Renewal.Answer.LOST);
+        }
 
-        List<Renewal.Answer> answers = store.renew(renewals);
-
-        assertThat(answers).hasSize(1500);
-        assertThat(answers.get(700)).isEqualTo(Renewal.Answer.LOST);
-        assertThat(answers.get(1400)).isEqualTo(Renewal.Answer.LOST);
-        assertThat(answers)
-                .filteredOn(answer -> answer == Renewal.Answer.CONFIRMED)
-                .hasSize(1498);
+        assertThat(store.renew(renewals)).isEqualTo(expected);
     }
 
     @Test

@@ -17,23 +17,32 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Stands before a Redis and keeps back the first answer to each SET and each script until the client sends the very same
- * command again: Redis has run it, the client does not know. An error is passed on, since then nothing was run.
+ * Stands before a Redis and loses the first answer to each SET and each script: Redis has run the command, and the client
+ * does not know. An error is passed on, since then nothing was run.
  */
 public final class LossyProxy extends Proxy {
     private static final long LONGEST_LOSS_SECONDS = 240;
 
+    private static final byte[] TRY_AGAIN = "-TRYAGAIN the answer is lost\r\n".getBytes(StandardCharsets.US_ASCII);
+
     private final int redisPort;
+    private final boolean isSilent;
     private final Map<String, CountDownLatch> resent = new ConcurrentHashMap<>();
     private final AtomicInteger lost = new AtomicInteger();
 
-    private LossyProxy(int redisPort) {
+    private LossyProxy(int redisPort, boolean isSilent) {
         this.redisPort = redisPort;
+        this.isSilent = isSilent;
     }
 
-    /** A proxy that listens. */
-    public static LossyProxy before(RedisProcess redis) {
-        return listening(new LossyProxy(redis.port()));
+    /** Tells the client to try again in place of a lost answer. So no test depends on a time-out of the client. */
+    public static LossyProxy askingAgain(RedisProcess redis) {
+        return listening(new LossyProxy(redis.port(), false));
+    }
+
+    /** Keeps a lost answer back until the client sends the very same command again. */
+    public static LossyProxy silent(RedisProcess redis) {
+        return listening(new LossyProxy(redis.port(), true));
     }
 
     @Override
@@ -46,7 +55,7 @@ public final class LossyProxy extends Proxy {
         return new Connection(client, redis);
     }
 
-    /** How many answers were kept back so far. */
+    /** How many answers were lost so far. */
     public int lost() {
         return lost.get();
     }
@@ -85,8 +94,7 @@ public final class LossyProxy extends Proxy {
             OutputStream out = client.getOutputStream();
             while (true) {
                 byte[] answer = Resp.frame(in);
-                unanswered.remove().answered(answer);
-                out.write(answer);
+                out.write(unanswered.remove().passedOn(answer));
             }
         }
     }
@@ -94,35 +102,39 @@ public final class LossyProxy extends Proxy {
     private Sent sent(String command) {
         int name = command.indexOf("\n", command.indexOf('$')) + 1;
         if (!command.startsWith("EVALSHA", name) && !command.startsWith("SET", name)) {
-            return answer -> {};
+            return answer -> answer;
         }
         CountDownLatch again = new CountDownLatch(1);
         CountDownLatch earlier = resent.putIfAbsent(command, again);
         if (earlier != null) {
             earlier.countDown();
-            return answer -> {};
+            return answer -> answer;
         }
         return answer -> lose(command, answer, again);
     }
 
-    private void lose(String command, byte[] answer, CountDownLatch again) throws IOException {
+    private byte[] lose(String command, byte[] answer, CountDownLatch again) throws IOException {
         if (answer[0] == '-') {
             resent.remove(command, again);
-            return;
+            return answer;
         }
         lost.incrementAndGet();
+        if (!isSilent) {
+            return TRY_AGAIN;
+        }
         try {
             if (!again.await(LONGEST_LOSS_SECONDS, TimeUnit.SECONDS)) {
                 throw new IOException("Never sent again");
             }
+            return answer;
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new IOException(interrupted);
         }
     }
 
-    /** A command on its way; told when its answer came from Redis, before the answer goes on. */
+    /** A command on its way, which decides what the client gets for its answer. */
     private interface Sent {
-        void answered(byte[] answer) throws IOException;
+        byte[] passedOn(byte[] answer) throws IOException;
     }
 }
