@@ -6,14 +6,18 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
+import java.util.function.ToIntBiFunction;
+import java.util.stream.Stream;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.Dependent;
+import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.Produces;
 import jakarta.enterprise.inject.Typed;
 import jakarta.enterprise.inject.spi.CDI;
 import jakarta.enterprise.inject.spi.InterceptionFactory;
 import jakarta.inject.Inject;
+import jakarta.inject.Singleton;
 
 import io.idempotent.Idempotent;
 import io.idempotent.testing.Application;
@@ -353,6 +357,89 @@ class UnguardedCallsTest {
         public int pay(String order) {
             return runs.incrementAndGet();
         }
+    }
+
+    /** Each method calls another one through the reference, and forgets it for the guarded one. */
+    @ApplicationScoped
+    static class BesideItsReference {
+        @Inject
+        BesideItsReference self;
+
+        public int plainly(String order) {
+            return self.fee() + pay(order, 1);
+        }
+
+        public int withArguments(String[] orders, long cents, double rate) {
+            return pay(
+                    cents > 0 ? "order-" + orders[self.fee()] : new StringBuilder().toString(),
+                    (long) (cents * rate) << 1);
+        }
+
+        public int asAnArgument(String order) {
+            return self.pay(order, pay(order, 1));
+        }
+
+        public int byReference(String order) {
+            ToIntBiFunction<String, Long> paying = this::pay;
+            return paying.applyAsInt(order, (long) self.fee());
+        }
+
+        public Callable<Integer> later(String order) {
+            return new Callable<>() {
+                @Override
+                public Integer call() {
+                    return self.fee() + pay(order, 1);
+                }
+            };
+        }
+
+        /** Here {@code this} is no more than a step on the way. */
+        public int rightly(String order) {
+            return self.pay(order + this, fee()) + reference().pay(order, self.fee());
+        }
+
+        BesideItsReference reference() {
+            return self;
+        }
+
+        public int fee() {
+            return 0;
+        }
+
+        @Idempotent(name = "beside", key = "#{order}")
+        public int pay(String order, long cents) {
+            return 1;
+        }
+    }
+
+    @Test
+    void callOnThis_isRefused_alsoBesideAReferenceToTheBean() {
+        assertThat(of(BesideItsReference.class))
+                .containsExactlyInAnyOrderElementsOf(Stream.of(
+                                "plainly", "withArguments", "asAnArgument", "byReference", "BesideItsReference$1#call")
+                        .map(caller -> ownCall("BesideItsReference#pay(String, long)", caller))
+                        .toList());
+    }
+
+    @Singleton
+    static class SingletonThatLooksItselfUp {
+        @Inject
+        Instance<SingletonThatLooksItselfUp> self;
+
+        public int payTwice(String order) {
+            return self.get().pay(order) + self.get().pay(order);
+        }
+
+        @Idempotent(name = "singleton", key = "#{order}")
+        public int pay(String order) {
+            return 1;
+        }
+    }
+
+    @Test
+    void singletonThatLooksItselfUp_isRefused() {
+        assertThat(of(SingletonThatLooksItselfUp.class))
+                .containsExactly(ownCall("SingletonThatLooksItselfUp#pay(String)", "payTwice"));
     }
 
     @ApplicationScoped

@@ -15,6 +15,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * Reads from a compiled class what its methods call and make: reflection tells nothing of the code. The names of chapters 4
@@ -27,6 +28,17 @@ final class ClassFile {
     private static final int INTERFACE_METHOD = 11;
     private static final int METHOD_HANDLE = 15;
     private static final int STATIC_METHOD = 6;
+
+    private static final int LOST = -1;
+
+    /** By opcode: by how many slots an instruction makes the operand stack grow, plus 4. A dot stands for one that is not followed. */
+    private static final String GROWTH = "4555555556655566555565656555556666555566665555343433333232333332"
+            + "2223333222233331010111132555666432323232323232323232444433333332"
+            + "3232454533445534344413311333333222222224...................5444."
+            + "4433..33..";
+
+    /** One type in a descriptor. */
+    private static final Pattern TYPE = Pattern.compile("\\[*(?:L[^;]*;|[BCDFIJSZ])");
 
     private final DataInputStream content;
     private final String[] texts;
@@ -47,6 +59,10 @@ final class ClassFile {
     record Signature(String owner, String name, String descriptor) {
         boolean isConstructor() {
             return name.equals("<init>");
+        }
+
+        private boolean isEnclosing() {
+            return name.startsWith("this$");
         }
 
         boolean hasParameter(String type) {
@@ -72,6 +88,7 @@ final class ClassFile {
      * @param method the method
      * @param isStatic whether it has no {@code this}
      * @param calls the methods that it calls, or makes references to as {@code this::pay}, and the static fields that it reads
+     * @param ownCalls those of its calls whose object is {@code this}, or the one around an inner class, as far as that is evident
      * @param superCalls what it calls of a superclass, as {@code super.pay()}
      * @param made the classes of the objects that it makes
      * @param enclosing the classes whose object it reaches from an inner class, as {@code Desk.this}
@@ -81,17 +98,25 @@ final class ClassFile {
             Signature method,
             boolean isStatic,
             Set<Signature> calls,
+            Set<Signature> ownCalls,
             Set<Signature> superCalls,
             Set<String> made,
             Set<String> enclosing,
             Set<String> others) {
         private Code(Signature method, boolean isStatic) {
-            this(method, isStatic, new HashSet<>(), new HashSet<>(), new HashSet<>(), new HashSet<>(), new HashSet<>());
+            this(
+                    method,
+                    isStatic,
+                    new HashSet<>(),
+                    new HashSet<>(),
+                    new HashSet<>(),
+                    new HashSet<>(),
+                    new HashSet<>(),
+                    new HashSet<>());
         }
 
         private void get(Signature source) {
-            boolean isEnclosing = source.name().startsWith("this$");
-            source.type().ifPresent(isEnclosing ? enclosing::add : others::add);
+            source.type().ifPresent(source.isEnclosing() ? enclosing::add : others::add);
         }
     }
 
@@ -215,6 +240,7 @@ final class ClassFile {
 
     private void read(Code method, ByteBuffer instructions, int position) {
         switch (instructions.get(position) & 0xff) {
+            case 0x2a -> ownCall(method, instructions, position); // aload_0
             case 0xb4 -> method.get(signature(index(instructions, position))); // getfield
             case 0xb2, 0xb6, 0xb8, 0xb9 -> call(method, signature(index(instructions, position)));
             case 0xb7 -> special(method, signature(index(instructions, position)));
@@ -223,6 +249,64 @@ final class ClassFile {
             case 0xc0 -> method.others().add(type(index(instructions, position))); // checkcast
             default -> {}
         }
+    }
+
+    /**
+     * Follows {@code this} from where it is loaded to the instruction that takes it, by counting what lies on it on the operand stack.
+     * One branch is enough, since all branches of an expression leave the same.
+     */
+    private void ownCall(Code method, ByteBuffer instructions, int load) {
+        int above = method.isStatic() ? LOST : 0;
+        for (int position = load + 1; above >= 0; position = next(instructions, position)) {
+            int opcode = instructions.get(position) & 0xff;
+            if (opcode >= 0xb2 && opcode <= 0xba) {
+                above = member(method, opcode, index(instructions, position), above);
+            } else if (opcode == 0xa7 && instructions.getShort(position + 1) < 0) {
+                return; // a loop
+            } else {
+                above = after(opcode, above);
+            }
+        }
+    }
+
+    private static int next(ByteBuffer instructions, int position) {
+        boolean isGoto = (instructions.get(position) & 0xff) == 0xa7;
+        return position + (isGoto ? instructions.getShort(position + 1) : length(instructions, position));
+    }
+
+    /** What lies on {@code this} after an instruction that names a field or a method. */
+    private int member(Code method, int opcode, int index, int above) {
+        Signature member =
+                signature(opcode == 0xba ? "" : type(references[index][0]), references[references[index][1]]);
+        int value = slots(member.descriptor().substring(member.parameters().length()));
+        boolean isPut = opcode == 0xb3 || opcode == 0xb5;
+        boolean hasObject = opcode != 0xb2 && opcode != 0xb3 && opcode != 0xb8 && opcode != 0xba;
+        int left = above - (isPut ? value : slots(member.parameters())) - (hasObject ? 1 : 0);
+        if (left >= 0) {
+            return left + (isPut ? 0 : value);
+        }
+        if (left == -1 && opcode == 0xba) {
+            handles(references[index]).stream()
+                    .filter(handle -> handle[0] != STATIC_METHOD)
+                    .forEach(handle -> method.ownCalls().add(signature(handle[1])));
+        } else if (left == -1 && hasObject && opcode >= 0xb6) {
+            method.ownCalls().add(member);
+        }
+        return opcode == 0xb4 && member.isEnclosing() ? 0 : LOST;
+    }
+
+    private static int slots(String types) {
+        return TYPE.matcher(types)
+                .results()
+                .mapToInt(type -> type.group().matches("[DJ]") ? 2 : 1)
+                .sum();
+    }
+
+    /** The same after any other instruction. One that reorders the top of the stack may move {@code this}. */
+    private static int after(int opcode, int above) {
+        char growth = GROWTH.charAt(opcode);
+        boolean reorders = opcode >= 0x5a && opcode <= 0x5f && above < 4;
+        return growth == '.' || reorders ? LOST : above + growth - '4';
     }
 
     private static int index(ByteBuffer instructions, int position) {
@@ -243,18 +327,22 @@ final class ClassFile {
     /** A lambda, or a reference to a method. One that takes no object along is given one when it is called. */
     private void dynamic(Code method, int[] callSite) {
         Signature taken = signature("", references[callSite[1]]);
-        for (int argument : bootstrapMethods[callSite[0]]) {
-            int[] handle = references[argument];
-            if (handle != null && handle.length == 3 && handle[2] == METHOD_HANDLE) {
-                Signature called = signature(handle[1]);
-                method.calls().add(called);
-                if (called.isConstructor()) {
-                    method.made().add(called.owner());
-                } else if (handle[0] != STATIC_METHOD && !taken.hasParameter(called.owner())) {
-                    method.others().add(called.owner());
-                }
+        for (int[] handle : handles(callSite)) {
+            Signature called = signature(handle[1]);
+            method.calls().add(called);
+            if (called.isConstructor()) {
+                method.made().add(called.owner());
+            } else if (handle[0] != STATIC_METHOD && !taken.hasParameter(called.owner())) {
+                method.others().add(called.owner());
             }
         }
+    }
+
+    private List<int[]> handles(int[] callSite) {
+        return Arrays.stream(bootstrapMethods[callSite[0]])
+                .mapToObj(argument -> references[argument])
+                .filter(constant -> constant != null && constant.length == 3 && constant[2] == METHOD_HANDLE)
+                .toList();
     }
 
     private static int length(ByteBuffer instructions, int position) {

@@ -36,6 +36,7 @@ import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.Default;
 import jakarta.inject.Named;
 import jakarta.inject.Qualifier;
+import jakarta.inject.Singleton;
 
 import io.idempotent.Idempotent;
 import io.idempotent.KeyType;
@@ -208,15 +209,21 @@ final class UnguardedCalls {
         }
     }
 
-    /** Whether the object that is called can only be the bean itself: the caller gets no other one of its type. */
+    /**
+     * Whether the object that is called is the bean itself. It is where the call is made on {@code this}, and where the caller gets no other
+     * reference of its type. A {@code @Singleton} has no client proxy, so each reference to it is the bean itself.
+     */
     private static boolean callsOwn(Code caller, String type, BeanMethod guarded) {
         boolean isOfType = caller.method().owner().equals(type);
         boolean hasOwn = isOfType ? !caller.isStatic() : caller.enclosing().contains(type);
+        boolean hasOther = caller.others().contains(type)
+                || caller.made().contains(type)
+                || caller.method().hasParameter(type);
+        boolean isSingleton = type.equals(guarded.beanClass().getName())
+                && guarded.beanClass().isAnnotationPresent(Singleton.class);
         return hasOwn
-                && !caller.others().contains(type)
-                && !caller.made().contains(type)
-                && !caller.method().hasParameter(type)
-                && caller.calls().stream().anyMatch(called -> called.owner().equals(type) && means(called, guarded));
+                && (hasOther && !isSingleton ? caller.ownCalls() : caller.calls())
+                        .stream().anyMatch(called -> called.owner().equals(type) && means(called, guarded));
     }
 
     /** As {@code super.pay()}, which passes by a method that overrides it. */
