@@ -169,6 +169,9 @@ class ContentionTest {
                 }
             });
             assertThat(application.connections().activeCount()).isZero();
+            // A refused call whose release got no connection either keeps its key until the lease ends.
+            application.execute("UPDATE idempotency_reservation SET lease_until = 0 WHERE state = 'P'");
+            application.execute("DELETE FROM idempotency_lease");
 
             for (int thread : refused) {
                 assertThat(booked(application, thread, run + thread))

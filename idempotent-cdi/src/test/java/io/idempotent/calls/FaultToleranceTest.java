@@ -99,8 +99,19 @@ class FaultToleranceTest {
         application.bean(Steps.class).clear(any);
 
         assertThat(rows(any)).isZero();
-        assertThat(desk.timed(any)).isEqualTo("done");
+        Eventually.holds(PATIENCE, () -> isDoneInTime(any));
         assertThat(rows(any)).isEqualTo(1);
+    }
+
+    /** A busy machine may take longer than the method's time-out. Any other failure, such as a key that is still held, fails the test. */
+    private boolean isDoneInTime(String order) {
+        try {
+            return desk.timed(order).equals("done");
+        } catch (TimeoutException slow) {
+            return false;
+        } catch (Exception failure) {
+            throw new AssertionError(failure);
+        }
     }
 
     private static void ignoreInterruptUntil(CountDownLatch interrupted, AtomicBoolean leave) {

@@ -4,6 +4,7 @@ package io.idempotent.calls;
 
 import java.math.BigDecimal;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -157,7 +158,10 @@ class ReconciledCallsTest {
             channel.answers(false);
             int before = channel.requests();
             failAfterTheCharge();
+            CountDownLatch failed = new CountDownLatch(1);
+            channel.hangsOn(order, failed); // so that the job tells of the doubt after the call does
             assertThatThrownBy(() -> desk.charge(order)).isInstanceOf(IllegalStateException.class);
+            failed.countDown();
 
             assertThatExceptionOfType(InDoubtException.class)
                     .isThrownBy(() -> desk.charge(order))
@@ -387,6 +391,8 @@ class ReconciledCallsTest {
                 answer.countDown();
             }
             Eventually.holds(PATIENCE, () -> answeredWithAReceipt(hanging));
+            // The event follows the commit, and must not reach the next test.
+            Eventually.holds(PATIENCE, () -> Collections.frequency(watch.outcomes(), Outcome.FOUND_DONE) == 2);
         }
 
         private boolean answeredWithAReceipt(String paid) {
