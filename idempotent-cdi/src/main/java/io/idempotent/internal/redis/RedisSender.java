@@ -17,6 +17,7 @@ import io.netty.util.concurrent.FastThreadLocal;
 import io.netty.util.concurrent.FastThreadLocalThread;
 import org.jspecify.annotations.Nullable;
 import org.redisson.RedissonKeys;
+import org.redisson.RedissonObject;
 import org.redisson.api.RScript;
 import org.redisson.api.RedissonClient;
 import org.redisson.client.RedisClient;
@@ -52,9 +53,11 @@ final class RedisSender implements AutoCloseable {
     /** None where names are mapped, or where this is another Redisson than this was written for. */
     private static @Nullable ConnectionManager nodes(RedissonClient client) {
         try {
-            ConnectionManager nodes = ((RedissonKeys) client.getKeys()).getConnectionManager();
             String name = "idempotent";
-            return nodes.getServiceManager().getNameMapper().map(name).equals(name) ? nodes : null;
+            // Not by the mapper itself, which Redisson 3 and 4 keep in different places.
+            boolean isMapped =
+                    !((RedissonObject) client.getBucket(name)).getRawName().equals(name);
+            return isMapped ? null : ((RedissonKeys) client.getKeys()).getConnectionManager();
         } catch (LinkageError | RuntimeException other) {
             debug("Callers share no connection to Redis", other);
             return null;

@@ -3,6 +3,7 @@
 package io.idempotent.internal.redis;
 
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,6 +23,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.redisson.Redisson;
+import org.redisson.config.BaseConfig;
+import org.redisson.config.Config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -153,6 +157,32 @@ class RedisBackendTest {
                 assertThat(two.store().acquire(Samples.reservation(other))).isInstanceOf(Acquisition.Acquired.class);
             });
         }
+    }
+
+    /** The shared connection knows no mapper, and would look for records under other names than the scripts do. */
+    @Test
+    void clientThatMapsNames_keepsAllRecordsUnderMappedNames() throws Exception {
+        try (RedisProcess redis = RedisProcess.started()) {
+            Config config = RedisBackend.config(Samples.settings(redis.address(), BOUND));
+            mapNames(config, "mapped:");
+            try (RedisBackend mapping = new RedisBackend(Redisson.create(config), true, "idem:", BOUND)) {
+                for (int i = 0; i < 200; i++) {
+                    assertThat(mapping.store().acquire(Samples.reservation(free())))
+                            .isInstanceOf(Acquisition.Acquired.class);
+                }
+                assertThat(redis.keys("*")).hasSize(200).allMatch(name -> name.startsWith("mapped:idem:"));
+            }
+        }
+    }
+
+    /** By reflection: the mapper has another package in each line of Redisson. */
+    private static void mapNames(Config config, String prefix) throws ReflectiveOperationException {
+        Class<?> type = BaseConfig.class.getMethod("getNameMapper").getReturnType();
+        Object mapper = Proxy.newProxyInstance(
+                type.getClassLoader(),
+                new Class<?>[] {type},
+                (proxy, method, names) -> method.getName().equals("map") ? prefix + names[0] : names[0]);
+        BaseConfig.class.getMethod("setNameMapper", type).invoke(config.useSingleServer(), mapper);
     }
 
     @ParameterizedTest
