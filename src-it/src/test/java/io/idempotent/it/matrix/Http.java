@@ -12,9 +12,13 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Flow;
+import java.util.concurrent.TimeUnit;
 import java.util.zip.GZIPInputStream;
 
 import io.idempotent.it.Patience;
@@ -42,6 +46,17 @@ final class Http {
 
     HttpResponse<byte[]> keyed(String path, String key, String body) {
         return send(keyedRequest(path, key, body));
+    }
+
+    /** A form whose body follows its headers after a pause. */
+    HttpResponse<byte[]> form(String path, String key, String fields, Duration pause) {
+        byte[] body = fields.getBytes(StandardCharsets.US_ASCII);
+        Executor later = CompletableFuture.delayedExecutor(pause.toMillis(), TimeUnit.MILLISECONDS);
+        Flow.Publisher<ByteBuffer> late =
+                reader -> later.execute(() -> BodyPublishers.ofByteArray(body).subscribe(reader));
+        return send(keyedRequest(path, key, "")
+                .setHeader("Content-Type", "application/x-www-form-urlencoded")
+                .POST(BodyPublishers.fromPublisher(late, body.length)));
     }
 
     /** Without login. */

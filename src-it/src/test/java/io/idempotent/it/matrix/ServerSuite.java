@@ -198,6 +198,22 @@ abstract class ServerSuite implements Reported {
 
     @Test
     @Order(3)
+    @DisplayName("form whose body comes late")
+    void lateForm() {
+        Duration late = Duration.ofMillis(300);
+        for (String path : List.of("request/form", "request/form-bean")) {
+            String key = fresh();
+            HttpResponse<byte[]> first = http().form(path, key, "effect=" + key, late);
+
+            assertEffects(key, 1);
+            assertSameAnswer(first, http().form(path, key, "effect=" + key, Duration.ZERO), 200);
+            assertProblem(http().form(path, key, "effect=other", late), 422, "key-reused");
+            assertEffects(key, 1);
+        }
+    }
+
+    @Test
+    @Order(3)
     @DisplayName("business rollback, then retry")
     void rollbackThenRetry() {
         String key = fresh();

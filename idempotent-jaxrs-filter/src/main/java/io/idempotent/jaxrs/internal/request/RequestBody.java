@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.SequenceInputStream;
 import java.lang.annotation.Annotation;
+import java.lang.reflect.AnnotatedElement;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import jakarta.annotation.Priority;
 import jakarta.enterprise.context.ContextNotActiveException;
@@ -140,14 +142,39 @@ public final class RequestBody {
             return SpooledBody.read(request.getEntityStream(), limit);
         }
         Optional<Servlet> servlet = Servlet.present();
-        if (!takesBody(resource, Set.of())) {
+        // Where the body comes later than the headers, Jersey has read its first byte, and the container finds only the
+        // rest.
+        boolean isJersey = request.getClass().getName().startsWith("org.glassfish.jersey.");
+        boolean containerReads = !takesBody(resource, isJersey ? formArguments(resource) : Set.of());
+        if (containerReads) {
             servlet.ifPresent(Servlet::readForm);
         }
         Optional<SpooledBody> body = SpooledBody.read(request.getEntityStream(), limit);
-        boolean isReadBefore = body.filter(SpooledBody::isEmpty).isPresent();
-        return servlet.filter(known -> isReadBefore)
-                .map(known -> SpooledBody.of(known.form(request)))
-                .or(() -> body);
+        int leftByContainer = isJersey && containerReads ? 1 : 0;
+        if (servlet.isPresent() && body.isPresent() && body.get().hasAtMost(leftByContainer)) {
+            return Optional.of(body.get().followedBy(servlet.get().form(request)));
+        }
+        return body;
+    }
+
+    /** The annotations of the arguments that take fields of a form. Jersey reads those from the body, not from the servlet's parameters. */
+    private static Set<Class<?>> formArguments(Resource resource) {
+        boolean hasFormInBean = resource.declarations()
+                .flatMap(declared -> Arrays.stream(declared.getParameters()))
+                .filter(parameter -> parameter.isAnnotationPresent(BeanParam.class))
+                .flatMap(parameter -> Resource.hierarchy(parameter.getType()))
+                .flatMap(RequestBody::injectionPoints)
+                .anyMatch(point ->
+                        point.isAnnotationPresent(FormParam.class) || point.isAnnotationPresent(BeanParam.class));
+        return hasFormInBean ? Set.of(FormParam.class, BeanParam.class) : Set.of(FormParam.class);
+    }
+
+    private static Stream<AnnotatedElement> injectionPoints(Class<?> type) {
+        return Stream.concat(
+                Stream.<AnnotatedElement[]>of(type.getDeclaredFields(), type.getDeclaredMethods())
+                        .flatMap(Arrays::stream),
+                Arrays.stream(type.getDeclaredConstructors())
+                        .flatMap(constructor -> Arrays.stream(constructor.getParameters())));
     }
 
     /**

@@ -18,6 +18,8 @@ import java.util.concurrent.atomic.AtomicLong;
 
 import jakarta.ws.rs.container.ContainerRequestContext;
 
+import io.idempotent.spi.Bytes;
+
 /**
  * A request's body, read whole and given again: a short one in memory, a longer one in a temporary file that nothing else
  * sees and that is gone with the request: closed with its answer, or with the request scope. Where a runtime ends
@@ -64,8 +66,7 @@ public final class SpooledBody implements AutoCloseable {
         return beginning.length <= IN_MEMORY ? Optional.of(of(beginning)) : onDisk(beginning, body, limit);
     }
 
-    /** A body that is known already. */
-    static SpooledBody of(byte[] content) {
+    private static SpooledBody of(byte[] content) {
         return new SpooledBody(content, Optional.empty());
     }
 
@@ -170,8 +171,13 @@ public final class SpooledBody implements AutoCloseable {
         }
     }
 
-    boolean isEmpty() {
-        return file.isEmpty() && beginning.length == 0;
+    boolean hasAtMost(int bytes) {
+        return file.isEmpty() && beginning.length <= bytes;
+    }
+
+    /** Of a body that is in memory. */
+    SpooledBody followedBy(byte[] rest) {
+        return of(Bytes.joined(beginning, rest).toArray());
     }
 
     @Override

@@ -8,7 +8,9 @@ import java.nio.charset.StandardCharsets;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
+import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.FormParam;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
@@ -79,6 +81,46 @@ public class RequestResource {
     @Idempotent(name = "token", type = KeyType.TOKEN)
     public Receipt token(String body) throws CheckedFailure {
         return work.perform(body, "1", End.NORMAL);
+    }
+
+    /**
+     * Books what a form says.
+     *
+     * @param effect the name of the effect
+     * @return the receipt
+     * @throws CheckedFailure never
+     */
+    @POST
+    @Path("form")
+    @Consumes("application/x-www-form-urlencoded")
+    @Produces("application/json")
+    @Transactional
+    @Idempotent(name = "form", type = KeyType.HEADER)
+    public Receipt form(@FormParam("effect") String effect) throws CheckedFailure {
+        return work.perform(effect, "1", End.NORMAL);
+    }
+
+    /** The same form as a bean. */
+    public static class Fields {
+        @FormParam("effect")
+        public String effect;
+    }
+
+    /**
+     * Books what a form says that comes as a bean.
+     *
+     * @param fields the form
+     * @return the receipt
+     * @throws CheckedFailure never
+     */
+    @POST
+    @Path("form-bean")
+    @Consumes("application/x-www-form-urlencoded")
+    @Produces("application/json")
+    @Transactional
+    @Idempotent(name = "form-bean", type = KeyType.HEADER)
+    public Receipt formBean(@BeanParam Fields fields) throws CheckedFailure {
+        return work.perform(fields.effect, "1", End.NORMAL);
     }
 
     /**
