@@ -147,7 +147,8 @@ public @interface Idempotent {
      * again to duplicates as the listed type, which needs a public constructor with the message as its only parameter, or
      * none where the message is always the same. Where that constructor leaves out what the first exception had, as an error
      * code, duplicates are refused. Subclasses of a listed type count as that type. An exception that a time-out or a cancellation
-     * has caused is no result: the effect may still happen.
+     * has caused is no result: the effect may still happen. A call that joins a transaction, as that of an enterprise bean does by
+     * default, or that is {@link Durability#CLAIMED}, keeps a rejection only if that transaction commits.
      *
      * @return the exception types; none by default
      */

@@ -12,6 +12,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
+import jakarta.enterprise.inject.Any;
+import jakarta.enterprise.inject.spi.Bean;
 import jakarta.enterprise.inject.spi.DeploymentException;
 
 import io.idempotent.DocumentNumbers;
@@ -110,6 +112,9 @@ record Bootstrap(
         List<Problem> problems = new ArrayList<>(settings.problems());
         problems.addAll(InterceptorOrder.problems(server.container()));
         problems.addAll(unseenBeans(server));
+        problems.addAll(
+                BeanClassCheck.withoutLibrary(server.container().getBeans(Object.class, Any.Literal.INSTANCE).stream()
+                        .map(Bean::getBeanClass)));
         Stores stores = new Stores(server, settings, problems, resources);
         if (server.bean(ResultCodec.class).isEmpty()) {
             DefinitionCheck.withoutJson().ifPresent(problems::add);

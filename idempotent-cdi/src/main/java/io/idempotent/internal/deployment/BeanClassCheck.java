@@ -63,6 +63,35 @@ public final class BeanClassCheck {
         return problems;
     }
 
+    /**
+     * The JVM drops an annotation whose type the loader of a class cannot find, as in an EJB jar beside the WAR that has the library.
+     * This is checked at the start, since GlassFish runs no extension of such a WAR.
+     */
+    public static List<Problem> withoutLibrary(Stream<Class<?>> beanClasses) {
+        return beanClasses
+                .distinct()
+                .filter(BeanClassCheck::losesAnnotation)
+                .map(type -> new Problem(
+                        "209",
+                        type.getName(),
+                        "its module does not see the library, so that its @Idempotent methods would run unguarded; move the library's jars from"
+                                + " WEB-INF/lib to the lib directory of the enterprise archive"))
+                .toList();
+    }
+
+    private static boolean losesAnnotation(Class<?> type) {
+        ClassLoader loader = type.getClassLoader();
+        if (loader == null || loader == Idempotent.class.getClassLoader()) {
+            return false;
+        }
+        try {
+            Class.forName(Idempotent.class.getName(), false, loader);
+            return false;
+        } catch (ClassNotFoundException unseen) {
+            return ClassFile.mentions(type.getName(), Idempotent.class, loader);
+        }
+    }
+
     /** An annotation on a class whose key comes with a request means the methods that serve requests: here there is none. */
     private static List<Problem> withoutRequests(String className) {
         List<BeanMethod> guarded = guarded(className);

@@ -16,9 +16,10 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
 
-/** An enterprise archive with the library in its lib directory, for all modules, and with one web module. */
+/** Enterprise archives for WildFly, with one web module. */
 final class Ear {
     private static final String LIBRARIES = "WEB-INF/lib/";
+    private static final String CLASSES = "WEB-INF/classes/";
     private static final String SETTINGS = """
             idempotent.datasource=java:jboss/datasources/ExampleDS
             idempotent.http.allow-anonymous=true
@@ -27,22 +28,40 @@ final class Ear {
     private Ear() {}
 
     /**
-     * Writes one for WildFly.
+     * One with the library in its lib directory, for all modules.
      *
      * @param name of the archive and its web module
      * @param classes of the web module
      */
     static Path write(String name, Class<?>... classes) {
-        Map<String, byte[]> module = new LinkedHashMap<>();
+        Map<String, byte[]> archive = libraries("lib/");
+        archive.put("lib/settings.jar", zip(settings("")));
+        archive.put(name + ".war", zip(classes(CLASSES, classes)));
+        return write(name, archive);
+    }
+
+    /** One whose web module alone has the library, and whose EJB jar has a guarded bean. */
+    static Path writeWithoutLib(String name, Class<?> enterpriseBean, Class<?>... classes) {
+        Map<String, byte[]> module = libraries(LIBRARIES);
+        module.putAll(settings(CLASSES));
+        module.putAll(classes(CLASSES, classes));
+        return write(name, Map.of(name + ".war", zip(module), "beans.jar", zip(classes("", enterpriseBean))));
+    }
+
+    private static Map<String, byte[]> settings(String directory) {
+        return Map.of(directory + "META-INF/microprofile-config.properties", SETTINGS.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static Map<String, byte[]> classes(String directory, Class<?>... classes) {
+        Map<String, byte[]> files = new LinkedHashMap<>();
         for (Class<?> type : classes) {
             String file = type.getName().replace('.', '/') + ".class";
-            module.put("WEB-INF/classes/" + file, read(type, '/' + file));
+            files.put(directory + file, read(type, '/' + file));
         }
-        Map<String, byte[]> archive = new LinkedHashMap<>(libraries());
-        archive.put(
-                "lib/settings.jar",
-                zip(Map.of("META-INF/microprofile-config.properties", SETTINGS.getBytes(StandardCharsets.UTF_8))));
-        archive.put(name + ".war", zip(module));
+        return files;
+    }
+
+    private static Path write(String name, Map<String, byte[]> archive) {
         try {
             Path ears = Files.createDirectories(Installed.directory("wars"));
             return Files.write(ears.resolve(name + ".ear"), zip(archive));
@@ -52,13 +71,14 @@ final class Ear {
     }
 
     /** Those of the sample, the library among them. */
-    private static Map<String, byte[]> libraries() {
+    private static Map<String, byte[]> libraries(String directory) {
         Map<String, byte[]> libraries = new LinkedHashMap<>();
         try (ZipFile sample = new ZipFile(Installed.file("sample-war.war").toFile())) {
             for (ZipEntry entry : sample.stream().<ZipEntry>map(each -> each).toList()) {
                 if (entry.getName().startsWith(LIBRARIES) && !entry.isDirectory()) {
                     try (InputStream content = sample.getInputStream(entry)) {
-                        libraries.put("lib/" + entry.getName().substring(LIBRARIES.length()), content.readAllBytes());
+                        libraries.put(
+                                directory + entry.getName().substring(LIBRARIES.length()), content.readAllBytes());
                     }
                 }
             }

@@ -10,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 
 import io.idempotent.it.Patience;
 import io.idempotent.it.matrix.module.OrderDesk;
+import io.idempotent.it.matrix.module.Payments;
 import io.idempotent.it.matrix.module.Tenants;
 import io.idempotent.spi.TenantResolver;
 import org.junit.jupiter.api.DisplayName;
@@ -123,9 +124,22 @@ class WildFlyIT extends RedeploySuite {
         assertSameAnswer(http.keyed("orders", key, key), http.keyed("orders", key, key), 200);
         server().undeploy(shared);
 
-        Path unseen = Ear.write("unseen", OrderDesk.class, OrderDesk.Module.class, Tenants.class);
-        Path dropped = Files.copy(unseen, server().drop().resolve("unseen.ear"));
-        String refusal = "IDEMPOTENT-208 " + TenantResolver.class.getName();
+        assertRefused(
+                Ear.write("unseen", OrderDesk.class, OrderDesk.Module.class, Tenants.class),
+                "IDEMPOTENT-208 " + TenantResolver.class.getName());
+    }
+
+    @Test
+    @Order(9)
+    @DisplayName("EJB jar without the library refused")
+    void ejbJarWithoutTheLibrary() throws Exception {
+        assertRefused(
+                Ear.writeWithoutLib("blind", Payments.class, OrderDesk.class, OrderDesk.Module.class),
+                "IDEMPOTENT-209 " + Payments.class.getName());
+    }
+
+    private void assertRefused(Path archive, String refusal) throws Exception {
+        Path dropped = Files.copy(archive, server().drop().resolve(archive.getFileName()));
         assertThat(Patience.of(LIMIT).until(() -> server().log().contains(refusal)))
                 .as("the server's log has " + refusal)
                 .isTrue();

@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.it.matrix.module;
+
+import jakarta.ejb.Stateless;
+
+import io.idempotent.Idempotent;
+
+/** The guarded bean of an EJB jar. */
+@Stateless
+public class Payments {
+    /**
+     * Pays.
+     *
+     * @param order which one
+     * @return the same
+     */
+    @Idempotent(key = "#{order}")
+    public String pay(String order) {
+        return order;
+    }
+}
