@@ -103,7 +103,7 @@ public class RequestResource {
     /** The same form as a bean. */
     public static class Fields {
         @FormParam("effect")
-        public String effect;
+        public String effect = "";
     }
 
     /**
