@@ -42,7 +42,7 @@ public final class Background implements AutoCloseable {
     private final List<Future<?>> rounds = new ArrayList<>();
 
     private Background(ServerLookup server) {
-        DaemonThreads threads = new DaemonThreads("background");
+        DaemonThreads threads = DaemonThreads.of(server, "background");
         clock = new ScheduledThreadPoolExecutor(1, threads);
         owned.add(clock);
         Executor managed = server.jndi(ExecutorService.class, MANAGED).orElse(null);
