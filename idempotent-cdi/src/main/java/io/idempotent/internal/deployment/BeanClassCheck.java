@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -69,6 +70,7 @@ public final class BeanClassCheck {
      */
     public static List<Problem> withoutLibrary(Stream<Class<?>> beanClasses) {
         return beanClasses
+                .filter(Objects::nonNull) // the beans of some extensions name no class
                 .distinct()
                 .filter(BeanClassCheck::losesAnnotation)
                 .map(type -> new Problem(

@@ -298,7 +298,7 @@ final class ClassFile {
     private static int slots(String types) {
         return TYPE.matcher(types)
                 .results()
-                .mapToInt(type -> type.group().matches("[DJ]") ? 2 : 1)
+                .mapToInt(type -> "DJ".contains(type.group()) ? 2 : 1)
                 .sum();
     }
 

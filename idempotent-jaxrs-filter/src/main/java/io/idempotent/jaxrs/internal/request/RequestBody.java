@@ -142,8 +142,7 @@ public final class RequestBody {
             return SpooledBody.read(request.getEntityStream(), limit);
         }
         Optional<Servlet> servlet = Servlet.present();
-        // Where the body comes later than the headers, Jersey has read its first byte, and the container finds only the
-        // rest.
+        // Jersey has read the first byte of a body that came late. The container then finds only the rest.
         boolean isJersey = request.getClass().getName().startsWith("org.glassfish.jersey.");
         boolean containerReads = !takesBody(resource, isJersey ? formArguments(resource) : Set.of());
         if (containerReads) {
