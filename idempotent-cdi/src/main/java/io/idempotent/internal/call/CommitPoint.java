@@ -12,10 +12,8 @@ import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 
 import io.idempotent.IdempotencyException;
-import io.idempotent.Recovery;
 import io.idempotent.Refusal;
 import io.idempotent.StoreUnavailableException;
-import io.idempotent.TransactionBoundary;
 import io.idempotent.TransactionLostException;
 import io.idempotent.internal.call.AttemptCompletion.Step;
 import io.idempotent.spi.Completion;
@@ -46,7 +44,6 @@ final class CommitPoint {
             return aroundClaimed(attempt, transaction, business);
         }
         if (transaction.isEmpty()) {
-            requireNoneNeeded(attempt);
             attempt.runsInNone();
             return around(attempt, () -> leftOpen(attempt), business);
         }
@@ -60,23 +57,6 @@ final class CommitPoint {
             if (transactions.get().isEmpty()) {
                 attempt.leftWithoutTransaction();
             }
-        }
-    }
-
-    /** Deployment reads annotations. A descriptor such as {@code ejb-jar.xml} can take away the transaction that they promise. */
-    private static void requireNoneNeeded(Attempt attempt) {
-        Operation operation = attempt.call().operation();
-        boolean isPromised = operation.transaction() == TransactionBoundary.REQUIRED
-                || operation.transaction() == TransactionBoundary.REQUIRES_NEW;
-        if (isPromised
-                && attempt.store().completesInTransaction()
-                && operation.definition().recovery() == Recovery.UNSPECIFIED) {
-            throw new IdempotencyException(
-                    Refusal.INVALID_OPERATION,
-                    operation.name(),
-                    "its annotations promise a transaction, but it runs in none, so that a retry after a failure could repeat its effect."
-                            + " Say by an annotation what a descriptor such as ejb-jar.xml says, and name a recovery.",
-                    null);
         }
     }
 

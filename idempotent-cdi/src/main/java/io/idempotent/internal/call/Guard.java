@@ -18,6 +18,7 @@ import io.idempotent.Durability;
 import io.idempotent.IdempotencyEvent.Outcome;
 import io.idempotent.IdempotencyException;
 import io.idempotent.OperationInProgressException;
+import io.idempotent.Recovery;
 import io.idempotent.TransactionLostException;
 import io.idempotent.WhenInProgress;
 import io.idempotent.internal.call.Gate.Decision;
@@ -288,6 +289,13 @@ public final class Guard {
     }
 
     // Inside of the transaction, if there is one.
+
+    /** Whether a durable operation relies on a transaction, since it names no recovery, and the calling thread is in none. */
+    public boolean missesTransaction(Operation operation) {
+        return operation.definition().recovery() == Recovery.UNSPECIFIED
+                && operation.store().completesInTransaction()
+                && transactions.get().isEmpty();
+    }
 
     /** Runs the business and takes the commit point. */
     public @Nullable Object inside(Attempt attempt, Callable<? extends @Nullable Object> business) throws Exception {

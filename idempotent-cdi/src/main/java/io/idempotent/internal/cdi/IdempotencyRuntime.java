@@ -132,6 +132,13 @@ public class IdempotencyRuntime {
                         .anyMatch(bean -> bean.getBeanClass() == type);
     }
 
+    /** Whether the calling thread runs in an application server, which tells the name of its application. */
+    boolean isInServer() {
+        return new CdiLookup(beans.orElseThrow(), container.orElseThrow())
+                .jndi(Object.class, "java:app/AppName")
+                .isPresent();
+    }
+
     /** Their names, as deployment has seen them. */
     List<String> guardedClasses() {
         return beans.orElseThrow().select(GuardedClasses.class).stream()

@@ -223,9 +223,25 @@ public class OutsideInterceptor implements Serializable {
         }
 
         private @Nullable Object commitPoint(InvocationContext invocation) throws Exception {
+            attempt.ifPresent(begun -> requireTransaction(begun.call().operation()));
             return attempt.isPresent()
                     ? runtime.guard().commitPoint(attempt.get(), invocation::proceed)
                     : invocation.proceed();
+        }
+
+        /**
+         * The annotations of an enterprise bean promise a transaction. A descriptor can take it away, and Jersey can make the bean as
+         * a plain object. A test that runs the class outside of a server is left alone.
+         */
+        private void requireTransaction(Operation operation) {
+            if (runtime.guard().missesTransaction(operation) && runtime.isInServer()) {
+                throw new IdempotencyException(
+                        Refusal.INVALID_OPERATION,
+                        operation.name(),
+                        "its annotations promise a transaction, but it runs in none, so that a retry after a failure could repeat its effect."
+                                + " Give a resource that implements an interface @LocalBean, look at ejb-jar.xml, or name a recovery.",
+                        null);
+            }
         }
 
         /** Around the method itself. */

@@ -59,19 +59,6 @@ class CommitPointTest {
     }
 
     @Test
-    void promisedTransactionThatIsNotThere_refusesTheCall_unlessARecoveryIsNamed() throws Exception {
-        assertThatThrownBy(() -> application.withoutItsTransaction(call, () -> {
-                    throw new AssertionError("The business ran");
-                }))
-                .hasFieldOrPropertyWithValue("refusal", Refusal.INVALID_OPERATION)
-                .hasMessageContaining("ejb-jar.xml");
-        assertThat(store.releases).hasSize(1);
-
-        assertThat(application.withoutItsTransaction(application.reconciling().call(2), () -> "done"))
-                .isEqualTo("done");
-    }
-
-    @Test
     void failureThatCommits_isRecorded_withItsTypeForPeople() {
         Exception failure = new Exception("secret");
         assertThatThrownBy(() -> run(() -> {

@@ -126,11 +126,6 @@ final class StagedApplication {
                 attempt -> inOwnTransaction(() -> inside(attempt, business)));
     }
 
-    /** A method whose annotations promise a transaction that the container does not begin. */
-    Object withoutItsTransaction(Call call, Callable<?> business) throws Exception {
-        return plain(with(call, TransactionBoundary.REQUIRED), business);
-    }
-
     private static Call with(Call call, TransactionBoundary transaction) {
         Operation operation = call.operation();
         return new Call(

@@ -162,6 +162,11 @@ class EnterpriseIT {
     }
 
     @Test
+    void transactionThatADescriptorTookAway_refusesTheCall_unlessARecoveryIsNamed() {
+        assertThat(post("purchases/" + UUID.randomUUID() + "/described")).isEqualTo("INVALID_OPERATION, then booked");
+    }
+
+    @Test
     void callFromAnObserverOfTheCommit_rollsBackWithIt() {
         String key = UUID.randomUUID().toString();
 

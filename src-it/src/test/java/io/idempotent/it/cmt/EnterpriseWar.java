@@ -32,6 +32,17 @@ final class EnterpriseWar {
             </persistence>
             """;
 
+    private static final String DESCRIPTOR = """
+            <ejb-jar xmlns="https://jakarta.ee/xml/ns/jakartaee" version="4.0">
+              <assembly-descriptor>
+                <container-transaction>
+                  <method><ejb-name>DescribedDesk</ejb-name><method-name>*</method-name></method>
+                  <trans-attribute>NotSupported</trans-attribute>
+                </container-transaction>
+              </assembly-descriptor>
+            </ejb-jar>
+            """;
+
     private EnterpriseWar() {}
 
     static Path write(Path sample, Path documented, Path war) {
@@ -40,6 +51,7 @@ final class EnterpriseWar {
             entry(out, "WEB-INF/beans.xml", "".getBytes(StandardCharsets.UTF_8));
             entry(out, CLASSES + "META-INF/microprofile-config.properties", SETTINGS.getBytes(StandardCharsets.UTF_8));
             entry(out, CLASSES + "META-INF/persistence.xml", PERSISTENCE.getBytes(StandardCharsets.UTF_8));
+            entry(out, "WEB-INF/ejb-jar.xml", DESCRIPTOR.getBytes(StandardCharsets.UTF_8));
             for (ZipEntry library : libraries(from)) {
                 entry(out, library.getName(), content(from, library));
             }

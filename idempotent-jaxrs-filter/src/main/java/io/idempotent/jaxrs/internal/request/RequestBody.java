@@ -91,7 +91,7 @@ public final class RequestBody {
         }
 
         private Optional<SpooledBody> read(ContainerRequestContext request) throws IOException {
-            Optional<Servlet> servlet = Servlet.present();
+            Optional<Servlet> servlet = servlet();
             if (servlet.isPresent() && !takesBody(resource, Set.of(FormParam.class, BeanParam.class))) {
                 Optional<InputStream> parts = servlet.get().parts(request.getMediaType());
                 if (parts.isPresent()) {
@@ -108,6 +108,11 @@ public final class RequestBody {
                 kept.map(SpooledBody.class::cast).ifPresent(SpooledBody::close);
             }
         }
+    }
+
+    /** Without servlets, as on Quarkus and Helidon, the class {@link Servlet} cannot even be loaded. */
+    private static Optional<Servlet> servlet() {
+        return HAS_SERVLETS ? Servlet.present() : Optional.empty();
     }
 
     private static boolean hasServlets() {
@@ -141,12 +146,12 @@ public final class RequestBody {
         if (!MediaType.APPLICATION_FORM_URLENCODED_TYPE.isCompatible(request.getMediaType())) {
             return SpooledBody.read(request.getEntityStream(), limit);
         }
-        Optional<Servlet> servlet = Servlet.present();
+        Optional<Servlet> servlet = servlet();
         // Jersey has read the first byte of a body that came late. The container then finds only the rest.
         boolean isJersey = request.getClass().getName().startsWith("org.glassfish.jersey.");
         boolean containerReads = !takesBody(resource, isJersey ? formArguments(resource) : Set.of());
-        if (containerReads) {
-            servlet.ifPresent(Servlet::readForm);
+        if (containerReads && servlet.isPresent()) {
+            servlet.get().readForm();
         }
         Optional<SpooledBody> body = SpooledBody.read(request.getEntityStream(), limit);
         int leftByContainer = isJersey && containerReads ? 1 : 0;
@@ -197,9 +202,7 @@ public final class RequestBody {
     /** The present request as a servlet container knows it. Only touched where there are servlets. */
     private record Servlet(HttpServletRequest request) {
         static Optional<Servlet> present() {
-            if (!HAS_SERVLETS) {
-                return Optional.empty();
-            }
+
             Instance<HttpServletRequest> found = CDI.current().select(HttpServletRequest.class);
             try {
                 return found.isResolvable()

@@ -9,13 +9,28 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 
-/** Calls {@link Purchases}. */
+import io.idempotent.IdempotencyException;
+
+/** Calls {@link Purchases} and {@link DescribedDesk}. */
 @Path("purchases/{key}")
 @ApplicationScoped
 public class PurchaseResource {
 
     @Inject
     Purchases purchases;
+
+    @Inject
+    DescribedDesk described;
+
+    @POST
+    @Path("described")
+    public String bookWithoutTheTransaction(@PathParam("key") String key) {
+        try {
+            return described.book(key);
+        } catch (IdempotencyException refusal) {
+            return refusal.refusal() + ", then " + described.bookWithRecovery(key);
+        }
+    }
 
     @POST
     @Path("last-connection")

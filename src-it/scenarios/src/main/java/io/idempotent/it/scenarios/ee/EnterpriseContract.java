@@ -8,12 +8,16 @@ import jakarta.ws.rs.Path;
 
 import io.idempotent.Idempotent;
 import io.idempotent.KeyType;
+import io.idempotent.Recovery;
 import io.idempotent.it.scenarios.CheckedFailure;
 import io.idempotent.it.scenarios.End;
 import io.idempotent.it.scenarios.Receipt;
 import io.idempotent.it.scenarios.Work;
 
-/** An enterprise bean that implements a contract. CDI knows it by that interface alone. */
+/**
+ * An enterprise bean that implements a contract. CDI knows it by that interface alone. Payara and GlassFish run it without a
+ * transaction, so it must name a recovery.
+ */
 @Path("enterprise-contract")
 @Stateless
 public class EnterpriseContract implements EnterpriseApi {
@@ -21,7 +25,7 @@ public class EnterpriseContract implements EnterpriseApi {
     Work work;
 
     @Override
-    @Idempotent(name = "enterprise-contract", type = KeyType.HEADER)
+    @Idempotent(name = "enterprise-contract", type = KeyType.HEADER, recovery = Recovery.RETRY)
     public Receipt book(End end, String body) throws CheckedFailure {
         return work.perform(body, "1", end);
     }
