@@ -511,10 +511,19 @@ abstract class ServerSuite implements Reported {
         redis.on();
 
         assertThat(isUsed()).as("Redis is used again").isTrue();
-        assertSameAnswer(first, http().call("parameter/NORMAL/" + before + "?amount=1"), 200);
-        assertSameAnswer(without, http().call("parameter/NORMAL/" + during + "?amount=1"), 200);
+        assertSameAnswer(first, onceFreed("parameter/NORMAL/" + before + "?amount=1"), 200);
+        assertSameAnswer(without, onceFreed("parameter/NORMAL/" + during + "?amount=1"), 200);
         assertEffects(before, 1);
         assertEffects(during, 1);
+    }
+
+    /**
+     * A step that was sent to a stopped Redis can be carried out when it is back. Its key is in progress until the library frees it, which
+     * must be well before the lease of 30 seconds ends.
+     */
+    private HttpResponse<byte[]> onceFreed(String path) {
+        Patience.of(Duration.ofSeconds(10)).until(() -> http().call(path).statusCode() != 409);
+        return http().call(path);
     }
 
     @Test
