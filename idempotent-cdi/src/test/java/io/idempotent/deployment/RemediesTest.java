@@ -34,7 +34,7 @@ class RemediesTest extends RemediesContract {
     private static final List<String> MODULES = List.of("idempotent-cdi", "idempotent-jaxrs-filter");
 
     /** They report a failure at run time, and ask for no change of the program. */
-    private static final List<String> WITHOUT_REMEDY = List.of("172", "185", "282");
+    private static final List<String> WITHOUT_REMEDY = List.of("185", "282");
 
     private static Stream<Message> messages() {
         return MODULES.stream().flatMap(module -> Catalog.of(ROOT.resolve(module)).messages().stream());
