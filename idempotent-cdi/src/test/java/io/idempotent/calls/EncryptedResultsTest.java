@@ -2,8 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.calls;
 
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
@@ -64,15 +62,5 @@ class EncryptedResultsTest {
                 assertThat(String.join("", stored)).isNotEmpty().doesNotContain("TOPSECRET");
             }
         }
-    }
-
-    @Test
-    void documentation_showsThisCodec() throws Exception {
-        Path root = Path.of(System.getProperty("basedir", "."), "..");
-        String source = Files.readString(
-                root.resolve("idempotent-cdi/src/test/java/io/idempotent/calls/EncryptedResults.java"));
-
-        assertThat(Files.readString(root.resolve("docs/annotation.md")))
-                .contains("```java\n" + source.substring(source.indexOf("@ApplicationScoped")) + "```");
     }
 }

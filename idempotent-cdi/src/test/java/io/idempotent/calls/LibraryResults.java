@@ -13,7 +13,10 @@ import com.google.protobuf.MessageLite;
 import io.idempotent.spi.ResultCodec;
 import org.javamoney.moneta.Money;
 
-/** The codec for protobuf messages and amounts that {@code docs/annotation.md} shows. */
+/**
+ * Stores protobuf messages and monetary amounts if they are the declared result type, and all other results as JSON. Amounts are
+ * replayed as Moneta's {@code Money}, so another implementation is rejected.
+ */
 @ApplicationScoped
 class LibraryResults implements ResultCodec {
     private final ResultCodec json = ResultCodec.json();

@@ -2,10 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.calls;
 
-import java.io.IOException;
 import java.math.BigDecimal;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -27,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-/** The codec that {@code docs/annotation.md} shows replays its own types, and leaves the rest to JSON. */
+/** The codec that {@code docs/annotation.md} links to replays its own types, and leaves the rest to JSON. */
 class LibraryResultsTest {
     private static final AtomicInteger RUNS = new AtomicInteger();
 
@@ -74,15 +71,5 @@ class LibraryResultsTest {
             }
             assertThatThrownBy(() -> quotes.ofAnotherClass("A-1")).isInstanceOf(ResultNotStorableException.class);
         }
-    }
-
-    @Test
-    void page_showsTheCodec() throws IOException {
-        Path root = Path.of(System.getProperty("basedir", ".")).resolve("..");
-        String source =
-                Files.readString(root.resolve("idempotent-cdi/src/test/java/io/idempotent/calls/LibraryResults.java"));
-
-        assertThat(Files.readString(root.resolve("docs/annotation.md")))
-                .contains("```java\n" + source.substring(source.indexOf("@ApplicationScoped")) + "```");
     }
 }
