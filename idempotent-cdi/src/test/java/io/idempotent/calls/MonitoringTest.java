@@ -27,7 +27,6 @@ import jakarta.inject.Singleton;
 import io.idempotent.IdempotencyEvent.Outcome;
 import io.idempotent.testing.Application;
 import io.idempotent.testing.Eventually;
-import io.idempotent.testing.Page;
 import io.idempotent.testing.RedisProcess;
 import io.opentelemetry.api.OpenTelemetry;
 import io.opentelemetry.api.common.AttributeKey;
@@ -223,7 +222,7 @@ class MonitoringTest {
         Set<String> emitted = names(scraped);
 
         String dashboard = Files.readString(Path.of("..", "docs", "grafana.json"));
-        String alerts = String.join("", Page.of("operations.md").blocks("yaml"));
+        String alerts = Files.readString(Path.of("..", "docs", "alerts.yml"));
         assertThat(names(dashboard)).isSubsetOf(emitted);
         assertThat(names(alerts)).isNotEmpty().isSubsetOf(emitted);
         assertThat(families(dashboard))
