@@ -597,6 +597,11 @@
         <bench.server-seconds>36</bench.server-seconds>
         <bench.only/>
         <bench.docs/>
+        <bench.row/>
+        <bench.database/>
+        <bench.callers/>
+        <bench.latency-micros/>
+        <mysqld/>
       </properties>
       <dependencies>
         <dependency>
@@ -786,6 +791,15 @@
                     <argument>-Dbench.seconds=${bench.seconds}</argument>
                     <argument>-Dbench.server-seconds=${bench.server-seconds}</argument>
                     <argument>-Dbench.only=${bench.only}</argument>
+                    <argument>-Dbench.row=${bench.row}</argument>
+                    <argument>-Dbench.database=${bench.database}</argument>
+                    <argument>-Dbench.callers=${bench.callers}</argument>
+                    <argument>-Dbench.latency-micros=${bench.latency-micros}</argument>
+                    <argument>-Dmysqld=${mysqld}</argument>
+                    <!-- A heap that does not grow, and a shorter warm-up. -->
+                    <argument>-Xms1g</argument>
+                    <argument>-XX:+AlwaysPreTouch</argument>
+                    <argument>-XX:CompileThresholdScaling=0.2</argument>
                     <argument>-Dbench.docs=${bench.docs}</argument>
                     <argument>-DObjectStoreEnvironmentBean.objectStoreDir=${project.build.directory}/tx</argument>
                     <argument>-Dcom.arjuna.ats.arjuna.objectstore.objectStoreDir=${project.build.directory}/tx</argument>

@@ -24,9 +24,6 @@ public final class Bench {
             JedisScripts::on,
             JdempotentPeer::on);
 
-    /** The parts that run unless others are named. They fit into ten minutes, and the manual publishes their figures. */
-    private static final String PUBLISHED = "trips,callers,memory,inbox,scale";
-
     private Bench() {}
 
     public static void main(String[] arguments) throws Exception {
@@ -40,6 +37,10 @@ public final class Bench {
 
     private static Map<String, Part> parts() {
         Map<String, Part> parts = new LinkedHashMap<>();
+        parts.put("async-commit", new AsyncCommitPart());
+        parts.put("scale", new ScalePart());
+        parts.put("inbox", new InboxPart());
+        parts.put("redis", new RedisPart());
         parts.put("trips", new TripsPart(CONTENDERS));
         parts.put(
                 "callers",
@@ -62,9 +63,7 @@ public final class Bench {
         parts.put("virtual", new VirtualPart());
         parts.put("memory", new MemoryPart());
         parts.put("local", new LocalPart());
-        parts.put("inbox", new InboxPart());
         parts.put("size", new SizePart());
-        parts.put("scale", new ScalePart());
         parts.put("sql-renewal", new SqlRenewalPart());
         parts.put("server", new ServerPart());
         parts.put("profile", new ProfilePart());
@@ -77,11 +76,7 @@ public final class Bench {
         Report report = new Report(length.isFull());
         Path files = Files.createDirectories(directory.toAbsolutePath().resolve("files"));
         Setting setting = new Setting(length, report, files);
-        String named = System.getProperty("bench.only", "");
-        List<String> only = List.of((named.isBlank() ? PUBLISHED : named).split(","));
-        if (!parts.keySet().containsAll(only)) {
-            throw new IllegalArgumentException("bench.only is " + named + ", but the parts are " + parts.keySet());
-        }
+        List<String> only = Selection.parts(List.copyOf(parts.keySet()));
         boolean complete = true;
         for (Map.Entry<String, Part> part : parts.entrySet()) {
             if (only.contains(part.getKey())) {

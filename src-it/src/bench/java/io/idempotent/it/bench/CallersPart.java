@@ -180,7 +180,7 @@ final class CallersPart implements Part {
             report.table(
                     "Of " + kind.label + " on JDK " + Runtime.version().feature()
                             + (trip.isZero() ? "" : ", Redis " + trip.toNanos() / 1000 + " µs away")
-                            + ", median (least–most) of the rounds",
+                            + ", median (95 % interval) of the rounds",
                     List.of(
                             "callers",
                             "contender",

@@ -25,15 +25,11 @@ import io.agroal.api.configuration.supplier.AgroalDataSourceConfigurationSupplie
 import io.agroal.narayana.NarayanaTransactionIntegration;
 
 /** A database server that flushes every commit, and what it has spent so far. */
-abstract sealed class DatabaseUnderTest implements AutoCloseable permits PostgresUnderTest, MariaDbUnderTest {
-    private static final int CONNECTIONS = 40;
+abstract sealed class DatabaseUnderTest implements AutoCloseable permits PostgresUnderTest, InnoDbUnderTest {
+    private static final int CONNECTIONS = Selection.callers() + 4;
 
-    /** CPU microseconds of the server and of this process, bytes of the write-ahead log, and bytes of tables and indexes. */
-    record Spent(double cpu, double clientCpu, double log, double stored) {
-        Spent plus(Spent more) {
-            return new Spent(cpu + more.cpu, clientCpu + more.clientCpu, log + more.log, stored + more.stored);
-        }
-    }
+    /** CPU microseconds of the server and of this process. */
+    record Cpu(long server, long client) {}
 
     abstract String name();
 
@@ -48,13 +44,11 @@ abstract sealed class DatabaseUnderTest implements AutoCloseable permits Postgre
     /** Updates the planner's statistics: plans that were cached while a table was empty read all of it. */
     abstract void analyze(String database) throws SQLException;
 
-    /** Applies what the manual recommends for the library's tables. */
-    void tune(String database) throws IOException, SQLException {}
-
     abstract ProcessHandle process();
 
     abstract long logBytes(String database) throws SQLException;
 
+    /** The pages of the library's records and their indexes. */
     abstract long storedBytes(String database) throws SQLException;
 
     /** Creates a database with the hand-written tables. */
@@ -67,18 +61,16 @@ abstract sealed class DatabaseUnderTest implements AutoCloseable permits Postgre
         return database;
     }
 
-    /** What some work costs the server. The queries for the sizes are not counted. */
-    final Spent spentOn(String database, Callable<?> work) throws Exception {
-        long stored = storedBytes(database);
-        long log = logBytes(database);
+    /** What some work costs. */
+    final Cpu spentOn(Callable<?> work) throws Exception {
         Map<Long, Long> before = cpuMicros();
         Duration clientBefore = clientCpu();
         work.call();
-        double client = clientCpu().minus(clientBefore).toNanos() / 1000.0;
-        double cpu = cpuMicros().entrySet().stream()
+        long client = clientCpu().minus(clientBefore).toNanos() / 1000;
+        long server = cpuMicros().entrySet().stream()
                 .mapToLong(now -> now.getValue() - before.getOrDefault(now.getKey(), 0L))
                 .sum();
-        return new Spent(cpu, client, logBytes(database) - log, storedBytes(database) - stored);
+        return new Cpu(server, client);
     }
 
     private static Duration clientCpu() {

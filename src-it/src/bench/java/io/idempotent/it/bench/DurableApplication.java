@@ -31,7 +31,12 @@ final class DurableApplication implements AutoCloseable {
         SETTINGS.forEach(System::setProperty);
         try {
             container = new Weld(UUID.randomUUID().toString())
-                    .addBeanClasses(Ledger.class, Inbox.class, IdempotentLedger.class)
+                    .addBeanClasses(
+                            Ledger.class,
+                            Inbox.class,
+                            IdempotentLedger.class,
+                            CompleteInbox.class,
+                            ComparingLedger.class)
                     .addExtension(new DatabaseBeans(pool, server.inboxSql()))
                     .initialize();
         } finally {

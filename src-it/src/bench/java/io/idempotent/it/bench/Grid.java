@@ -15,8 +15,10 @@ final class Grid {
     private final Set<String> columns = new LinkedHashSet<>();
     private final Map<String, Map<String, String>> rows = new LinkedHashMap<>();
 
-    void add(String row, String column, double ratio) {
-        add(row, column, String.format(Locale.ROOT, "%.2f", ratio));
+    void add(String row, String column, Series ratio) {
+        System.out.println("  " + column + ": " + row + ": " + ratio.text() + " in "
+                + ratio.values().size() + " rounds");
+        add(row, column, ratio.text());
     }
 
     void add(String row, String column, long count) {
@@ -30,10 +32,12 @@ final class Grid {
     }
 
     void publish(Report report, String title) {
-        report.publishedTable(
-                title,
-                Stream.concat(Stream.of(""), columns.stream()).toList(),
-                rows.keySet().stream().map(this::cells).toList());
+        if (!rows.isEmpty()) {
+            report.publishedTable(
+                    title,
+                    Stream.concat(Stream.of(""), columns.stream()).toList(),
+                    rows.keySet().stream().map(this::cells).toList());
+        }
     }
 
     private List<String> cells(String row) {

@@ -49,6 +49,14 @@ public class IdempotentLedger {
         return ledger.book();
     }
 
+    /** The same, but an operation of its own, in which {@link AsyncCommitPart} reads a fencing token. */
+    @Idempotent(name = "trade", key = "#{key}", durability = Durability.DURABLE)
+    @Transactional(rollbackOn = Exception.class)
+    public Shop.Receipt reservedAfter(String key, Runnable first) throws SQLException {
+        first.run();
+        return ledger.book();
+    }
+
     public void batch(List<String> keys) throws Exception {
         messages.runBatch(keys, key -> messages.key(key), key -> ledger.book());
     }

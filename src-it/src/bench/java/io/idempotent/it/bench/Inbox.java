@@ -24,14 +24,18 @@ public class Inbox {
     @Inject
     DataSource source;
 
-    @Inject
-    Sql sql;
+    private String insertOne = "";
 
     @Inject
     Ledger ledger;
 
-    /** The statements that differ between databases. */
+    /** The statements that differ between databases. {@code insertIfAbsent} has a {@code %s} for the table and its values. */
     public record Sql(List<String> tables, String book, String insertIfAbsent) {}
+
+    @Inject
+    void prepare(Sql sql) {
+        insertOne = sql.insertIfAbsent().formatted("inbox (id) VALUES (?)");
+    }
 
     @Transactional(rollbackOn = Exception.class)
     public void withoutDeduplication() throws SQLException {
@@ -83,7 +87,7 @@ public class Inbox {
 
     private boolean insert(String key) throws SQLException {
         try (Connection connection = source.getConnection();
-                PreparedStatement insert = connection.prepareStatement(sql.insertIfAbsent())) {
+                PreparedStatement insert = connection.prepareStatement(insertOne)) {
             insert.setString(1, key);
             return insert.executeUpdate() == 1;
         }

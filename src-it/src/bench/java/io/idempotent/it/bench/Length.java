@@ -22,7 +22,12 @@ record Length(int seconds) {
     }
 
     int rounds() {
-        return isFull() ? 5 : 2;
+        return isFull() ? 9 : 2;
+    }
+
+    /** A number of rounds, for this length instead of the full one. */
+    int inProportion(int rounds) {
+        return rounds * seconds / FULL;
     }
 
     /** One slice, where a part that has some percent of the time needs so many of them a round. */

@@ -15,10 +15,10 @@ import java.util.function.BooleanSupplier;
 /** Callers that begin together and call again and again for a while. */
 record Load(ThreadFactory threads, int callers, Duration length) {
 
-    private static final int LONGEST_WARM_UP_SECONDS = 45;
+    private static final int LONGEST_WARM_UP_SECONDS = 120;
 
     /** Of a second: a compiler that works less than this has done what matters. */
-    private static final long QUIET_COMPILER_MILLIS = 150;
+    private static final long QUIET_COMPILER_MILLIS = 60;
 
     /** One call. */
     interface Work {
@@ -44,14 +44,15 @@ record Load(ThreadFactory threads, int callers, Duration length) {
         CompilationMXBean compiler = ManagementFactory.getCompilationMXBean();
         // Two seconds, since a compilation is counted only when it ends.
         int quiet = 0;
-        for (int second = 0; second < LONGEST_WARM_UP_SECONDS && quiet < 2; second++) {
+        int longest = Length.given().inProportion(LONGEST_WARM_UP_SECONDS);
+        int second = 0;
+        for (; second < longest && quiet < 2; second++) {
             long before = compiler.getTotalCompilationTime();
             of(callers, Duration.ofSeconds(1)).run(work);
             quiet = compiler.getTotalCompilationTime() - before < QUIET_COMPILER_MILLIS ? quiet + 1 : 0;
         }
-        if (quiet < 2) {
-            System.out.println("  the compiler is still at work after " + LONGEST_WARM_UP_SECONDS + " s");
-        }
+        System.out.println(
+                "  the JIT compiler is " + (quiet < 2 ? "still at work" : "idle") + " after " + second + " s");
     }
 
     Done run(Work work) throws Exception {

@@ -8,7 +8,6 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 
-import io.idempotent.testing.OptionalMigration;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 
 /** PostgreSQL with the durability and the memory of a small production server. */
@@ -57,9 +56,12 @@ final class PostgresUnderTest extends DatabaseUnderTest {
         return new Inbox.Sql(
                 List.of(
                         "CREATE TABLE ledger (id BIGINT GENERATED ALWAYS AS IDENTITY PRIMARY KEY)",
-                        "CREATE TABLE inbox (id TEXT PRIMARY KEY, received TIMESTAMPTZ DEFAULT now(), result BYTEA)"),
+                        "CREATE TABLE inbox (id TEXT PRIMARY KEY, received TIMESTAMPTZ DEFAULT now(), result BYTEA)",
+                        "CREATE TABLE complete_inbox (id TEXT PRIMARY KEY, hash BYTEA NOT NULL,"
+                                + " received TIMESTAMPTZ NOT NULL DEFAULT now(), result BYTEA) WITH (fillfactor = 90)",
+                        "CREATE INDEX ON complete_inbox (received)"),
                 "INSERT INTO ledger DEFAULT VALUES",
-                "INSERT INTO inbox (id) VALUES (?) ON CONFLICT DO NOTHING");
+                "INSERT INTO %s ON CONFLICT DO NOTHING");
     }
 
     @Override
@@ -67,11 +69,11 @@ final class PostgresUnderTest extends DatabaseUnderTest {
         execute(database, "ANALYZE");
     }
 
-    @Override
-    void tune(String database) throws IOException, SQLException {
-        for (OptionalMigration migration : OptionalMigration.values()) {
-            migration.run(url(port(), database));
-        }
+    /** Simulates a slower disk: the server sleeps before each flush of its log, and holds the log's lock meanwhile. */
+    void delayFlushes(Duration delay) throws SQLException {
+        execute("", "ALTER SYSTEM SET commit_siblings = 0");
+        execute("", "ALTER SYSTEM SET commit_delay = " + delay.toNanos() / 1000);
+        execute("", "SELECT pg_reload_conf()");
     }
 
     @Override
@@ -86,7 +88,7 @@ final class PostgresUnderTest extends DatabaseUnderTest {
 
     @Override
     long storedBytes(String database) throws SQLException {
-        return number(database, "SELECT SUM(pg_total_relation_size(relid)) FROM pg_stat_user_tables");
+        return number(database, "SELECT pg_total_relation_size('idempotency_reservation')");
     }
 
     @Override

@@ -66,6 +66,12 @@ final class Report {
         tables.append('\n').append(paragraph).append('\n');
     }
 
+    /** What the rivals of one ratio have cost. */
+    void costs(String where, Meter library, Meter rival) {
+        System.out.println("    " + library.costs() + "\n    " + rival.costs());
+        text(where + ":\n- " + library.costs() + "\n- " + rival.costs());
+    }
+
     private static String markdown(String title, List<String> head, List<List<String>> rows) {
         return "\n### " + title + "\n\n"
                 + Stream.concat(Stream.of(head, Collections.nCopies(head.size(), "---")), rows.stream())
@@ -140,13 +146,12 @@ final class Report {
                 rows.computeIfAbsent(figure.what(), any -> new ArrayList<>()).add(figure));
         return about + "\n" + published
                 + markdown(
-                        "With Redis alone",
+                        "Redis memory",
                         List.of("measurement", "result"),
                         rows.values().stream()
                                 .filter(row -> row.get(0).isOfRedis())
                                 .map(Report::cells)
-                                .toList())
-                + "\n![first calls and duplicates per second, by callers](throughput.svg)\n";
+                                .toList());
     }
 
     private static List<String> cells(List<Figure> row) {
@@ -161,14 +166,13 @@ final class Report {
         return Set.copyOf(parts).size() == 1 ? parts.get(0) : String.join(" / ", parts);
     }
 
-    /** Puts the figures into the page that tells them, between two comments, and the plot beside it. */
+    /** Puts the figures into the page that tells them, between two comments. */
     void publish(Path docs, String about) throws IOException {
         Path page = docs.resolve("performance.md");
         String text = Files.readString(page);
         int begin = text.indexOf(BEGIN) + BEGIN.length();
         int end = text.indexOf(END);
         Files.writeString(page, text.substring(0, begin) + "\n" + summary(about) + text.substring(end));
-        Files.writeString(docs.resolve("throughput.svg"), Plot.svg(points));
     }
 
     /** Takes over what another process found. */

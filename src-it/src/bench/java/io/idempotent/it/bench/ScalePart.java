@@ -4,9 +4,7 @@ package io.idempotent.it.bench;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicLong;
 
 import io.idempotent.internal.sql.SqlStore;
 import io.idempotent.internal.sql.admin.SqlAdmin;
@@ -26,7 +24,7 @@ final class ScalePart implements Part {
         }
 
         double perSecond(Load load) throws Exception {
-            return calls.measure(ledger, load).perSecond();
+            return calls.measure(ledger::runs, load).perSecond();
         }
     }
 
@@ -38,12 +36,10 @@ final class ScalePart implements Part {
             String full = server.createDatabase();
             // An application creates the tables, and must not look at them while they are filled.
             new DurableApplication(server, server.port(), full).close();
-            server.tune(full);
             StoredRecords.fill(server, full, records);
             results.add("MB per million records, with indexes", "result", server.storedBytes(full) / records);
             try (DurableApplication onEmpty = new DurableApplication(server, server.port(), empty);
                     DurableApplication onFull = new DurableApplication(server, server.port(), full)) {
-                server.tune(empty);
                 Side few = new Side("empty", empty, onEmpty);
                 Side many = new Side("full", full, onFull);
                 few.perSecond(Load.of(CALLERS, Duration.ofSeconds(1)));
@@ -53,9 +49,6 @@ final class ScalePart implements Part {
                         (caller, number) ->
                                 (number % 2 == 0 ? few : many).calls.work().call(caller, number));
                 measure(setting, server, few, many, BareSqlStore.on(onFull.pool()));
-                for (Side side : List.of(few, many)) {
-                    measureCost(setting, server, side);
-                }
             }
         }
         results.publish(setting.report(), "PostgreSQL with " + Series.number(records) + " records");
@@ -86,24 +79,13 @@ final class ScalePart implements Part {
         }
         addRatio(setting.report(), "between purges", quiet);
         addRatio(setting.report(), "during a purge", purging);
-        results.add("records that this purge deletes per call", "result", purged.median());
+        results.add("records that this purge deletes per call", "result", purged);
     }
 
     private void addRatio(Report report, String when, Series ratio) {
         String what = "reserved calls, to those on an empty table,";
         report.add(Figure.atLeast(8, what, when, ratio.median(), 0.9, "ratios " + ratio.text()));
-        results.add(what + " " + when, "result", ratio.median());
-    }
-
-    private void measureCost(Setting setting, PostgresUnderTest server, Side side) throws Exception {
-        Load load = Load.of(CALLERS, setting.length().slice(6, 2));
-        AtomicLong calls = new AtomicLong();
-        DatabaseUnderTest.Spent spent = server.spentOn(
-                side.database,
-                () -> calls.addAndGet(side.calls.measure(side.ledger, load).calls()));
-        String what = "database CPU µs / log bytes of a call on the " + side.name + " table";
-        results.add(what, "result", Math.round(spent.cpu() / calls.get()));
-        results.add(what, "result", Math.round(spent.log() / calls.get()));
+        results.add(what + " " + when, "result", ratio);
     }
 
     private static Way firstCalls(DurableApplication application) {

@@ -9,6 +9,8 @@ import java.util.Locale;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import org.apache.commons.math3.distribution.BinomialDistribution;
+
 /** One number of every round. */
 record Series(List<Double> values) {
     /** In which order to measure within a round, so that nobody has the better half of it. */
@@ -31,11 +33,22 @@ record Series(List<Double> values) {
         return sorted.size() % 2 == 1 ? sorted.get(half) : (sorted.get(half - 1) + sorted.get(half)) / 2;
     }
 
-    /** The median and, in brackets, the least and the most. */
+    /** The median and, in brackets, its 95 % confidence interval. With fewer than six values it is their range. */
     String text() {
-        double least = values.stream().mapToDouble(v -> v).min().orElse(Double.NaN);
-        double most = values.stream().mapToDouble(v -> v).max().orElse(Double.NaN);
-        return number(median()) + " (" + number(least) + "–" + number(most) + ")";
+        return number(median()) + " (" + number(low()) + "–" + number(high()) + ")";
+    }
+
+    double low() {
+        return values.stream().sorted().toList().get(outliers());
+    }
+
+    double high() {
+        return values.stream().sorted().toList().get(values.size() - 1 - outliers());
+    }
+
+    /** How many values lie on either side of the interval. The sign test assumes nothing about their distribution. */
+    private int outliers() {
+        return Math.max(0, new BinomialDistribution(values.size(), 0.5).inverseCumulativeProbability(0.025) - 1);
     }
 
     static String number(double value) {

@@ -12,7 +12,7 @@ final class Verdict {
     static final String LOCK = "RLock + RBucket";
     static final String JDEMPOTENT = "Jdempotent";
 
-    private static final String HOW = "median of the rounds' ratios (least–most): ";
+    private static final String HOW = "median of the rounds' ratios (95 % interval): ";
 
     private Verdict() {}
 

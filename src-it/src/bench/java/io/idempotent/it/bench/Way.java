@@ -5,10 +5,11 @@ package io.idempotent.it.bench;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /**
- * One way to call an application on a database.
+ * One way to call an application.
  *
  * @param name in the report
  * @param messages how many one call delivers
@@ -51,11 +52,21 @@ record Way(String name, int messages, int runs, Load.Work work) {
                         call.with(keys.get(ThreadLocalRandom.current().nextInt(keys.size()))));
     }
 
+    /** All by turns, so that the code which they share is compiled for all of them. */
+    static void warmUp(List<Way> ways) throws Exception {
+        Load.warmUp(3, (caller, number) -> {
+            Way way = ways.get((int) (number % ways.size()));
+            if (way.messages == 1 || number / ways.size() % 10 == 0) {
+                way.work.call(caller, number);
+            }
+        });
+    }
+
     /** Fails if the work ran twice for a key, or not at all. */
-    Load.Done measure(Ledger ledger, Load load) throws Exception {
-        long before = ledger.runs();
+    Load.Done measure(LongSupplier executions, Load load) throws Exception {
+        long before = executions.getAsLong();
         Load.Done done = load.run(work);
-        long ran = ledger.runs() - before;
+        long ran = executions.getAsLong() - before;
         if (ran != done.calls() * runs) {
             throw new IllegalStateException(name + " ran " + ran + " times in " + done.calls() + " calls");
         }

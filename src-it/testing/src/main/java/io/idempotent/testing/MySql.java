@@ -27,7 +27,7 @@ public final class MySql {
     }
 
     /** Starts a server that keeps its files in a directory, and returns its port. */
-    static int start(Path directory, List<String> options) throws IOException {
+    public static int start(Path directory, List<String> options) throws IOException {
         if (run(directory, options, "--initialize-insecure").onExit().join().exitValue() != 0) {
             throw new IOException("MySQL cannot be installed; its log is in " + directory);
         }
@@ -65,7 +65,7 @@ public final class MySql {
         }
     }
 
-    static String url(int port, String database) {
+    public static String url(int port, String database) {
         return "jdbc:mysql://127.0.0.1:" + port + "/" + database + "?user=root&sslMode=DISABLED";
     }
 }

@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.it.bench;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/** Measures slices of one {@link Way} on a database, and adds up what they cost. */
+final class Meter {
+    private final DatabaseUnderTest server;
+    private final Ledger ledger;
+    private final Way way;
+    private final Load load;
+    private final List<Load.Done> slices = new ArrayList<>();
+    private long serverMicros;
+    private long clientMicros;
+
+    Meter(DatabaseUnderTest server, Ledger ledger, Way way, Load load) {
+        this.server = server;
+        this.ledger = ledger;
+        this.way = way;
+        this.load = load;
+    }
+
+    /** Messages a second in one more slice. */
+    double slice() throws Exception {
+        DatabaseUnderTest.Cpu cpu = server.spentOn(() -> slices.add(way.measure(ledger::runs, load)));
+        serverMicros += cpu.server();
+        clientMicros += cpu.client();
+        return slices.get(slices.size() - 1).perSecond();
+    }
+
+    long messages() {
+        return slices.stream().mapToLong(Load.Done::calls).sum();
+    }
+
+    /** Over all slices. */
+    String costs() {
+        Load.Done all = new Load.Done(
+                messages(), slices.stream().mapToLong(Load.Done::nanos).sum());
+        return String.format(
+                Locale.ROOT,
+                "%s: %,.0f a second, each with %,d µs of database CPU and %,d µs of application CPU",
+                way.name(),
+                all.perSecond(),
+                serverMicros / all.calls(),
+                clientMicros / all.calls());
+    }
+}

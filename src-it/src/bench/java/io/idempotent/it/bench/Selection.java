@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.it.bench;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** What the command line asks to measure. Maven passes an option that is not set as an empty string. */
+final class Selection {
+    /** The parts whose figures the manual publishes. */
+    private static final String PUBLISHED = "inbox,async-commit,scale,redis,memory";
+
+    private Selection() {}
+
+    static List<String> parts(List<String> known) {
+        return names(
+                "bench.only",
+                option("bench.row").or(() -> option("bench.database")).isPresent() ? "inbox" : PUBLISHED,
+                known);
+    }
+
+    static List<String> rows(List<String> known) {
+        return names("bench.row", "claimed,result,reserved,batch,duplicate", known);
+    }
+
+    static List<String> databases() {
+        if (option("mysqld").isPresent()) {
+            return databases(List.of("postgresql", "mariadb", "mysql"));
+        }
+        System.out.println("  MySQL is measured only with -Dmysqld=/path/to/mysqld");
+        return databases(List.of("postgresql", "mariadb"));
+    }
+
+    private static List<String> databases(List<String> known) {
+        return names("bench.database", option("bench.row").isPresent() ? known.get(0) : String.join(",", known), known);
+    }
+
+    static int callers() {
+        return option("bench.callers").map(Integer::parseInt).orElse(8);
+    }
+
+    /** What a proxy adds to each round trip to the database. */
+    static Optional<Duration> latency() {
+        return option("bench.latency-micros").map(micros -> Duration.ofNanos(Long.parseLong(micros) * 1000));
+    }
+
+    private static List<String> names(String option, String byDefault, List<String> known) {
+        List<String> names = List.of(option(option).orElse(byDefault).split(","));
+        if (!known.containsAll(names)) {
+            throw new IllegalArgumentException(option + " is " + names + ". Choose from " + known);
+        }
+        return names;
+    }
+
+    private static Optional<String> option(String name) {
+        return Optional.ofNullable(System.getProperty(name)).filter(value -> !value.isBlank());
+    }
+}
