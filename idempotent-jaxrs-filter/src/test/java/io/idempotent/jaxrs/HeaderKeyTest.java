@@ -115,6 +115,16 @@ class HeaderKeyTest extends OnServer {
     }
 
     @Test
+    void sameRequestWithAnotherKey_runs() throws Exception {
+        for (String key : new String[] {"k-exact", "K-EXACT", "\"k-exact \""}) {
+            HttpResponse<byte[]> response = send(post(ann("desk/orders", key), JSON, ORDER));
+
+            assertThat(response.statusCode()).as(key).isEqualTo(201);
+            assertThat(isReplay(response)).as(key).isFalse();
+        }
+    }
+
+    @Test
     void sameKeyOnAnotherOperation_isAnotherKey() throws Exception {
         HttpResponse<byte[]> one = send(post(ann("desk/orders", "k-two"), JSON, ORDER));
         HttpResponse<byte[]> other = send(post(ann("desk/plain", "k-two"), JSON, ORDER));
