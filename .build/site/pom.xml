@@ -126,6 +126,7 @@
                     <include>idempotent-*/src/**</include>
                     <include>sample-war/src/main/**</include>
                     <include>src-it/src/**</include>
+                    <include>src-it/quarkus/src/**</include>
                     <include>src-it/scenarios/src/**</include>
                   </includes>
                   <excludes>

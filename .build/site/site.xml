@@ -41,7 +41,6 @@
       <item name="Overview" href="README.html"/>
       <item name="Concepts and guarantees" href="docs/concepts.html"/>
       <item name="FAQ" href="docs/faq.html"/>
-      <item name="Alternatives" href="docs/comparison.html"/>
       <item name="All pages" href="docs/README.html"/>
     </menu>
     <menu name="Guide">

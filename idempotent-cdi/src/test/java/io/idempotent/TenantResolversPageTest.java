@@ -3,7 +3,6 @@
 package io.idempotent;
 
 import java.lang.reflect.Field;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Set;
@@ -16,6 +15,7 @@ import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.Id;
 
 import io.agroal.api.AgroalDataSource;
+import io.idempotent.spi.TenantDatabases;
 import io.idempotent.spi.TenantResolver;
 import io.idempotent.testing.Jpa;
 import io.idempotent.testing.JtaServer;
@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-/** The resolvers of {@code docs/multi-tenancy.md}, compiled from the page. */
+/** The resolvers that {@code docs/multi-tenancy.md} links to. */
 class TenantResolversPageTest {
     private static Page.Application types;
 
@@ -64,7 +64,11 @@ class TenantResolversPageTest {
     @BeforeAll
     static void compile(@TempDir Path folder) throws Exception {
         types = Page.compiled(
-                folder, Page.of("multi-tenancy.md", "HibernateTenants", "EclipseLinkTenants", "JwtTenants"));
+                folder,
+                Page.snippet("HibernateTenants"),
+                Page.snippet("EclipseLinkTenants"),
+                Page.snippet("JwtTenants"),
+                Page.snippet("Tenants"));
     }
 
     /** Each has one injected field. */
@@ -126,11 +130,11 @@ class TenantResolversPageTest {
     }
 
     @Test
-    void quarkus_isTheClassThatRunsInTheMatrix() throws Exception {
-        String source = Files.readString(Path.of(
-                System.getProperty("basedir", "."),
-                "../src-it/quarkus/src/main/java/io/idempotent/it/quarkus/QuarkusTenants.java"));
-        assertThat(Page.of("multi-tenancy.md").blocks("java"))
-                .contains("package shop;\n\n" + source.substring(source.indexOf("import ")));
+    void databasePerTenant() throws Exception {
+        TenantDatabases databases =
+                (TenantDatabases) types.type("Tenants").getConstructor().newInstance();
+        TenantResolver resolver = (TenantResolver) databases;
+        assertThat(databases.callAs("acme", resolver::tenant)).hasValue("acme");
+        assertThat(resolver.tenant()).isEmpty();
     }
 }

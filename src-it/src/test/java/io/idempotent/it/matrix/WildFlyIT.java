@@ -136,7 +136,7 @@ class WildFlyIT extends RedeploySuite {
     @Order(9)
     @DisplayName("Hibernate's schema per tenant")
     void schemaPerTenant(@TempDir Path documented) throws Exception {
-        Page.compiled(documented, Page.of("multi-tenancy.md", "HibernateTenants"));
+        Page.compiled(documented, Page.snippet("HibernateTenants"));
         Deployment tenants = new ShopWar("tenants", "idempotent.sql.schema-name=PUBLIC")
                 .with(
                         MigratingSingleton.class,

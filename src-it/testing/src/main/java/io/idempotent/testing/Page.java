@@ -52,6 +52,12 @@ public final class Page {
         return new Page(file, Files.readString(file), Set.of(types));
     }
 
+    /** A class in {@code docs/snippets}, which readers copy whole. */
+    public static Page snippet(String type) throws IOException {
+        Page source = of("snippets/" + type + ".java");
+        return new Page(source.file, "```java\n" + source.text + "```", Set.of());
+    }
+
     /** What stands on the page in one language. */
     public List<String> blocks(String language) {
         return BLOCK.matcher(text)
