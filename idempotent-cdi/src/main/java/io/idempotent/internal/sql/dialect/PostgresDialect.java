@@ -8,6 +8,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +22,7 @@ import io.idempotent.Recovery;
 import io.idempotent.internal.call.KeyHint;
 import io.idempotent.internal.sql.Claim;
 import io.idempotent.internal.sql.Insertion;
+import io.idempotent.internal.sql.NamedSql;
 import io.idempotent.internal.sql.Parameters;
 import io.idempotent.internal.sql.RetentionMargin;
 import io.idempotent.internal.sql.Row;
@@ -121,9 +123,10 @@ final class PostgresDialect extends StandardDialect {
         }
     }
 
-    /** Only arrays of bytes have NULLs. */
+    /** No array is empty, and only those of bytes have NULLs. */
     private static Array array(Connection connection, List<?> values) throws SQLException {
-        if (values.stream().allMatch(value -> value instanceof Bytes || value instanceof Optional)) {
+        Object first = values.get(0);
+        if (first instanceof Bytes || first instanceof Optional) {
             byte[][] arrays = new byte[values.size()][];
             for (int i = 0; i < arrays.length; i++) {
                 if (values.get(i) instanceof Bytes bytes) {
@@ -132,7 +135,7 @@ final class PostgresDialect extends StandardDialect {
             }
             return connection.createArrayOf("bytea", arrays);
         }
-        return values.get(0) instanceof Number
+        return first instanceof Number
                 ? connection.createArrayOf(
                         "int8",
                         values.stream()
@@ -169,6 +172,11 @@ final class PostgresDialect extends StandardDialect {
                         + "; SET LOCAL idle_in_transaction_session_timeout = "
                         + options.idleTransactionTimeout().toMillis());
         return Undo.NOTHING;
+    }
+
+    @Override
+    public Undo setQueryTimeout(Statement statement, NamedSql sql, Options options) throws SQLException {
+        return StatementTimer.SHARED.watch(statement, Duration.ofSeconds(options.statementSeconds()));
     }
 
     /** The advisory lock keeps claims from waiting. */

@@ -1,0 +1,139 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.internal.sql.dialect;
+
+import java.sql.SQLException;
+import java.sql.SQLTimeoutException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.locks.ReentrantLock;
+
+import io.idempotent.internal.background.DaemonThreads;
+import io.idempotent.internal.sql.RedactedSqlError;
+import io.idempotent.internal.sql.Undo;
+
+/**
+ * Cancels statements that take too long, in place of a driver's timer whose thread wakes up for every statement. This one's thread
+ * polls, and ends after a while without statements, so nothing has to stop it. Thread-safe.
+ */
+final class StatementTimer {
+    /** A statement is cancelled at most this late. */
+    private static final Duration PERIOD = Duration.ofMillis(200);
+
+    private static final int IDLE_PERIODS = 10;
+
+    /** One thread serves the databases of all tenants. */
+    static final StatementTimer SHARED = new StatementTimer("statement-timer");
+
+    private final String threadName;
+    private final Set<Execution> running = ConcurrentHashMap.newKeySet();
+    private final AtomicBoolean hasThread = new AtomicBoolean();
+    private final AtomicBoolean wasUsed = new AtomicBoolean();
+
+    StatementTimer(String threadName) {
+this.threadName = threadName;
+}
+
+    /** Replaces the query timeout, which a pool may have set, until the result is closed. */
+    Undo watch(Statement statement, Duration timeout) throws SQLException {
+        Execution execution = new Execution(statement, timeout);
+        running.add(execution);
+        wasUsed.set(true);
+        try {
+            startUnlessRunning();
+        } catch (RuntimeException | Error noThread) {
+            execution.close();
+            throw noThread;
+        }
+        return execution;
+    }
+
+    private void startUnlessRunning() {
+        if (hasThread.compareAndSet(false, true)) {
+            try {
+                Thread thread = new DaemonThreads(threadName).newThread(this::poll);
+thread.setContextClassLoader(null); // it can outlive the application that starts it
+thread.start();
+            } catch (RuntimeException | Error noThread) {
+                hasThread.set(false);
+                throw noThread;
+            }
+        }
+    }
+
+    private void poll() {
+        try {
+            int idle = 0;
+while (idle < IDLE_PERIODS && !Thread.interrupted()) {
+                LockSupport.parkNanos(PERIOD.toNanos());
+                running.forEach(Execution::cancelIfLate);
+idle = wasUsed.getAndSet(false) || !running.isEmpty() ? 0 : idle + 1;
+            }
+        } finally {
+            hasThread.set(false);
+            if (!running.isEmpty()) {
+                startUnlessRunning(); // for a statement that began while this thread was ending
+            }
+        }
+    }
+
+    private final class Execution implements Undo {
+        private final Statement statement;
+        private final long deadline;
+        private final int timeoutOfPool;
+
+        /** Keeps a cancellation from reaching the connection's next statement. */
+        private final Lock cancelling = new ReentrantLock();
+
+        private volatile boolean isCancelled;
+
+        Execution(Statement statement, Duration timeout) throws SQLException {
+            this.statement = statement;
+            this.deadline = System.nanoTime() + timeout.toNanos();
+            this.timeoutOfPool = statement.getQueryTimeout();
+            if (timeoutOfPool != 0) {
+                statement.setQueryTimeout(0);
+            }
+        }
+
+        /** Again in each period: a driver ignores the cancellation of a statement that it has not sent yet. */
+        void cancelIfLate() {
+            if (System.nanoTime() - deadline < 0) {
+                return;
+            }
+            cancelling.lock();
+            try {
+                if (running.contains(this)) {
+                    isCancelled = true;
+                    statement.cancel();
+                }
+            } catch (SQLException | RuntimeException failure) {
+                RedactedSqlError.log(System.Logger.Level.DEBUG, "A statement could not be cancelled", failure);
+            } finally {
+                cancelling.unlock();
+            }
+        }
+
+        /** A commit that is cancelled while it waits for a synchronous standby reports success, though a failover would lose it. */
+        @Override
+        public void close() throws SQLException {
+            cancelling.lock();
+            try {
+                running.remove(this);
+            } finally {
+                cancelling.unlock();
+            }
+            if (timeoutOfPool != 0) {
+                statement.setQueryTimeout(timeoutOfPool);
+            }
+            if (isCancelled && statement.getConnection().getAutoCommit()) {
+                throw new SQLTimeoutException("The statement has timed out, and may have committed");
+            }
+        }
+    }
+}
