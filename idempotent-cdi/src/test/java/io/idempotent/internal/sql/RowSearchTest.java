@@ -15,6 +15,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 
 import io.idempotent.internal.sql.admin.AdminStatement;
+import io.idempotent.spi.Reservation;
 import io.idempotent.testing.OnDatabases;
 import io.idempotent.testing.OptionalMigration;
 import io.idempotent.testing.TestDatabase;
@@ -115,6 +116,20 @@ class RowSearchTest extends OnDatabase {
         assertThat(plan(fixture.textOf(renewal)))
                 .containsPattern("using (pk|uk)_idem")
                 .doesNotContain("ix_idem");
+    }
+
+    /** PostgreSQL plans the first five executions for their values, and goes on with that if it looks cheaper. */
+    @Test
+    void smallBatches_useCachedPlans() throws Exception {
+        Reservation duplicate = reservation(anyDigest());
+        server().inTransactionThatRollsBack(() -> {
+            for (int i = 0; i < 20; i++) {
+                store.claimAll(List.of(duplicate, reservation(anyDigest())), keep("done"));
+            }
+            assertThat(server().number("SELECT COUNT(*) FROM pg_prepared_statements WHERE statement LIKE '%UNNEST%' AND generic_plans > 0"))
+                    .as("the insert and the read")
+                    .isEqualTo(2);
+        });
     }
 
     /** Else each look after abandoned attempts would pass all calls since the oldest transaction began. */

@@ -34,17 +34,22 @@ final class PostgresBatch {
      * Each of the {@link PostgresClaim#parameters} is an array. Takes the advisory locks in the order of the arrays,
      * stops at the first one that it does not get, and then inserts nothing: if it went on, two batches could each keep the other from
      * running.
+     *
+     * <p>In FROM, UNNEST would copy each array into a table first. The subquery around the digests hides their number: if the planner
+     * sees fewer than ten, it prefers a new plan at each execution to its cached one.
      */
     static final Sql CLAIM = Sql.of(
             Locks.SEVERAL,
             """
             WITH v AS MATERIALIZED (
-              SELECT * FROM UNNEST(CAST(:digest AS BYTEA[]), CAST(:tenant AS VARCHAR[]), CAST(:operation AS VARCHAR[]), CAST(:key AS VARCHAR[]),
-                                   CAST(:new_owner AS BYTEA[]), CAST(:fingerprint AS BYTEA[]), CAST(:recovery AS VARCHAR[]),
-                                   <<2:CAST(:second_fingerprint AS BYTEA[]), CAST(:of_method AS BIGINT[]),>> CAST(:state AS VARCHAR[]),
-                                   CAST(:result AS BYTEA[]), CAST(:retention AS BIGINT[]), CAST(:lock AS BIGINT[]))
-                     AS v (digest, tenant_id, operation, key_text, owner, fingerprint, recovery,
-                           <<2:by_name, of_method,>> state, result, retention, lock_number)
+              SELECT * FROM (
+                SELECT UNNEST((SELECT CAST(:digest AS BYTEA[]))) AS digest, UNNEST(CAST(:tenant AS VARCHAR[])) AS tenant_id,
+                       UNNEST(CAST(:operation AS VARCHAR[])) AS operation, UNNEST(CAST(:key AS VARCHAR[])) AS key_text,
+                       UNNEST(CAST(:new_owner AS BYTEA[])) AS owner, UNNEST(CAST(:fingerprint AS BYTEA[])) AS fingerprint,
+                       <<2:UNNEST(CAST(:second_fingerprint AS BYTEA[])) AS by_name, UNNEST(CAST(:of_method AS BIGINT[])) AS of_method,>>
+                       UNNEST(CAST(:recovery AS VARCHAR[])) AS recovery, UNNEST(CAST(:state AS VARCHAR[])) AS state,
+                       UNNEST(CAST(:result AS BYTEA[])) AS result, UNNEST(CAST(:retention AS BIGINT[])) AS retention,
+                       UNNEST(CAST(:lock AS BIGINT[])) AS lock_number) AS v
             """ + "WHERE NOT " + PostgresClaim.isDuplicate("v.digest", "{now}") + ") " + PostgresClaim.INSERT_INTO + """
             SELECT digest, tenant_id, operation, key_text, owner, fingerprint, recovery, <<2:by_name, of_method,>>
                    state, result, 1, t, t, t, t + retention
@@ -57,7 +62,7 @@ final class PostgresBatch {
     /** OFFSET keeps each read a lookup in the index, as in {@link PostgresStatements#RENEW}. */
     static final Sql READ = Sql.of(Locks.NONE, """
             SELECT v.digest, {row_columns}, l.lease_until - {now} AS renewed_left
-            FROM UNNEST(CAST(:digests AS BYTEA[])) AS v (digest)
+            FROM UNNEST((SELECT CAST(:digests AS BYTEA[]))) AS v (digest)
             JOIN LATERAL (SELECT * FROM {reservation} WHERE digest = v.digest OFFSET 0) AS r ON TRUE
             LEFT JOIN LATERAL (SELECT lease_until FROM {lease}
                                WHERE reservation_id = r.id AND owner = r.owner OFFSET 0) AS l ON TRUE""");

@@ -23,10 +23,12 @@ final class PostgresStatements {
     static final String CALL_VALUES =
             ":digest, :tenant, :operation, :key, :new_owner, :fingerprint, :recovery, <<2:CAST(:second_fingerprint AS BYTEA), :of_method,>>";
 
+    /** OFFSET keeps the planner from copying the clock's functions, which are set up anew at each execution. */
     private static final String RESERVE = """
             INSERT INTO {reservation}
               ({call_columns} state, attempt, reserved_at, lease_until, expires_at)
-            SELECT {call_values} 'P', 1, {now}, {now} + :lease, {reserved_expiry}
+            SELECT {call_values} 'P', 1, t, t + :lease, GREATEST(t + :retention, :min_expiry)
+            FROM (SELECT {now} AS t OFFSET 0) AS clock
             WHERE {timeouts}""";
 
     private static final String UNLESS_PRESENT = " ON CONFLICT (digest) DO NOTHING";
