@@ -46,6 +46,7 @@ public class IdempotencyRuntime {
     private final Optional<Instance<Object>> beans;
     private final Optional<BeanContainer> container;
     private volatile @Nullable Bootstrap started;
+    private volatile @Nullable ContainerTransactions transactions;
     private volatile Optional<Components> components = Optional.empty();
     private volatile boolean isUnused;
     private volatile boolean awaitsServlets;
@@ -135,7 +136,12 @@ public class IdempotencyRuntime {
 
     /** Only for operations that want a transaction of ours. */
     ContainerTransactions transactions() {
-        return beans.orElseThrow().select(ContainerTransactions.class).get();
+        ContainerTransactions known = transactions;
+        if (known == null) {
+            known = beans.orElseThrow().select(ContainerTransactions.class).get();
+            transactions = known;
+        }
+        return known;
     }
 
     Callers callers() {

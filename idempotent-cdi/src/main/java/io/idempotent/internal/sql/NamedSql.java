@@ -35,6 +35,9 @@ public record NamedSql(String text, List<String> names, List<Integer> offsets) {
 
     /** The text with one question mark for each element of a list. No list may be empty. */
     String textFor(Parameters parameters) {
+        if (!parameters.hasList()) {
+            return text;
+        }
         String expanded = text;
         for (int i = names.size() - 1; i >= 0; i--) {
             if (parameters.find(names.get(i)) instanceof List<?> list) {

@@ -48,15 +48,22 @@ public final class Parameters {
         return arrays;
     }
 
+    boolean hasList() {
+        return value instanceof List || (others != null && others.hasList());
+    }
+
     Object get(String wanted) {
         return Objects.requireNonNull(find(wanted), () -> "No value for the parameter :" + wanted);
     }
 
     @Nullable
     Object find(String wanted) {
-        if (others == null) {
-            return null;
+        int hash = wanted.hashCode();
+        for (Parameters each = this; each.others != null; each = each.others) {
+            if (each.name.hashCode() == hash && each.name.equals(wanted)) {
+                return each.value;
+            }
         }
-        return name.equals(wanted) ? value : others.find(wanted);
+        return null;
     }
 }

@@ -6,7 +6,6 @@ import java.nio.ByteBuffer;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -340,10 +339,12 @@ public record Row(
 
         /** An unknown code, of a later version, is never guessed at. */
         public static State of(String code) {
-            return Arrays.stream(values())
-                    .filter(state -> state.code.equals(code))
-                    .findAny()
-                    .orElseThrow(() -> new IllegalStateException("Unknown state of a reservation: " + code));
+            for (State state : values()) {
+                if (state.code.equals(code)) {
+                    return state;
+                }
+            }
+            throw new IllegalStateException("Unknown state of a reservation: " + code);
         }
 
         /** Whether the commit point of the row's owner is in force. */

@@ -126,7 +126,9 @@ class RowSearchTest extends OnDatabase {
             for (int i = 0; i < 20; i++) {
                 store.claimAll(List.of(duplicate, reservation(anyDigest())), keep("done"));
             }
-            assertThat(server().number("SELECT COUNT(*) FROM pg_prepared_statements WHERE statement LIKE '%UNNEST%' AND generic_plans > 0"))
+            assertThat(
+                            server().number(
+                                            "SELECT COUNT(*) FROM pg_prepared_statements WHERE statement LIKE '%UNNEST%' AND generic_plans > 0"))
                     .as("the insert and the read")
                     .isEqualTo(2);
         });

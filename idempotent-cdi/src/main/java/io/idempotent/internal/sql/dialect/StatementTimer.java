@@ -36,8 +36,8 @@ final class StatementTimer {
     private final AtomicBoolean wasUsed = new AtomicBoolean();
 
     StatementTimer(String threadName) {
-this.threadName = threadName;
-}
+        this.threadName = threadName;
+    }
 
     /** Replaces the query timeout, which a pool may have set, until the result is closed. */
     Undo watch(Statement statement, Duration timeout) throws SQLException {
@@ -57,8 +57,8 @@ this.threadName = threadName;
         if (hasThread.compareAndSet(false, true)) {
             try {
                 Thread thread = new DaemonThreads(threadName).newThread(this::poll);
-thread.setContextClassLoader(null); // it can outlive the application that starts it
-thread.start();
+                thread.setContextClassLoader(null); // it can outlive the application that starts it
+                thread.start();
             } catch (RuntimeException | Error noThread) {
                 hasThread.set(false);
                 throw noThread;
@@ -69,10 +69,10 @@ thread.start();
     private void poll() {
         try {
             int idle = 0;
-while (idle < IDLE_PERIODS && !Thread.interrupted()) {
+            while (idle < IDLE_PERIODS && !Thread.interrupted()) {
                 LockSupport.parkNanos(PERIOD.toNanos());
                 running.forEach(Execution::cancelIfLate);
-idle = wasUsed.getAndSet(false) || !running.isEmpty() ? 0 : idle + 1;
+                idle = wasUsed.getAndSet(false) || !running.isEmpty() ? 0 : idle + 1;
             }
         } finally {
             hasThread.set(false);

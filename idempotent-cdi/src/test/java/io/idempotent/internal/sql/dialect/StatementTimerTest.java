@@ -42,15 +42,22 @@ class StatementTimerTest {
 
     private void assertCancels() {
         assertThatThrownBy(() -> execute("SELECT pg_sleep(60)", Duration.ZERO))
-                .isInstanceOfSatisfying(SQLException.class, error -> assertThat(error.getSQLState()).isEqualTo("57014"));
+                .isInstanceOfSatisfying(
+                        SQLException.class,
+                        error -> assertThat(error.getSQLState()).isEqualTo("57014"));
     }
 
     @Test
     void lateStatement_isCancelled_alsoAfterTheIdleThreadHasEnded() throws Exception {
         assertCancels();
-        assertThat(statement.execute("SELECT pg_sleep(0.5)")).as("the next one is left alone").isTrue();
+        assertThat(statement.execute("SELECT pg_sleep(0.5)"))
+                .as("the next one is left alone")
+                .isTrue();
 
-        Eventually.holds(PATIENCE, () -> Thread.getAllStackTraces().keySet().stream().noneMatch(thread -> thread.getName().endsWith(name)));
+        Eventually.holds(
+                PATIENCE,
+                () -> Thread.getAllStackTraces().keySet().stream()
+                        .noneMatch(thread -> thread.getName().endsWith(name)));
         assertCancels();
     }
 
