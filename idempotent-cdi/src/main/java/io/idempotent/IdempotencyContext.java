@@ -39,7 +39,7 @@ public interface IdempotencyContext {
      * The attempt's fencing token: a number that increases with each attempt for one key. A remote system that stores
      * the highest token it has seen can reject a stale owner.
      *
-     * @return the fencing token; empty for {@link Durability#VOLATILE} and for a claimed key
+     * @return the fencing token; empty for {@link Durability#VOLATILE}, for a claimed key and for a call without a key
      * @throws IdempotencyException if PostgreSQL does not confirm that the call still holds its key. That is checked
      *     only if earlier calls of the operation did not read their fencing tokens
      * @throws IllegalStateException if no attempt runs on this thread

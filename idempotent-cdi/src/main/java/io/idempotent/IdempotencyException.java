@@ -136,6 +136,18 @@ public class IdempotencyException extends RuntimeException {
         };
     }
 
+    /** Ends with the item's index if the exception has failed a batch. */
+    @Override
+    public String getMessage() {
+        StringBuilder message = new StringBuilder().append(super.getMessage());
+        for (Throwable suppressed : getSuppressed()) {
+            if (suppressed instanceof BatchItemException) {
+                message.append(' ').append(suppressed.getMessage());
+            }
+        }
+        return message.toString();
+    }
+
     /**
      * The operation that was called.
      *

@@ -27,6 +27,7 @@ import jakarta.interceptor.InterceptorBinding;
  *
  * <p>The key comes from the arguments: from the parameters marked {@link IdempotencyKey}, or from {@link #key()}. A
  * null, blank or unresolved key part rejects the call with {@link KeyInvalidException} before the method runs.
+ * {@link KeyType#OPTIONAL_PARAM} runs a call without a key instead.
  *
  * <pre>{@code
  * @Transactional(rollbackOn = Exception.class)

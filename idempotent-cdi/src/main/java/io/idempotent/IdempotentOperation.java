@@ -41,6 +41,7 @@ public interface IdempotentOperation<T> {
      *
      * <p>Duplicates of completed calls, and of earlier items in the list, are left out. Any exception, checked or not, rolls the whole
      * transaction back. That is the caller's, if there is one and the operation is not {@link TransactionBoundary#REQUIRES_NEW}.
+     * If one item caused the exception, a suppressed {@link BatchItemException} has its index.
      *
      * @param items the items
      * @param key returns {@link #key} of this operation for an item, with or without a payload
@@ -59,6 +60,36 @@ public interface IdempotentOperation<T> {
             throws Exception {
         throw new UnsupportedOperationException(
                 getClass().getName() + " runs no batches; get the operation from Idempotency, or override runBatch");
+    }
+
+    /**
+     * Runs a batch whose items can fail independently. It first tries all items in one transaction, at the cost of {@link #runBatch}.
+     * If that fails, it rolls back and runs each item in a transaction of its own. <b>The callback can therefore run twice for an
+     * item</b>; at most one run commits, and only the last fires an {@link IdempotencyEvent}.
+     *
+     * <p>An item fails if its key is unusable or reused, if the key function or the callback throws an exception, or if its
+     * transaction cannot commit, for example after {@link IdempotencyContext#markNotDone()}. Later items still run, also those
+     * with the same key.
+     *
+     * <p>A failure that is no item's fault ends the batch with an exception, as does an {@link Error} or an interrupt. Some items may
+     * have committed by then. Retry the whole batch: they are duplicates, unless they have no key.
+     *
+     * @param items the items, all of the caller's tenant
+     * @param key returns {@link #key} of this operation for an item, with or without a payload; called once for each item
+     * @param work what to run for a new item
+     * @param <E> the type of the items
+     * @return one result for each item, in their order
+     * @throws StoreUnavailableException if the store is unavailable, or a database connection has failed
+     * @throws TransactionLostException if it is not known whether a transaction has committed
+     * @throws IllegalStateException if the operation was defined with a result
+     * @throws Exception after an interrupt, or another {@link IdempotencyException}. That has {@link Refusal#INVALID_OPERATION} if
+     *     the caller is in a transaction, and for the operations that {@link #runBatch} rejects
+     */
+    default <E> List<CallResult<E>> runEach(
+            List<? extends E> items, Function<? super E, KeyedCall<T>> key, ItemAction<? super E> work)
+            throws Exception {
+        throw new UnsupportedOperationException(
+                getClass().getName() + " runs no batches; get the operation from Idempotency, or override runEach");
     }
 
     /**

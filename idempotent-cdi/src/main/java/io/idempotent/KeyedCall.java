@@ -43,6 +43,30 @@ public interface KeyedCall<T> {
      */
     void run(Action work) throws Exception;
 
+    /**
+     * As {@link #call}, and reports whether this call ran, was replayed, or was skipped under {@link WhenInProgress#SKIP}. Calls
+     * within the code do not change that. A call that ran is still undone by {@link IdempotencyContext#markNotDone()}, or by the
+     * rollback of a transaction that it has joined.
+     *
+     * @param work what to run
+     * @return the status and the result
+     * @throws Exception as {@link #call}, also for rejected calls and replayed exceptions
+     */
+    default CallResult<@Nullable T> callWithStatus(Callable<? extends @Nullable T> work) throws Exception {
+        throw new UnsupportedOperationException(getClass().getName() + " does not implement callWithStatus()");
+    }
+
+    /**
+     * As {@link #callWithStatus} for an operation without a result.
+     *
+     * @param work what to run
+     * @return the status
+     * @throws Exception as {@link #run}
+     */
+    default CallResult.Status runWithStatus(Action work) throws Exception {
+        throw new UnsupportedOperationException(getClass().getName() + " does not implement runWithStatus()");
+    }
+
     /** Business logic without a result. */
     @FunctionalInterface
     interface Action {

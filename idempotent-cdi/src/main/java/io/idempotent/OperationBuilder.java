@@ -179,6 +179,15 @@ public final class OperationBuilder<T> {
     }
 
     /**
+     * Runs a call without deduplication if its key is missing; see {@link KeyType#OPTIONAL_PARAM}.
+     *
+     * @return a builder with this option
+     */
+    public OperationBuilder<T> optionalKey() {
+        return with("type", KeyType.OPTIONAL_PARAM);
+    }
+
+    /**
      * The transaction that the code runs in.
      *
      * @param boundary by default {@link TransactionBoundary#REQUIRED} if the operation is durable,

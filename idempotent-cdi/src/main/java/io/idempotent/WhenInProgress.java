@@ -15,8 +15,8 @@ public enum WhenInProgress {
 
     /**
      * It returns at once, as if it had nothing to do: for jobs that several nodes begin at the same time. Only for
-     * methods without a result, and not for requests over HTTP: the caller does not learn whether the first call will
-     * succeed.
+     * methods that return nothing or an {@code Optional}, which is then empty. Not for requests over HTTP: the caller does
+     * not learn whether the first call will succeed.
      */
     SKIP
 }

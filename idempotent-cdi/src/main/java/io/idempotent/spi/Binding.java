@@ -54,7 +54,7 @@ public record Binding(Idempotent annotation, Optional<Class<?>> boundClass) {
      * @return the place in the request; empty if the key does not come with the request
      */
     public static Optional<KeyType> inRequest(Method method, Class<?> beanClass) {
-        return find(method, beanClass).map(found -> found.annotation.type()).filter(type -> type != KeyType.PARAM);
+        return find(method, beanClass).map(found -> found.annotation.type()).filter(type -> !type.isFromArguments());
     }
 
     /**

@@ -25,7 +25,7 @@ public interface KeyedOperation {
     /**
      * Where its key comes from.
      *
-     * @return {@link KeyType#PARAM} if its requests are to be {@linkplain #offer offered}
+     * @return one that {@link KeyType#isFromArguments} if its requests are to be {@linkplain #offer offered}
      */
     KeyType type();
 

@@ -17,6 +17,7 @@ import java.util.stream.IntStream;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import jakarta.transaction.UserTransaction;
 
+import io.idempotent.BatchItemException;
 import io.idempotent.Idempotency;
 import io.idempotent.IdempotencyContext;
 import io.idempotent.IdempotencyEvent.Outcome;
@@ -50,7 +51,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 /** What a batch does, whatever the store. Each test has an operation of its own. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class BatchContract {
-    static final Class<?>[] BEANS = {Ledger.class, Watch.class};
+    static final Class<?>[] BEANS = {Ledger.class, Watch.class, CallResultsContract.Inbox.class};
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 
     Application application;
@@ -99,7 +100,7 @@ abstract class BatchContract {
         return com.arjuna.ats.jta.UserTransaction.userTransaction();
     }
 
-    private void assertEvents(Outcome... expected) {
+    void assertEvents(Outcome... expected) {
         Watch watch = application.bean(Watch.class);
         Eventually.holds(PATIENCE, () -> watch.outcomes().size() >= expected.length);
         assertThat(watch.outcomes()).containsExactlyInAnyOrder(expected);
@@ -182,6 +183,18 @@ abstract class BatchContract {
             assertEvents(Outcome.FREED, Outcome.FREED, Outcome.FREED);
         }
         assertThat(batch("a", "b", "c")).hasSize(3);
+    }
+
+    @Test
+    void exception_namesTheIndexOfItsItem() throws Exception {
+        withPayloads("a1");
+
+        assertThatThrownBy(() -> withPayloads("b1", "c1", "a2", "d1")).hasMessageEndingWith("index 2.");
+        assertThatThrownBy(() -> withPayloads("b1", "b2", "c1")).hasMessageEndingWith("index 1.");
+        assertThatThrownBy(() -> batch("a", " ", "c")).hasMessageEndingWith("index 1.");
+        assertThatThrownBy(() -> batch(Integer::parseInt, "1", "2", "x", "4"))
+                .isInstanceOf(NumberFormatException.class)
+                .hasSuppressedException(new BatchItemException(2));
     }
 
     @Test

@@ -149,6 +149,8 @@ class ClaimStatementsTest {
         assertThat(statements(() -> book.runBatch(items, item -> book.key("other", item), item -> {})))
                 .isEqualTo(2);
         assertThat(runs).hasValue(100);
+        assertThat(statements(() -> book.runEach(items.subList(100, 150), book::key, item -> {})))
+                .isOne();
     }
 
     @Test

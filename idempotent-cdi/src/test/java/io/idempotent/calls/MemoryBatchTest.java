@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Batches in an application's own tests. */
-class MemoryBatchTest extends BatchContract {
+class MemoryBatchTest extends CallResultsContract {
     @BeforeAll
     void start() {
         application = OnStore.MEMORY.deploy(BEANS).application();

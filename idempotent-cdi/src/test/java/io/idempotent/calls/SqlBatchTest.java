@@ -21,7 +21,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** Batches whose keys are claimed in a database. */
 @OnDatabases({TestDatabase.H2, TestDatabase.POSTGRESQL, TestDatabase.MARIADB, TestDatabase.DERBY, TestDatabase.HSQLDB})
-class SqlBatchTest extends BatchContract {
+class SqlBatchTest extends CallResultsContract {
     @Parameter
     TestDatabase database;
 
@@ -69,6 +69,18 @@ class SqlBatchTest extends BatchContract {
                 other.runs(transaction()::commit);
             }
         }
+    }
+
+    @Test
+    void failedItems_andCallsWithoutAKey_leaveNoRecord() throws Exception {
+        book = builder().optionalKey().build();
+        application.execute("DELETE FROM idempotency_reservation");
+
+        each(at("x", Integer::parseInt), "a", "x", "");
+        single("");
+
+        assertThat(application.number("SELECT COUNT(*) FROM idempotency_reservation"))
+                .isOne();
     }
 
     @Test

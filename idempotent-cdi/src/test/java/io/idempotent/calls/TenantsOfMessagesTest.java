@@ -218,6 +218,16 @@ class TenantsOfMessagesTest {
     }
 
     @Test
+    void partialBatchOfTwoTenants_isRejectedAsAWhole() {
+        assertRejected(
+                "north",
+                () -> book.runEach(
+                        INVOICES, invoice -> as(invoice.tenant(), () -> book.key(invoice.number())), invoice -> {}));
+        assertRejected("north", () -> book.runEach(List.of("1", "2"), book::key, item -> LEFT_SET.set("south")));
+        LEFT_SET.set(null);
+    }
+
+    @Test
     void batchItemThatSetsAnotherTenant_rollsTheBatchBack() {
         assertRejected("north", () -> book.runBatch(List.of("1"), book::key, item -> LEFT_SET.set("south")));
         LEFT_SET.set(null);

@@ -11,7 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** Batches beside single calls that go through Redis. */
-class TieredBatchTest extends BatchContract {
+class TieredBatchTest extends CallResultsContract {
     private OnStore.Deployed deployed;
 
     @BeforeAll

@@ -162,7 +162,9 @@ public final class Attempt {
      */
     public boolean isOwner() {
         AttemptState now = state;
-        return now.key() == Ownership.CLAIMED ? now.transaction() instanceof TransactionState.Active : lease.isHeld();
+        return now.key() == Ownership.CLAIMED
+                ? now.transaction() instanceof TransactionState.Active
+                : !call.hasKey() || lease.isHeld();
     }
 
     /** The fencing token, once no crash of the database can give it to another attempt. */

@@ -75,6 +75,9 @@ sealed interface AttemptStore {
         /** It cannot stop the commit afterwards, so a key whose lease may have expired is acquired again now. */
         @Override
         public Transition write(Attempt attempt, Completion completion) {
+            if (attempt.store() instanceof NoRecords none) {
+                return none.preventSilentRollback(attempt.operationName());
+            }
             boolean isOwner = attempt.isOwner()
                     || attempt.store()
                                     .acquire(attempt.call()

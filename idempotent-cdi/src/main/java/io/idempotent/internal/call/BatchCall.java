@@ -4,12 +4,17 @@ package io.idempotent.internal.call;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
@@ -17,8 +22,11 @@ import io.idempotent.AlreadySucceededException;
 import io.idempotent.IdempotencyException;
 import io.idempotent.KeyedCall;
 import io.idempotent.Refusal;
+import io.idempotent.StoreUnavailableException;
 import io.idempotent.TransactionLostException;
+import io.idempotent.WhenSucceeded;
 import io.idempotent.internal.call.CallDriver.Caller;
+import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Digest;
 import org.jspecify.annotations.Nullable;
@@ -39,7 +47,9 @@ public final class BatchCall {
     /** The decisions on calls whose turn has not come; empty for a duplicate. */
     private final Map<Digest, Optional<Gate.Decision>> waiting = new HashMap<>();
 
-    private final AtomicReference<@Nullable Attempt> last = new AtomicReference<>();
+    private final List<Attempt> attempts = new ArrayList<>();
+    private final AtomicReference<Phase> phase = new AtomicReference<>(Phase.CLAIMING);
+    private final AtomicReference<OptionalInt> current = new AtomicReference<>(OptionalInt.empty());
 
     BatchCall(
             Supplier<Optional<Transaction>> transactions,
@@ -55,8 +65,15 @@ public final class BatchCall {
         this.begin = events.begin();
     }
 
-    /** An element of the application's list, its call, and what runs if that is new. */
-    public record Item<E>(E value, Call call, KeyedCall.Action work) {}
+    /** A position in the application's list, its call, and what runs if that is new. */
+    public record Item(int index, Call call, KeyedCall.Action work) {}
+
+    /** How far a batch has come. */
+    public enum Phase {
+        CLAIMING,
+        RUNNING,
+        COMMITTING
+    }
 
     /** Runs work in a transaction. */
     @FunctionalInterface
@@ -68,31 +85,83 @@ public final class BatchCall {
     /**
      * Runs the batch.
      *
-     * @param items of one operation, each {@link Call#inBatch}
+     * @param items of one operation
      * @param joins whether the boundary joins the caller's transaction, if there is one
-     * @return the values of the items that ran
+     * @param eventDelivery fires the events of the items
+     * @return the indexes of the items that ran, in their order
      */
-    public <E> List<E> run(List<Item<E>> items, Boundary boundary, boolean joins) throws Exception {
-        List<E> ran = new ArrayList<>();
-        Callable<@Nullable Object> transaction = () -> boundary.around(() -> ran.addAll(runOrRollBack(items)));
+    public Set<Integer> run(List<Item> items, Boundary boundary, boolean joins, Executor eventDelivery)
+            throws Exception {
+        List<Item> batched = items.stream()
+                .map(item -> new Item(item.index(), item.call().inBatch(eventDelivery), item.work()))
+                .toList();
+        Set<Integer> ran = new LinkedHashSet<>();
+        Callable<@Nullable Object> transaction = () -> boundary.around(() -> ran.addAll(runOrRollBack(batched)));
         if (joins && transactions.get().isPresent()) {
             transaction.call();
-        } else {
-            driver.aroundOwnClaim(transaction, () -> Optional.ofNullable(last.get()));
+            return ran;
+        }
+        try {
+            driver.aroundOwnClaim(transaction, () -> attempts.stream().reduce((earlier, later) -> later));
+        } catch (Exception failure) {
+            // A prompt retry must not meet claims that are still being released.
+            batched.forEach(item -> recorder.awaitEnd(item.call()));
+            throw failure;
         }
         return ran;
     }
 
-    private <E> List<E> runOrRollBack(List<Item<E>> items) throws Exception {
+    public Phase phase() {
+        return Objects.requireNonNull(phase.get());
+    }
+
+    /** After a failure: the index of the item that caused it, if one did. */
+    public OptionalInt failedItem() {
+        return Objects.requireNonNull(current.get());
+    }
+
+    /** After a failure: whether the transaction manager has reported a rollback, which at the commit can be a guess. */
+    public boolean seemsRolledBack() {
+        return attempts.stream()
+                .allMatch(attempt -> attempt.state().transaction().endedAs(Transaction.End.ROLLED_BACK));
+    }
+
+    /** After a failure: reads a record that a commit would have left in the database. Empty if it would have left none. */
+    public Optional<Acquisition> inspectRecord() {
+        return attempts.stream()
+                .map(Attempt::call)
+                .filter(call -> call.operation().isTransactional()
+                        && call.definition().whenSucceeded() != WhenSucceeded.RUN_AGAIN)
+                .reduce((earlier, later) -> later)
+                .map(call -> call.operation().store().inspect(call.digest(), call.fingerprint()::equals));
+    }
+
+    /** After a failure: asks the operation's store, if an item has started. */
+    public boolean isStoreUnavailable() {
+        return attempts.stream()
+                .limit(1)
+                .map(Attempt::call)
+                .anyMatch(call -> LayeredStore.innermost(call.configuredStore())
+                        .inspect(call.digest(), any -> true)
+                        .isUnavailable());
+    }
+
+    private List<Integer> runOrRollBack(List<Item> items) throws Exception {
         try {
             takeKeys(items);
-            List<E> ran = new ArrayList<>();
-            for (Item<E> item : items) {
+            List<Integer> ran = new ArrayList<>();
+            for (Item item : items) {
+                current.set(OptionalInt.of(item.index()));
                 Optional<Gate.Decision> decision = decisionOn(item.call());
                 if (decision.isPresent()) {
+                    phase.set(Phase.RUNNING);
                     proceed(decision.get(), item.work());
-                    ran.add(item.value());
+                    ran.add(item.index());
                 }
+            }
+            current.set(OptionalInt.empty());
+            if (!ran.isEmpty()) {
+                phase.set(Phase.COMMITTING);
             }
             return ran;
         } catch (Throwable failure) {
@@ -102,21 +171,29 @@ public final class BatchCall {
         }
     }
 
-    private <E> void takeKeys(List<Item<E>> items) throws Exception {
-        SortedMap<String, Call> byDigest = new TreeMap<>();
-        for (Item<E> item : items) {
-            if (!gate.isHeldHere(item.call())) {
-                byDigest.putIfAbsent(item.call().digest().value().hex(), item.call());
+    private void takeKeys(List<Item> items) throws Exception {
+        SortedMap<String, Item> byDigest = new TreeMap<>();
+        for (Item item : items) {
+            if (item.call().hasKey() && !gate.isHeldHere(item.call())) {
+                byDigest.putIfAbsent(item.call().digest().value().hex(), item);
             }
         }
-        List<Call> calls = List.copyOf(byDigest.values());
-        List<Supplier<Gate.Decision>> decisions = gate.admitAll(calls, begin);
-        for (int i = 0; i < decisions.size(); i++) {
-            waiting.put(calls.get(i).digest(), unlessDuplicate(calls.get(i), decisions.get(i)));
+        List<Item> sorted = List.copyOf(byDigest.values());
+        List<Supplier<Gate.Decision>> decisions =
+                gate.admitAll(sorted.stream().map(Item::call).toList(), begin);
+        try {
+            for (int i = 0; i < decisions.size(); i++) {
+                Item item = sorted.get(i);
+                current.set(OptionalInt.of(item.index()));
+                waiting.put(item.call().digest(), unlessDuplicate(item.call(), decisions.get(i)));
+            }
+        } catch (StoreUnavailableException | TransactionLostException ofAllItems) {
+            current.set(OptionalInt.empty());
+            throw ofAllItems;
         }
     }
 
-    /** A key that is repeated, or that the transaction had before the batch, is decided at its turn, as for a single call. */
+    /** A key that is missing or repeated, or that the transaction had before the batch, is decided at its turn, as for a single call. */
     private Optional<Gate.Decision> decisionOn(Call call) throws Exception {
         if (!waiting.containsKey(call.digest())) {
             return unlessDuplicate(call, () -> gate.admit(call, begin));
@@ -154,7 +231,7 @@ public final class BatchCall {
     private void proceed(Gate.Decision decision, KeyedCall.Action work) throws Exception {
         if (decision instanceof Gate.Decision.Run run) {
             Attempt attempt = run.attempt();
-            last.set(attempt);
+            attempts.add(attempt);
             driver.run(attempt, Caller.UNKNOWN, same -> driver.inside(attempt, () -> runItem(attempt, work)));
         } else {
             work.run();
@@ -171,7 +248,9 @@ public final class BatchCall {
         }
         if (attempt.state().method().runs().isNotDone()) {
             throw new TransactionLostException(
-                    attempt.operationName(), "an item called markNotDone(), which rolls its whole batch back.", null);
+                    attempt.operationName(),
+                    "an item called markNotDone(), which rolls its transaction back: in runBatch, the whole batch.",
+                    null);
         }
         return null;
     }

@@ -6,6 +6,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 
 import io.idempotent.WhenSucceeded;
 import io.idempotent.internal.result.OutcomeFormat;
@@ -14,6 +15,7 @@ import io.idempotent.spi.Completion;
 import io.idempotent.spi.Digest;
 import io.idempotent.spi.EarlierFingerprints;
 import io.idempotent.spi.Fingerprint;
+import io.idempotent.spi.IdempotencyStore;
 import io.idempotent.spi.Owner;
 import io.idempotent.spi.Reservation;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  * @param retention how long its outcome is retained
  * @param usableUntil until when its key may be used for the first time; empty for keys that do not expire
  * @param commitsAsync what {@link AsyncCommit} said when the call began
+ * @param eventDelivery fires its events, or holds them back
  */
 public record Call(
         Operation operation,
@@ -40,7 +43,8 @@ public record Call(
         Reservation.Origin origin,
         Duration retention,
         Optional<Instant> usableUntil,
-        boolean commitsAsync) {
+        boolean commitsAsync,
+        Executor eventDelivery) {
 
     /** A call that begins now. */
     public Call(
@@ -59,7 +63,8 @@ public record Call(
                 origin,
                 retention,
                 usableUntil,
-                operation.asyncCommit().isOn());
+                operation.asyncCommit().isOn(),
+                Runnable::run);
     }
 
     /**
@@ -85,7 +90,8 @@ public record Call(
                 origin,
                 retention,
                 usableUntil,
-                commitsAsync);
+                commitsAsync,
+                eventDelivery);
     }
 
     /** The same call, which also matches a record that has one of these fingerprints. */
@@ -99,11 +105,12 @@ public record Call(
                 origin,
                 retention,
                 usableUntil,
-                commitsAsync);
+                commitsAsync,
+                eventDelivery);
     }
 
     /** The same call as an item of a batch. */
-    public Call inBatch() {
+    Call inBatch(Executor delivery) {
         return new Call(
                 operation.inBatch(),
                 digest,
@@ -113,7 +120,17 @@ public record Call(
                 origin,
                 retention,
                 usableUntil,
-                commitsAsync);
+                commitsAsync,
+                delivery);
+    }
+
+    boolean hasKey() {
+        return !(operation.store() instanceof NoRecords);
+    }
+
+    /** The store of its operation, even if this call has no key. */
+    IdempotencyStore configuredStore() {
+        return operation.store() instanceof NoRecords none ? none.replaced() : operation.store();
     }
 
     Definition definition() {
@@ -138,12 +155,14 @@ public record Call(
 
     /** It returned normally. */
     Completion success(@Nullable Object result) {
-        return completion(operation.outcomes().returned(result), Optional.empty());
+        return hasKey() ? completion(operation.outcomes().returned(result), Optional.empty()) : Completion.FREE;
     }
 
     /** It failed, and its transaction commits or the failure is a result. */
     Completion failure(Throwable failure) {
-        return completion(operation.outcomes().thrown(failure), OutcomeFormat.note(failure));
+        return hasKey()
+                ? completion(operation.outcomes().thrown(failure), OutcomeFormat.note(failure))
+                : Completion.FREE;
     }
 
     /** What its claim records at first. If there is no result to store, a normal return has nothing to add. */

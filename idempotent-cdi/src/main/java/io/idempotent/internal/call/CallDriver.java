@@ -4,6 +4,7 @@ package io.idempotent.internal.call;
 
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 import io.idempotent.IdempotencyException;
@@ -61,7 +62,13 @@ public abstract sealed class CallDriver permits SyncCall, AsyncCall {
      * @throws Exception what the invocation threw, or why the call is rejected
      */
     public final @Nullable Object call(Call call, Caller caller, Invocation invocation) throws Exception {
-        return after(call, () -> admit(call, caller, invocation));
+        return call(call, caller, invocation, skipped -> {});
+    }
+
+    /** The same for a caller that wants to know if its call is skipped, and why. */
+    public final @Nullable Object call(Call call, Caller caller, Invocation invocation, Consumer<Exception> skipped)
+            throws Exception {
+        return after(call, () -> admit(call, caller, invocation, skipped));
     }
 
     /** The first half of a call, which waits for the store. */
@@ -77,14 +84,16 @@ public abstract sealed class CallDriver permits SyncCall, AsyncCall {
         return admission.decide().call();
     }
 
-    private Callable<@Nullable Object> admit(Call call, Caller caller, Invocation invocation) throws Exception {
+    private Callable<@Nullable Object> admit(
+            Call call, Caller caller, Invocation invocation, Consumer<Exception> skipped) throws Exception {
         long begin = events.begin();
         Gate.Decision decision;
         try {
             decision = gate.admit(call, begin);
         } catch (OperationInProgressException inProgress) {
             if (call.definition().whenInProgress() == WhenInProgress.SKIP) {
-                return () -> immediately(() -> null);
+                skipped.accept(inProgress);
+                return () -> immediately(call.operation().outcomes()::skipped);
             }
             throw inProgress;
         }

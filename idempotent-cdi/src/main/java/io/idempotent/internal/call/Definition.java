@@ -131,7 +131,7 @@ public record Definition(
 
     /** Whether its key comes with a request, and not from arguments. */
     public boolean isForRequests() {
-        return type != KeyType.PARAM;
+        return !type.isFromArguments();
     }
 
     /** Reads members, and notes what is wrong with them. */

@@ -23,6 +23,7 @@ final class EndingWarnings {
         AttemptState state = attempt.state();
         if (!(state.store() instanceof StoreState.Finished finished)
                 || !state.method().hasStarted()
+                || !attempt.call().hasKey()
                 || attempt.call().definition().whenSucceeded() == WhenSucceeded.RUN_AGAIN) {
             return;
         }

@@ -76,7 +76,8 @@ public final class EventPublisher {
 
     /** An attempt has ended, maybe with an exception of the named class. */
     void ended(Attempt attempt, Outcome outcome, Optional<String> errorType) {
-        publish(attempt.call(), outcome, Optional.empty(), Optional.empty(), errorType, attempt.startedAt());
+        Outcome reported = attempt.call().hasKey() ? outcome : Outcome.UNGUARDED;
+        publish(attempt.call(), reported, Optional.empty(), Optional.empty(), errorType, attempt.startedAt());
     }
 
     void withoutKey(String operation, Optional<String> tenant) {
@@ -98,15 +99,15 @@ public final class EventPublisher {
             Optional<String> errorType,
             long begin) {
         if (observer.isPresent()) {
-            observer.get()
-                    .accept(new IdempotencyEvent(
-                            outcome,
-                            refusal,
-                            call.operation().name(),
-                            call.origin().tenant(),
-                            Duration.ofNanos(ticker.getAsLong() - begin),
-                            firstTrace,
-                            errorType));
+            IdempotencyEvent event = new IdempotencyEvent(
+                    outcome,
+                    refusal,
+                    call.operation().name(),
+                    call.origin().tenant(),
+                    Duration.ofNanos(ticker.getAsLong() - begin),
+                    firstTrace,
+                    errorType);
+            call.eventDelivery().execute(() -> observer.get().accept(event));
         }
     }
 }

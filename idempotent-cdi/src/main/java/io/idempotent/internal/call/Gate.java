@@ -333,7 +333,9 @@ final class Gate {
             call.operation().store().release(reply.hold());
             throw expired(call.operation().name());
         }
-        renewals.add(attempt);
+        if (call.hasKey()) {
+            renewals.add(attempt);
+        }
         return new Decision.Run(attempt, reply.tookOver());
     }
 

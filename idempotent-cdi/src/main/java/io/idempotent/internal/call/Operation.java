@@ -95,6 +95,20 @@ public record Operation(
                 warnings);
     }
 
+    /** The same for a call without a key. */
+    public Operation withoutRecords() {
+        return new Operation(
+                definition,
+                new NoRecords(store),
+                outcomes,
+                transaction,
+                keys,
+                isStaged,
+                new AsyncCommit(false),
+                rules,
+                warnings);
+    }
+
     /** Whether its method runs, to its end, in the transaction that its caller is in. */
     boolean joins() {
         return !isStaged && (transaction == TransactionBoundary.REQUIRED || transaction == TransactionBoundary.CALLERS);

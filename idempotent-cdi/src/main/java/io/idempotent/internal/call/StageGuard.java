@@ -17,7 +17,7 @@ final class StageGuard {
     private final Map<String, Boolean> isOn = new ConcurrentHashMap<>();
 
     void starts(Attempt attempt, Transaction transaction) {
-        TransactionGuard.of(attempt.call())
+        TransactionGuard.of(attempt.call().configuredStore())
                 .filter(guard -> !guard.mayRestart()
                         && isOn.computeIfAbsent(
                                 attempt.operationName(),

@@ -79,6 +79,11 @@ public final class SyncCall extends CallDriver {
                 && transactions.get().isEmpty();
     }
 
+    /** Whether the calling thread is in a transaction. */
+    public boolean isInTransaction() {
+        return transactions.get().isPresent();
+    }
+
     // A call that claims its key in its own transaction.
 
     /** Whether {@link #call} is to be called only when the operation's own transaction has begun. */

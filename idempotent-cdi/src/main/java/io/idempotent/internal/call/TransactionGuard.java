@@ -8,6 +8,7 @@ import java.util.function.Consumer;
 
 import io.idempotent.StoreUnavailableException;
 import io.idempotent.spi.Hold;
+import io.idempotent.spi.IdempotencyStore;
 import io.idempotent.spi.Transition;
 
 /**
@@ -40,8 +41,12 @@ public interface TransactionGuard {
 
     /** Empty also if the database cannot be opened, which the call's next step reports. */
     static Optional<TransactionGuard> of(Call call) {
+        return of(call.operation().store());
+    }
+
+    static Optional<TransactionGuard> of(IdempotencyStore store) {
         try {
-            return LayeredStore.innermost(call.operation().store()) instanceof Source source
+            return LayeredStore.innermost(store) instanceof Source source
                     ? Optional.of(source.guard())
                     : Optional.empty();
         } catch (StoreUnavailableException notOpen) {

@@ -5,6 +5,7 @@ package io.idempotent.internal.cdi;
 import java.security.Principal;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 
 import io.idempotent.AnonymousAccess;
 import io.idempotent.IdempotencyException;
@@ -61,7 +62,9 @@ final class Callers {
 
     /** A call of an operation's method. */
     Call call(Operation operation, @Nullable Object[] arguments) {
-        return call(operation, operation.keys().read(operation.name(), arguments));
+        return call(
+                operation,
+                operation.keys().read(operation.name(), operation.definition().type(), arguments));
     }
 
     Call call(Operation operation, CallKey key) {
@@ -73,6 +76,19 @@ final class Callers {
         Optional<String> tenant = tenant(name);
         Optional<String> principal =
                 operation.definition().includePrincipal() ? Optional.of(principal(name)) : Optional.empty();
+        if (key.isMissing()) {
+            // No other call may share its child keys, or count as the same call on this thread.
+            Digest random = DigestEncoder.digest(
+                    tenant,
+                    principal,
+                    name,
+                    List.of(CanonicalValue.text(UUID.randomUUID().toString())));
+            return new Call(
+                    stores.forTenant(operation, tenant).withoutRecords(),
+                    random,
+                    key.payload(),
+                    origin(tenant, name, key.text()));
+        }
         Digest digest = DigestEncoder.digest(tenant, principal, name, key.parts());
         return new Call(stores.forTenant(operation, tenant), digest, key.payload(), origin(tenant, name, key.text()))
                 .comparedByName(key.payloadByName());

@@ -2,22 +2,21 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.cdi;
 
-import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
-import io.idempotent.IdempotencyException;
+import io.idempotent.CallResult;
+import io.idempotent.CallResult.Status;
 import io.idempotent.IdempotentOperation;
 import io.idempotent.KeyedCall;
-import io.idempotent.Refusal;
 import io.idempotent.TransactionBoundary;
 import io.idempotent.internal.call.Attempt;
-import io.idempotent.internal.call.BatchCall;
 import io.idempotent.internal.call.Call;
 import io.idempotent.internal.call.CallDriver.Caller;
 import io.idempotent.internal.call.CallDriver.Invocation;
@@ -46,10 +45,14 @@ final class DefinedOperation<T> implements IdempotentOperation<T> {
 
     @Override
     public KeyedCall<T> key(@Nullable Object... parts) {
-        return new Keyed(parts.clone(), new Object[0], tenantCheck().current());
+        // key(null) passes no array.
+        return new Keyed(
+                parts == null ? new Object[1] : parts.clone(),
+                new Object[0],
+                tenantCheck().current());
     }
 
-    private final class Keyed implements KeyedCall<T> {
+    final class Keyed implements KeyedCall<T> {
         private final @Nullable Object[] key;
         private final @Nullable Object[] payload;
 
@@ -68,18 +71,42 @@ final class DefinedOperation<T> implements IdempotentOperation<T> {
         }
 
         @Override
-        @SuppressWarnings("unchecked") // The codec builds the type that the operation was defined with.
         public @Nullable T call(Callable<? extends @Nullable T> work) throws Exception {
-            return (T) runOnce(identified(), work::call);
+            return callWithStatus(work).value();
+        }
+
+        @Override
+        // The codec builds the type that the operation was defined with. NullAway ignores nullable type arguments.
+        @SuppressWarnings({"unchecked", "NullAway"})
+        public CallResult<@Nullable T> callWithStatus(Callable<? extends @Nullable T> work) throws Exception {
+            AtomicBoolean ran = new AtomicBoolean();
+            AtomicReference<@Nullable Exception> skipped = new AtomicReference<>();
+            T value = (T) runOnce(identified(), skipped::set, () -> {
+                ran.set(true);
+                return work.call();
+            });
+            Optional<Exception> inProgress = Optional.ofNullable(skipped.get());
+            Status duplicate = inProgress.isPresent() ? Status.IN_PROGRESS : Status.REPLAYED;
+            return new CallResult<@Nullable T>(ran.get() ? Status.RAN : duplicate, value, inProgress);
         }
 
         @Override
         public void run(Action work) throws Exception {
+            runWithStatus(work);
+        }
+
+        @Override
+        public Status runWithStatus(Action work) throws Exception {
             requireNoResult("run()");
-            runOnce(identified(), () -> {
+            Callable<@Nullable T> withoutResult = () -> {
                 work.run();
                 return null;
-            });
+            };
+            return callWithStatus(withoutResult).status();
+        }
+
+        Optional<String> namedAs() {
+            return namedAs;
         }
 
         boolean belongsTo(String operationName) {
@@ -87,7 +114,10 @@ final class DefinedOperation<T> implements IdempotentOperation<T> {
         }
 
         Call identified() {
-            Call call = runtime.callers().call(operation, KeyTemplate.ofValues(name(), key, payload));
+            Call call = runtime.callers()
+                    .call(
+                            operation,
+                            KeyTemplate.ofValues(name(), operation.definition().type(), key, payload));
             // One keyed call may be run for each tenant in turn.
             if (call.origin().tenant().isEmpty()) {
                 namedAs.ifPresent(tenant -> tenantCheck().requireSame(call, Set.of(tenant)));
@@ -106,13 +136,14 @@ final class DefinedOperation<T> implements IdempotentOperation<T> {
 
     // Single calls.
 
-    private @Nullable Object runOnce(Call call, Callable<@Nullable Object> task) throws Exception {
+    private @Nullable Object runOnce(Call call, Consumer<Exception> skipped, Callable<@Nullable Object> task)
+            throws Exception {
         SyncCall driver = runtime.drivers().sync();
         Callable<@Nullable Object> work =
                 driver.withRollback(operation, () -> tenantCheck().around(call, task));
         TransactionBoundary boundary = operation.transaction();
         if (!driver.claimsInOwnTransaction(operation)) {
-            return driver.call(call, Caller.UNKNOWN, attempt -> within(boundary, () -> inside(attempt, work)));
+            return driver.call(call, Caller.UNKNOWN, attempt -> within(boundary, () -> inside(attempt, work)), skipped);
         }
         AtomicReference<@Nullable Attempt> claimed = new AtomicReference<>();
         Invocation noted = attempt -> {
@@ -120,7 +151,7 @@ final class DefinedOperation<T> implements IdempotentOperation<T> {
             return inside(attempt, work);
         };
         return driver.aroundOwnClaim(
-                () -> within(boundary, () -> driver.call(call, Caller.WITHOUT_TRANSACTION, noted)),
+                () -> within(boundary, () -> driver.call(call, Caller.WITHOUT_TRANSACTION, noted, skipped)),
                 () -> Optional.ofNullable(claimed.get()));
     }
 
@@ -135,60 +166,18 @@ final class DefinedOperation<T> implements IdempotentOperation<T> {
             List<? extends E> items, Function<? super E, KeyedCall<T>> key, ItemAction<? super E> work)
             throws Exception {
         requireNoResult("runBatch()");
-        requireRollback();
-        List<BatchCall.Item<E>> calls = new ArrayList<>();
-        Set<String> tenants = new HashSet<>();
-        for (E item : items) {
-            if (!(key.apply(item) instanceof DefinedOperation<?>.Keyed keyed && keyed.belongsTo(name()))) {
-                throw new IllegalArgumentException("Operation '" + name()
-                        + "': the key function of a batch must return key(...) of the same operation");
-            }
-            keyed.namedAs.ifPresent(tenants::add);
-            Call call = keyed.identified().inBatch();
-            calls.add(new BatchCall.Item<>(item, call, () -> runItem(call, () -> work.run(item))));
-        }
-        if (calls.isEmpty()) {
-            return List.of();
-        }
-        if (calls.stream().map(item -> item.call().origin().tenant()).distinct().count() > 1) {
-            throw new IllegalArgumentException("Operation '" + name()
-                    + "': the items of a batch have different tenants; run a batch for each tenant");
-        }
-        tenantCheck().requireSame(calls.get(0).call(), tenants);
         boolean joins = operation.transaction() != TransactionBoundary.REQUIRES_NEW;
         TransactionBoundary boundary = joins ? TransactionBoundary.REQUIRED : TransactionBoundary.REQUIRES_NEW;
-        return runtime.drivers().newBatch().run(calls, batch -> within(boundary, batch), joins);
+        return new Batch<E>(runtime, operation, items, key, work).runAll(batch -> within(boundary, batch), joins);
     }
 
-    /** The batch can still roll back if an item turns out to have set another tenant. */
-    private void runItem(Call call, KeyedCall.Action work) throws Exception {
-        work.run();
-        tenantCheck().requireSame(call);
-    }
-
-    /** Rejects the options under which something of a call outlives a rollback. */
-    private void requireRollback() {
-        List<String> options = new ArrayList<>();
-        if (operation.transaction() == TransactionBoundary.NOT_SUPPORTED) {
-            options.add("transaction(NOT_SUPPORTED)");
-        }
-        if (operation.reconciles()) {
-            options.add("recovery(RECONCILE)");
-        }
-        if (!operation.definition().replayOn().isEmpty()) {
-            options.add("replayOn");
-        }
-        if (!operation.rules().dontRollbackOn().isEmpty()) {
-            options.add("dontRollbackOn");
-        }
-        if (!options.isEmpty()) {
-            throw IdempotencyException.of(
-                    Refusal.INVALID_OPERATION,
-                    name(),
-                    "a batch commits or rolls back as a whole, which rules out " + String.join(" and ", options)
-                            + ". Call run() for each item instead.",
-                    null);
-        }
+    @Override
+    public <E> List<CallResult<E>> runEach(
+            List<? extends E> items, Function<? super E, KeyedCall<T>> key, ItemAction<? super E> work)
+            throws Exception {
+        requireNoResult("runEach()");
+        return new Batch<E>(runtime, operation, items, key, work)
+                .runEach(batch -> within(TransactionBoundary.REQUIRED, batch));
     }
 
     /** The container never sees an exception that {@code dontRollbackOn} lists, so it commits. */

@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.idempotent.IdempotencyKey;
+import io.idempotent.KeyType;
 import io.idempotent.internal.call.Definition;
 import io.idempotent.internal.call.Transaction;
 import io.idempotent.internal.monitoring.ActivityLog;
@@ -105,10 +106,11 @@ record StartupReport(DeployedApplication application, Settings settings, Stores 
             case HEADER -> header;
             case OPTIONAL_HEADER -> "optional " + header;
             case TOKEN -> "token in " + header;
-            case PARAM ->
-                deployed.method()
-                        .map(method -> expressions(definition, method.method()))
-                        .orElse("passed by the caller");
+            case PARAM, OPTIONAL_PARAM ->
+                (definition.type() == KeyType.OPTIONAL_PARAM ? "optional " : "")
+                        + deployed.method()
+                                .map(method -> expressions(definition, method.method()))
+                                .orElse("passed by the caller");
         };
     }
 

@@ -11,7 +11,6 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 import io.idempotent.IdempotencyContext;
-import io.idempotent.KeyType;
 import io.idempotent.internal.call.Definition;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.settings.SettingsReader;
@@ -128,7 +127,7 @@ public final class BeanClassCheck {
         boolean interceptable = (method.getModifiers() & (Modifier.PRIVATE | Modifier.PROTECTED | Modifier.STATIC)) == 0
                 && !MethodCheck.isCallback(method);
         boolean hasCode = !method.getDeclaringClass().isInterface()
-                || (method.isDefault() && found.annotation().type() == KeyType.PARAM);
+                || (method.isDefault() && found.annotation().type().isFromArguments());
         return found.isOnMethod() || (interceptable && hasCode);
     }
 

@@ -24,7 +24,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import io.idempotent.KeyType;
 import io.idempotent.TransactionBoundary;
 import io.idempotent.internal.call.TransactionRules;
 import io.idempotent.internal.call.TransactionRules.Start;
@@ -204,8 +203,8 @@ public record BeanMethod(Method method, Class<?> beanClass) {
         return !needsKey()
                 && !isLocator()
                 && Binding.find(method, beanClass)
-                        .filter(found ->
-                                !found.isOnMethod() && found.annotation().type() != KeyType.PARAM)
+                        .filter(found -> !found.isOnMethod()
+                                && !found.annotation().type().isFromArguments())
                         .isPresent();
     }
 

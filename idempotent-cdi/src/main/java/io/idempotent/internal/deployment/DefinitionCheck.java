@@ -18,6 +18,7 @@ import io.idempotent.WhenSucceeded;
 import io.idempotent.internal.call.Definition;
 import io.idempotent.internal.result.EntityRelations;
 import io.idempotent.internal.result.JsonbResultCodec;
+import io.idempotent.internal.result.OutcomeFormat;
 import io.idempotent.internal.result.ResultTypes;
 import io.idempotent.internal.settings.Problem;
 
@@ -89,14 +90,14 @@ public final class DefinitionCheck {
         return context.json().isPresent() ? ResultTypes.Use.JSON : ResultTypes.Use.OTHER;
     }
 
-    /** A duplicate that is skipped gets no result, so the method must have none. */
+    /** A duplicate that is skipped gets no result, so the method must have none, or an optional one. */
     private void skipping(Definition definition, Type type) {
         boolean skips = definition.whenInProgress() == WhenInProgress.SKIP;
         rejectIf(
-                        skips && type != void.class && type != Void.class,
+                        skips && type != void.class && type != Void.class && !OutcomeFormat.isOptional(type),
                         "152",
                         "whenInProgress = SKIP returns no result to a duplicate, but the method has one; choose REJECT"
-                                + " or WAIT")
+                                + " or WAIT, or return an Optional")
                 .rejectIf(
                         skips && definition.isForRequests(),
                         "153",

@@ -28,7 +28,6 @@ import jakarta.enterprise.lang.model.declarations.ClassInfo;
 import jakarta.interceptor.Interceptor;
 
 import io.idempotent.Idempotent;
-import io.idempotent.KeyType;
 import io.idempotent.Reconciles;
 import io.idempotent.WhenSucceeded;
 import io.idempotent.internal.monitoring.StoresHealth;
@@ -267,7 +266,7 @@ public class DeploymentChecks implements BuildCompatibleExtension {
         boolean isForAll = idempotent.result() != void.class
                 && Binding.find(idempotent.method(), idempotent.beanClass())
                         .map(Binding::annotation)
-                        .filter(annotation -> annotation.type() == KeyType.PARAM
+                        .filter(annotation -> annotation.type().isFromArguments()
                                 && annotation.whenSucceeded() == WhenSucceeded.REPLAY
                                 && !annotation.includePrincipal())
                         .isPresent();

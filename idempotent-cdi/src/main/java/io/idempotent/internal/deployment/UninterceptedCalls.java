@@ -39,7 +39,6 @@ import jakarta.inject.Qualifier;
 import jakarta.inject.Singleton;
 
 import io.idempotent.Idempotent;
-import io.idempotent.KeyType;
 import io.idempotent.internal.deployment.ClassFile.Code;
 import io.idempotent.internal.deployment.ClassFile.Signature;
 import io.idempotent.internal.platform.Quarkus;
@@ -172,7 +171,7 @@ final class UninterceptedCalls {
         return namesAnnotation(className, user)
                 && BeanClassCheck.idempotentMethods(className).stream()
                         .flatMap(idempotent -> Binding.find(idempotent.method(), idempotent.beanClass()).stream())
-                        .anyMatch(binding -> binding.annotation().type() == KeyType.PARAM);
+                        .anyMatch(binding -> binding.annotation().type().isFromArguments());
     }
 
     private boolean namesAnnotation(String className, Class<?> user) {

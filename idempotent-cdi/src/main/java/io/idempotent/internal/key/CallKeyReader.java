@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 import io.idempotent.KeyInvalidException;
+import io.idempotent.KeyType;
 import io.idempotent.internal.key.KeyTemplate.Argument;
 import io.idempotent.internal.key.KeyTemplate.CallKey;
 import io.idempotent.internal.key.KeyTemplate.Constant;
@@ -30,8 +31,11 @@ final class CallKeyReader {
     private final List<Value> values = new ArrayList<>(4);
     private final StringBuilder text = new StringBuilder();
     private final List<CollisionRisk> risks = new ArrayList<>();
+    private final List<Argument> missingParts = new ArrayList<>();
+    private final KeyType type;
 
-    CallKeyReader(String operation) {
+    CallKeyReader(String operation, KeyType type) {
+        this.type = type;
         this.operation = operation;
     }
 
@@ -62,10 +66,8 @@ final class CallKeyReader {
         Object value = part.path().read(argument);
         if (part.path().isUnset(argument) && CanonicalValue.ofKey(value).isPresent()) {
             if (!part.options().isOptional()) {
-                throw KeyInvalidException.missing(
-                        operation,
-                        part.label(),
-                        "is an unset protobuf field (if that is valid, declare it with optional)");
+                missing(part, "is an unset protobuf field (if that is valid, declare it with optional)");
+                return;
             }
             risks.add(new CollisionRisk.UnsetField(part.label()));
         }
@@ -113,10 +115,10 @@ final class CallKeyReader {
     private CanonicalValue form(Argument part, @Nullable Object single) {
         Optional<CanonicalValue> form = CanonicalValue.ofKey(single);
         if (single == null || form.isEmpty()) {
-            if (part.options().isOptional()) {
-                return CanonicalValue.ABSENT;
+            if (!part.options().isOptional()) {
+                missing(part, "is null or blank");
             }
-            throw KeyInvalidException.missing(operation, part.label(), "is null or blank");
+            return CanonicalValue.ABSENT;
         }
         CanonicalForms.requireIntegerPrecision(single);
         CanonicalValue value = form.get();
@@ -132,6 +134,14 @@ final class CallKeyReader {
         return value;
     }
 
+    /** Rejects the call, unless its key is optional. The other parts must be usable all the same. */
+    private void missing(Argument part, String why) {
+        if (type != KeyType.OPTIONAL_PARAM) {
+            throw KeyInvalidException.missing(operation, part.label(), why);
+        }
+        missingParts.add(part);
+    }
+
     private void append(CanonicalValue part) {
         parts.add(part);
         text.append(part.shown());
@@ -140,6 +150,9 @@ final class CallKeyReader {
     /** Completes the key, and reads the payload. */
     CallKey finish(List<Part> payload, @Nullable Object[] arguments) {
         checkValues();
+        if (!missingParts.isEmpty()) {
+            return CallKey.MISSING;
+        }
         List<CanonicalValue> compared = new ArrayList<>(payload.size());
         Map<String, CanonicalValue> named = new HashMap<>();
         for (Part part : payload) {
@@ -183,10 +196,7 @@ final class CallKeyReader {
             defaults += value.form().isDefault() ? 1 : 0;
         }
         if (absent > 0 && absent == values.size()) {
-            throw KeyInvalidException.missing(
-                    operation,
-                    values.get(absent - 1).source().label(),
-                    "is absent, and no other part of the key has a value");
+            missing(values.get(absent - 1).source(), "is absent, and no other part of the key has a value");
         }
         if (defaults > 0 && absent + defaults == values.size()) {
             risks.add(new CollisionRisk.OnlyDefaults());

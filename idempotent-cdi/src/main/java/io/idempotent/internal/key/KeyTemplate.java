@@ -10,6 +10,7 @@ import java.util.regex.Pattern;
 import io.idempotent.IdempotencyException;
 import io.idempotent.KeyInvalidException;
 import io.idempotent.KeyPart;
+import io.idempotent.KeyType;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.types.UnusableValueException;
 import io.idempotent.spi.Fingerprint;
@@ -108,11 +109,17 @@ public final class KeyTemplate {
      *     read
      */
     public CallKey read(String operation, @Nullable Object[] arguments) {
-        return read(operation, arguments, arguments);
+        return read(operation, KeyType.PARAM, arguments);
     }
 
-    private CallKey read(String operation, @Nullable Object[] keyArguments, @Nullable Object[] payloadArguments) {
-        CallKeyReader reader = new CallKeyReader(operation);
+    /** The same for a type of key that may be optional. */
+    public CallKey read(String operation, KeyType type, @Nullable Object[] arguments) {
+        return read(operation, type, arguments, arguments);
+    }
+
+    private CallKey read(
+            String operation, KeyType type, @Nullable Object[] keyArguments, @Nullable Object[] payloadArguments) {
+        CallKeyReader reader = new CallKeyReader(operation, type);
         for (List<Part> template : key) {
             reader.add(template, keyArguments);
         }
@@ -129,7 +136,15 @@ public final class KeyTemplate {
      * @throws KeyInvalidException if there is no key, or a part of it is null, blank, too long or has no canonical form
      */
     public static CallKey ofValues(String operation, @Nullable Object[] key, @Nullable Object[] payload) {
+        return ofValues(operation, KeyType.PARAM, key, payload);
+    }
+
+    /** The same for a type of key that may be optional. */
+    public static CallKey ofValues(String operation, KeyType type, @Nullable Object[] key, @Nullable Object[] payload) {
         if (key.length == 0) {
+            if (type == KeyType.OPTIONAL_PARAM) {
+                return CallKey.MISSING;
+            }
             throw KeyInvalidException.missing(operation, "number 1", "is not named");
         }
         List<List<Part>> parts =
@@ -138,7 +153,7 @@ public final class KeyTemplate {
         for (int i = 0; i < key.length; i++) {
             values[i] = key[i] instanceof KeyPart part ? part.value() : key[i];
         }
-        return new KeyTemplate(parts, given(operation, payload, false)).read(operation, values, payload);
+        return new KeyTemplate(parts, given(operation, payload, false)).read(operation, type, values, payload);
     }
 
     private static List<Part> given(String operation, @Nullable Object[] values, boolean isKey) {
@@ -169,7 +184,7 @@ public final class KeyTemplate {
     /**
      * The key and fingerprints of one call.
      *
-     * @param parts the parts of the key, at least one
+     * @param parts the parts of the key; none if an optional key is missing
      * @param payload what must not change under the key; {@link Fingerprint#NONE} when nothing is compared
      * @param payloadByName the same without the order of components and without those that are null
      * @param text the key for display, bounded, without control characters; never part of a decision or a message
@@ -182,6 +197,12 @@ public final class KeyTemplate {
             String text,
             List<CollisionRisk> risks) {
         private static final int MAX_TEXT_LENGTH = 255;
+
+        static final CallKey MISSING = new CallKey(List.of(), Fingerprint.NONE, Fingerprint.NONE, "", List.of());
+
+        public boolean isMissing() {
+            return parts.isEmpty();
+        }
 
         /** Shows no value. */
         @Override

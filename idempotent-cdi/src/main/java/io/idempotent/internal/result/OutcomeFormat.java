@@ -251,6 +251,16 @@ public final class OutcomeFormat {
         return type == void.class || type == Void.class;
     }
 
+    /** Whether a result type is {@code Optional}. */
+    public static boolean isOptional(Type type) {
+        return (type instanceof ParameterizedType generic ? generic.getRawType() : type) == Optional.class;
+    }
+
+    /** What a skipped call returns. */
+    public @Nullable Object skipped() {
+        return isOptional(type) ? Optional.empty() : null;
+    }
+
     private boolean isOfDeclaredType(Object result) {
         Type raw = type instanceof ParameterizedType generic ? generic.getRawType() : type;
         return !(raw instanceof Class<?> declared)

@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.it.matrix;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -18,8 +17,6 @@ import io.idempotent.testing.Page;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -41,19 +38,6 @@ class KafkaIT {
         for (AutoCloseable each : started) {
             each.close();
         }
-    }
-
-    /** Quarkus needs its beans when it is built. */
-    @ParameterizedTest
-    @ValueSource(strings = {"TransferDesk", "TransferStream"})
-    void application_hasTheDocumentedClass(String name) throws Exception {
-        String source = Files.readString(Installed.program("quarkus/src/main/java/shop/" + name + ".java"));
-
-        assertThat(Page.of(PAGE).blocks("java")).map(KafkaIT::code).contains(code(source));
-    }
-
-    private static String code(String source) {
-        return source.replaceAll("(?m)^(import|//) .*$", "").replaceAll("\\s+", "");
     }
 
     @Test

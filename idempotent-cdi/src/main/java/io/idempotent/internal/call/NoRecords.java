@@ -1,0 +1,72 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.internal.call;
+
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.OptionalLong;
+
+import io.idempotent.TransactionLostException;
+import io.idempotent.spi.Acquisition;
+import io.idempotent.spi.Completion;
+import io.idempotent.spi.Doubt;
+import io.idempotent.spi.Hold;
+import io.idempotent.spi.IdempotencyStore;
+import io.idempotent.spi.Renewal;
+import io.idempotent.spi.Reservation;
+import io.idempotent.spi.Transition;
+
+/**
+ * The store of a call without a key: it admits every call and stores nothing. So the call is an ordinary attempt, with the same
+ * context and transaction rules as one that has a key.
+ *
+ * @param replaced the store of the operation's other calls
+ */
+record NoRecords(IdempotencyStore replaced) implements IdempotencyStore {
+    @Override
+    public Acquisition acquire(Reservation reservation) {
+        Hold hold =
+                new Hold(reservation.digest(), reservation.fingerprint(), reservation.owner(), OptionalLong.empty());
+        return new Acquisition.Acquired(hold, false, Duration.ZERO);
+    }
+
+    @Override
+    public List<Renewal.Answer> renew(List<Renewal> renewals) {
+        return Collections.nCopies(renewals.size(), Renewal.Answer.CONFIRMED);
+    }
+
+    @Override
+    public Transition complete(Hold hold, Completion completion) {
+        return Transition.APPLIED;
+    }
+
+    @Override
+    public Transition release(Hold hold) {
+        return Transition.APPLIED;
+    }
+
+    @Override
+    public Transition doubt(Hold hold, Doubt reason, Duration askAfter) {
+        return Transition.APPLIED;
+    }
+
+    @Override
+    public boolean completesInTransaction() {
+        return false;
+    }
+
+    /** At the commit point, where no write of a record shows that a caught SQL error has aborted the transaction. */
+    Transition preventSilentRollback(String operation) {
+        try {
+            TransactionGuard.of(replaced)
+                    .filter(guard -> !guard.mayRestart())
+                    .ifPresent(TransactionGuard::preventSilentRollback);
+            return Transition.APPLIED;
+        } catch (MisconfiguredStoreException secondDatasource) {
+            return Transition.unavailable(secondDatasource);
+        } catch (IllegalStateException aborted) {
+            throw new TransactionLostException(operation, "the database has aborted its transaction.", aborted);
+        }
+    }
+}

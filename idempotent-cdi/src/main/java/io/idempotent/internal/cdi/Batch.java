@@ -1,0 +1,228 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.internal.cdi;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+import io.idempotent.BatchItemException;
+import io.idempotent.CallResult;
+import io.idempotent.CallResult.Status;
+import io.idempotent.IdempotencyException;
+import io.idempotent.IdempotentOperation.ItemAction;
+import io.idempotent.KeyInvalidException;
+import io.idempotent.KeyedCall;
+import io.idempotent.Refusal;
+import io.idempotent.TransactionBoundary;
+import io.idempotent.internal.call.BatchCall;
+import io.idempotent.internal.call.BatchCall.Boundary;
+import io.idempotent.internal.call.BatchCall.Item;
+import io.idempotent.internal.call.Call;
+import io.idempotent.internal.call.Operation;
+
+/** Turns an application's list into calls, and runs them as a whole or with a result for each. Used once, by one thread. */
+final class Batch<E> {
+    private final IdempotencyRuntime runtime;
+    private final Operation operation;
+    private final List<E> values;
+    private final Function<? super E, ? extends KeyedCall<?>> key;
+    private final ItemAction<? super E> work;
+    private final BatchFailures failures;
+
+    private final List<Item> items = new ArrayList<>();
+    private final Set<String> tenants = new HashSet<>();
+    private final SortedMap<Integer, CallResult<E>> results = new TreeMap<>();
+
+    Batch(
+            IdempotencyRuntime runtime,
+            Operation operation,
+            List<? extends E> values,
+            Function<? super E, ? extends KeyedCall<?>> key,
+            ItemAction<? super E> work) {
+        this.runtime = runtime;
+        this.operation = operation;
+        this.values = new ArrayList<>(values);
+        this.key = key;
+        this.work = work;
+        this.failures = new BatchFailures(operation);
+    }
+
+    // All or nothing.
+
+    List<E> runAll(Boundary boundary, boolean joins) throws Exception {
+        requireRollback();
+        for (int index = 0; index < values.size(); index++) {
+            Optional<Exception> unusable = readKey(index);
+            if (unusable.isPresent()) {
+                nameItem(unusable.get(), index);
+                throw unusable.get();
+            }
+        }
+        if (items.isEmpty()) {
+            return List.of();
+        }
+        requireOneTenant();
+        BatchCall batch = runtime.drivers().newBatch();
+        try {
+            List<E> ran = new ArrayList<>();
+            batch.run(items, boundary, joins, Runnable::run).forEach(index -> ran.add(values.get(index)));
+            return ran;
+        } catch (Throwable failure) {
+            batch.failedItem().ifPresent(index -> nameItem(failure, index));
+            throw failure;
+        }
+    }
+
+    /** An application may throw one instance again and again, which must not grow each time. */
+    private static void nameItem(Throwable failure, int index) {
+        if (Stream.of(failure.getSuppressed())
+                .noneMatch(known -> known instanceof BatchItemException item && item.index() == index)) {
+            failure.addSuppressed(new BatchItemException(index));
+        }
+    }
+
+    // A result for each item.
+
+    List<CallResult<E>> runEach(Boundary boundary) throws Exception {
+        requireRollback();
+        requireNoTransaction();
+        for (int index = 0; index < values.size(); index++) {
+            Optional<Exception> unusable = readKey(index);
+            if (unusable.isPresent()) {
+                failures.requireItemsFault(unusable.get());
+                report(index, Status.FAILED, unusable);
+            }
+        }
+        requireOneTenant();
+        if (items.size() < 2 || !tryTogether(boundary)) {
+            for (Item item : items) {
+                runAlone(item, boundary);
+            }
+        }
+        return List.copyOf(results.values());
+    }
+
+    /** False if it has rolled back. Its events are then dropped, since each item is about to fire another. */
+    private boolean tryTogether(Boundary boundary) throws Exception {
+        Queue<Runnable> events = new ConcurrentLinkedQueue<>();
+        BatchCall batch = runtime.drivers().newBatch();
+        try {
+            reportDone(items, batch.run(items, boundary, false, events::add));
+            return true;
+        } catch (Exception failure) {
+            failures.requireRepeatable(batch, failure);
+            events.clear();
+            return false;
+        } finally {
+            events.forEach(Runnable::run);
+        }
+    }
+
+    private void runAlone(Item item, Boundary boundary) throws Exception {
+        if (Thread.interrupted()) {
+            throw new InterruptedException("Operation '" + operation.name() + "': the batch was interrupted");
+        }
+        BatchCall batch = runtime.drivers().newBatch();
+        try {
+            reportDone(List.of(item), batch.run(List.of(item), boundary, false, Runnable::run));
+        } catch (Exception failure) {
+            report(item.index(), failures.statusOfOnlyItem(batch, failure), Optional.of(failure));
+        }
+    }
+
+    private void reportDone(List<Item> done, Set<Integer> ran) {
+        for (Item item : done) {
+            report(item.index(), ran.contains(item.index()) ? Status.RAN : Status.REPLAYED, Optional.empty());
+        }
+    }
+
+    private void report(int index, Status status, Optional<Exception> failure) {
+        results.put(index, new CallResult<>(status, values.get(index), failure));
+    }
+
+    private void requireNoTransaction() {
+        if (runtime.drivers().sync().isInTransaction()) {
+            throw IdempotencyException.of(
+                    Refusal.INVALID_OPERATION,
+                    operation.name(),
+                    "runEach() commits its own transactions, but its caller is in one. Give the caller NOT_SUPPORTED, or use runBatch().",
+                    null);
+        }
+    }
+
+    // Both.
+
+    /** Adds the item of a value, or returns why it has no usable key. */
+    private Optional<Exception> readKey(int index) {
+        E value = values.get(index);
+        KeyedCall<?> named;
+        try {
+            named = key.apply(value);
+        } catch (Exception failure) {
+            return Optional.of(failure);
+        }
+        if (!(named instanceof DefinedOperation<?>.Keyed keyed && keyed.belongsTo(operation.name()))) {
+            throw new IllegalArgumentException("Operation '" + operation.name()
+                    + "': the key function of a batch must return key(...) of the same operation, but did not at index "
+                    + index);
+        }
+        keyed.namedAs().ifPresent(tenants::add);
+        try {
+            Call call = keyed.identified();
+            items.add(new Item(index, call, () -> runItem(call, value)));
+            return Optional.empty();
+        } catch (KeyInvalidException unusable) {
+            return Optional.of(unusable);
+        }
+    }
+
+    /** The batch can still roll back if an item turns out to have set another tenant. */
+    private void runItem(Call call, E value) throws Exception {
+        work.run(value);
+        runtime.callers().tenantCheck().requireSame(call);
+    }
+
+    private void requireOneTenant() {
+        if (items.stream().map(item -> item.call().origin().tenant()).distinct().count() > 1) {
+            throw new IllegalArgumentException("Operation '" + operation.name()
+                    + "': the items of a batch have different tenants; run a batch for each tenant");
+        }
+        if (!items.isEmpty()) {
+            runtime.callers().tenantCheck().requireSame(items.get(0).call(), tenants);
+        }
+    }
+
+    /** Rejects the options under which something of a call outlives a rollback. */
+    private void requireRollback() {
+        List<String> options = new ArrayList<>();
+        if (operation.transaction() == TransactionBoundary.NOT_SUPPORTED) {
+            options.add("transaction(NOT_SUPPORTED)");
+        }
+        if (operation.reconciles()) {
+            options.add("recovery(RECONCILE)");
+        }
+        if (!operation.definition().replayOn().isEmpty()) {
+            options.add("replayOn");
+        }
+        if (!operation.rules().dontRollbackOn().isEmpty()) {
+            options.add("dontRollbackOn");
+        }
+        if (!options.isEmpty()) {
+            throw IdempotencyException.of(
+                    Refusal.INVALID_OPERATION,
+                    operation.name(),
+                    "a batch rolls back after any failure, which rules out " + String.join(" and ", options)
+                            + ". Call run() for each item instead.",
+                    null);
+        }
+    }
+}
