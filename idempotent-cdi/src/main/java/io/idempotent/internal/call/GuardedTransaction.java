@@ -92,12 +92,12 @@ final class GuardedTransaction {
 
     /** The caller goes on after this completion. A rollback takes the first one, or the last one if DDL has committed the first. */
     void completed(Attempt attempt) {
-        if (lastCompleted.getAndSet(attempt.hold()) == null) {
+        if (lastCompleted.getAndSet(attempt.hold()) == null
+                && !attempt.warnings().isSuppressed("346")) {
             transaction.beforeCommit(() -> {
                 if (Stream.of(attempt.hold(), Objects.requireNonNull(lastCompleted.get()))
-                                .distinct()
-                                .anyMatch(guard::hasLost)
-                        && !attempt.warnings().isSuppressed("346")) {
+                        .distinct()
+                        .anyMatch(guard::hasLost)) {
                     attempt.warnings().each("346", LOST);
                     throw new TransactionLostException(attempt.operationName(), LOST + ".", null);
                 }

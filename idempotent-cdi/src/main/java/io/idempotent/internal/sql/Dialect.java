@@ -4,6 +4,7 @@ package io.idempotent.internal.sql;
 
 import java.sql.Connection;
 import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
@@ -75,6 +76,16 @@ public interface Dialect {
         return Parameters.NONE;
     }
 
+    /** Runs a statement that changes rows, and returns how many. Some statements return that number, in no row or one. */
+    default int executeUpdate(PreparedStatement statement) throws SQLException {
+        if (!statement.execute()) {
+            return statement.getUpdateCount();
+        }
+        try (ResultSet count = statement.getResultSet()) {
+            return count.next() ? count.getInt(1) : 0;
+        }
+    }
+
     Fault fault(SQLException error);
 
     // Timeouts
@@ -105,6 +116,11 @@ public interface Dialect {
 
     /** Inserts a reservation with the parameters of {@link SqlStatement#RESERVE}, in a transaction of the library. */
     Insertion reserve(Session session, Parameters values) throws SQLException;
+
+    /** Runs work that writes with one statement, such as {@link #reserve}, and commits it apart from the caller's transaction. */
+    default <T> T writeApart(SqlDatabase database, Session.SqlFunction<Session, T> work) throws Exception {
+        return database.inNew(work);
+    }
 
     /**
      * Whether to read a key before inserting it. A duplicate then takes one round trip and no lock, and a first call takes one more.

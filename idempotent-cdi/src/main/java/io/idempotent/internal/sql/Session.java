@@ -98,11 +98,7 @@ public final class Session implements AutoCloseable {
     /** Returns how many rows the statement changed. */
     public int update(Sql statement, Parameters parameters) throws SQLException {
         NamedSql sql = parsed(statement);
-        return execute(
-                sql,
-                sql.textFor(parameters),
-                List.of(parameters),
-                ready -> ready.execute() ? returnedCount(ready) : ready.getUpdateCount());
+        return execute(sql, sql.textFor(parameters), List.of(parameters), database.dialect()::executeUpdate);
     }
 
     /** Sends an {@code INSERT … VALUES} as one statement with several rows. */
@@ -120,13 +116,6 @@ public final class Session implements AutoCloseable {
             timeouts = Optional.of(database.dialect().setTimeouts(connection, database.options()));
         }
         return own.sql();
-    }
-
-    /** Some statements return how many rows they changed, in no row or one. */
-    private static int returnedCount(PreparedStatement statement) throws SQLException {
-        try (ResultSet count = statement.getResultSet()) {
-            return count.next() ? count.getInt(1) : 0;
-        }
     }
 
     /** Returns the id of the new row; empty if the statement inserted none. */

@@ -3,6 +3,7 @@
 package io.idempotent.internal.sql;
 
 import java.sql.SQLException;
+import java.sql.SQLTimeoutException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -23,7 +24,7 @@ import io.idempotent.spi.Hold;
 import io.idempotent.spi.Reservation;
 
 /**
- * One call of acquire: insert if absent, else read, both in one transaction; else take over, in a second one. An affected row
+ * One call of acquire: insert if absent, else read, both on one connection; else take over, in a transaction. An affected row
  * decides, never what was read. A call that finds the record changed meanwhile begins anew.
  */
 final class SqlAcquisition {
@@ -79,9 +80,9 @@ final class SqlAcquisition {
 
     private Optional<Acquisition> insertOrRead() throws Exception {
         AtomicLong inserted = new AtomicLong();
-        Optional<Row> present = database.inNew(session -> {
+        Optional<Row> present = database.dialect().writeApart(database, session -> {
             inserted.set(0);
-            Insertion insertion = isUsable(session) ? insert(session) : new Insertion.Skipped();
+            Insertion insertion = isUsable(session) ? insertOrNoteFailure(session) : new Insertion.Skipped();
             if (insertion instanceof Insertion.Inserted row) {
                 wrote.set(true);
                 inserted.set(row.id());
@@ -109,7 +110,7 @@ final class SqlAcquisition {
     }
 
     /**
-     * By the database's clock, in the transaction that reserves: purge goes by the same clock, so that what it has
+     * By the database's clock, just before the row is written: purge goes by the same clock, so that what it has
      * removed cannot be reserved again.
      */
     private boolean isUsable(Session session) throws SQLException {
@@ -123,6 +124,22 @@ final class SqlAcquisition {
                                 .orElseThrow()
                         < 0);
         return !isExpired.get();
+    }
+
+    private Insertion insertOrNoteFailure(Session session) throws SQLException {
+        boolean commits = session.isAutoCommit();
+        try {
+            return insert(session);
+        } catch (SQLException failure) {
+            wrote.compareAndSet(false, commits && mayHaveCommitted(failure));
+            throw failure;
+        }
+    }
+
+    /** The reply to an insert can be lost or late. A timeout with an error code is the server's, which has undone the insert. */
+    private boolean mayHaveCommitted(SQLException failure) {
+        return database.fault(failure) == Fault.OTHER
+                && !(failure instanceof SQLTimeoutException && failure.getErrorCode() > 0);
     }
 
     private Insertion insert(Session session) throws SQLException {
@@ -224,7 +241,10 @@ final class SqlAcquisition {
     /** The commit failed after the row was written: a row that has committed all the same would block the key. */
     private void retract(Exception failure) {
         try {
-            database.inNew(session -> session.update(SqlStatement.RETRACT, Row.parameters(reservation.hold())));
+            database.dialect()
+                    .writeApart(
+                            database,
+                            session -> session.update(SqlStatement.RETRACT, Row.parameters(reservation.hold())));
         } catch (Exception second) {
             failure.addSuppressed(second);
         }

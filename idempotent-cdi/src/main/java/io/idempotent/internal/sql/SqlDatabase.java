@@ -40,6 +40,7 @@ import io.idempotent.internal.tx.ContainerTransactions;
 /** The application's database, and in which transaction work is done there. Thread-safe. */
 public final class SqlDatabase {
     private static final int TRIES = 5;
+    private static final String CONNECTION_EXCEPTION = "08";
     private static final String NOT_ENLISTED =
             "idempotent.datasource gave a connection outside of the transaction, as Payara does during a commit."
                     + " Name a JDBC resource of the server there; or flush() before an idempotent method returns an entity,"
@@ -180,17 +181,31 @@ public final class SqlDatabase {
         return retrying(() -> apart(() -> onConnection(work)));
     }
 
-    /**
-     * Plain reads outside any transaction: each is one round trip, and sees what is committed now, whatever the caller's
-     * transaction has written or can see. If the pool hands out connections without auto-commit, a read would begin a
-     * transaction that nobody ends, so it gets one from the container.
-     */
+    /** Plain reads that see what is committed now, whatever the caller's transaction has written or can see. */
     public <T> T read(SqlFunction<Session, T> reads) throws Exception {
+        return inAutoCommit(reads);
+    }
+
+    /**
+     * Statements outside any transaction: each is one round trip, and commits by itself. If the pool hands out connections without
+     * auto-commit, they would begin a transaction that nobody ends, so they get one from the container.
+     *
+     * <p>They are also repeated in a transaction if their connection is broken: some pools discard it only if it fails in one.
+     */
+    public <T> T inAutoCommit(SqlFunction<Session, T> work) throws Exception {
         List<T> result = new ArrayList<>();
-        // Also without a transaction to suspend: some servers otherwise hold the connection until the request ends.
-        retrying(() -> withPermit(() -> transactions.suspending(
-                () -> onConnection(session -> session.isAutoCommit() && result.add(reads.apply(session))))));
-        return result.isEmpty() ? inNew(reads) : result.get(result.size() - 1);
+        long begin = System.nanoTime();
+        try {
+            // Also without a transaction to suspend: some servers otherwise hold the connection until the request ends.
+            retrying(() -> withPermit(() -> transactions.suspending(
+                    () -> onConnection(session -> session.isAutoCommit() && result.add(work.apply(session))))));
+        } catch (SQLException failure) {
+            boolean hasWaited = System.nanoTime() - begin > TimeUnit.SECONDS.toNanos(1);
+            if (hasWaited || !String.valueOf(failure.getSQLState()).startsWith(CONNECTION_EXCEPTION)) {
+                throw failure;
+            }
+        }
+        return result.isEmpty() ? inNew(work) : result.get(result.size() - 1);
     }
 
     private <T> T retrying(Callable<T> work) throws Exception {

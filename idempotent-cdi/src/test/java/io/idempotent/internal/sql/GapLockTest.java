@@ -35,6 +35,8 @@ class GapLockTest extends OnDatabase {
     @BeforeEach
     void twoRows() {
         fixture.clear();
+        // An insert that meets the remains of a deleted row also locks the next one.
+        server().execute("TRUNCATE TABLE idempotency_reservation");
         store.completeApart(acquired(digest(0x20)), keep("done"));
         store.completeApart(acquired(DONE), keep("done"));
     }

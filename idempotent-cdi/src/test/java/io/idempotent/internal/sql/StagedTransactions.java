@@ -33,17 +33,27 @@ final class StagedTransactions extends ContainerTransactions {
 
     @Override
     public <T> T call(Callable<T> work) throws Exception {
+        return server.newTransaction().call(staged(work));
+    }
+
+    /** Work in auto-commit mode counts as a transaction. */
+    @Override
+    public <T> T suspending(Callable<T> work) throws Exception {
+        return staged(work).call();
+    }
+
+    private <T> Callable<T> staged(Callable<T> work) {
         int mine = ++number;
         Runnable happening = before.remove(mine);
         if (happening != null) {
             happening.run();
         }
-        return server.newTransaction().call(() -> {
+        return () -> {
             T result = work.call();
             if (failing.contains(mine)) {
                 throw new IllegalStateException("The commit failed");
             }
             return result;
-        });
+        };
     }
 }

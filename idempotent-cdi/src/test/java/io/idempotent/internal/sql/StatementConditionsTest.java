@@ -143,13 +143,16 @@ class StatementConditionsTest extends OnDatabase {
                 .isZero();
     }
 
-    /** The first insert is rolled back, and another call has the key when it is retracted. */
+    /** The first insert is rolled back or has expired, and another call has the key when it is retracted. */
     @Test
     void retraction_leavesAnotherOwnersKey() {
         Digest digest = anyDigest();
         StagedTransactions staged = new StagedTransactions(server());
         staged.failsAtCommit(1);
-        staged.before(2, () -> acquired(digest));
+        staged.before(2, () -> {
+            fixture.end(digest);
+            acquired(digest);
+        });
 
         assertThat(new SqlStore(fixture.database(staged)).acquire(reservation(digest), KeyHint.NEW))
                 .matches(Acquisition::isUnavailable);

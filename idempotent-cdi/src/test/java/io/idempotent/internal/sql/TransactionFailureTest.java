@@ -163,9 +163,19 @@ class TransactionFailureTest extends OnDatabase {
 
         @Override
         public <T> T call(Callable<T> work) throws Exception {
+            return failing(() -> server().newTransaction().call(work));
+        }
+
+        /** Work in auto-commit mode counts as a transaction. */
+        @Override
+        public <T> T suspending(Callable<T> work) throws Exception {
+            return failing(work);
+        }
+
+        private <T> T failing(Callable<T> transaction) throws Exception {
             boolean fails = calls.incrementAndGet() <= failures;
             if (!fails || afterCommit) {
-                T result = server().newTransaction().call(work);
+                T result = transaction.call();
                 if (!fails) {
                     return result;
                 }

@@ -35,21 +35,19 @@ class TripsTest extends Samples {
     @EnumSource(names = {"POSTGRESQL", "MARIADB"})
     void eachStep_takesTheExpectedRoundTrips(TestDatabase database) throws Exception {
         boolean postgres = database == TestDatabase.POSTGRESQL;
-        // MySQL bounds waits by its session: the bounds are read, set and put back.
-        int bounds = database.isMySql() ? 3 : 0;
-        // MySQL's driver asks before an UPDATE whether the session is read-only.
-        int readOnly = database.isMySql() ? 1 : 0;
+        // MySQL has a lock timeout only for the session: it is set and restored.
+        int bounds = database.isMySql() ? 2 : 0;
         Map<String, Integer> expected = new TreeMap<>(Map.of(
                 "reservation",
-                postgres ? 2 : 4 + bounds,
+                postgres ? 2 : 1 + bounds,
                 "reservation, read first",
-                postgres ? 3 : 5 + bounds,
+                postgres ? 3 : 2 + bounds,
                 "commit point",
-                1 + readOnly,
+                1,
                 "completion apart",
-                postgres ? 2 : 4 + bounds + readOnly,
+                postgres ? 2 : 4 + bounds,
                 "duplicate",
-                postgres ? 3 : 5 + bounds,
+                postgres ? 3 : 2 + bounds,
                 "duplicate, read first",
                 1,
                 "confirmation",
@@ -60,14 +58,14 @@ class TripsTest extends Samples {
                 1,
                 // On MySQL an UPDATE sets its digest.
                 "claim",
-                (database.isMySql() ? 2 : 1) + bounds + readOnly));
+                (database.isMySql() ? 2 : 1) + bounds));
         expected.putAll(Map.of(
                 "alone: first call",
-                postgres ? 2 : 5 + bounds,
+                postgres ? 2 : 1 + bounds,
                 "alone: duplicate of this node's key",
                 1,
                 "alone: duplicate of another node's key",
-                postgres ? 3 : 1,
+                postgres ? 3 : 2 + bounds,
                 "alone: the next such duplicate",
                 1));
         try (SqlFixture fixture = SqlFixture.start(database);

@@ -2,8 +2,10 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.sql;
 
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -17,6 +19,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
+import io.agroal.api.AgroalDataSource;
 import io.idempotent.internal.call.KeyHint;
 import io.idempotent.internal.sql.Sql.Locks;
 import io.idempotent.internal.sql.SqlDatabase.Options;
@@ -130,6 +133,47 @@ class UnresponsiveDatabaseTest extends Samples {
 
             assertThat(found).isEqualTo(meanwhile);
             assertThat(connection.getNetworkTimeout()).isEqualTo(own);
+        }
+    }
+
+    /** In auto-commit mode the row is there, and would lock its key for the whole lease. The pool validates no connection. */
+    @ParameterizedTest
+    @EnumSource(names = {"POSTGRESQL", "MARIADB"})
+    void reservationWhoseReplyIsLost_leavesItsKeyAvailable(TestDatabase database) throws Exception {
+        try (SqlFixture fixture = SqlFixture.start(database);
+                FaultProxy proxy = FaultProxy.before(fixture.server().url(), CutAfterInsert::new);
+                AgroalDataSource pool =
+                        JtaServer.pool(proxy.url(fixture.server().url()), 2)) {
+            pool.getConnection().close();
+            Reservation lost = reservation();
+
+            assertThat(new SqlStore(fixture.database(pool, SHORT)).acquire(lost, KeyHint.NEW))
+                    .matches(Acquisition::isUnavailable);
+
+            assertThat(new SqlStore(fixture.database(SqlFixture.LONG_TIMEOUTS))
+                            .acquire(OnDatabase.reservation(lost.digest()), KeyHint.NEW))
+                    .isInstanceOf(Acquisition.Acquired.class);
+        }
+    }
+
+    /** Closes the connection in place of the reply to an INSERT. */
+    private static final class CutAfterInsert implements FaultProxy.Link {
+        private volatile boolean hasInserted;
+
+        @Override
+        public byte[] request(InputStream client) throws IOException {
+            byte[] chunk = FaultProxy.chunk(client);
+            hasInserted = new String(chunk, StandardCharsets.ISO_8859_1).contains("INSERT INTO");
+            return chunk;
+        }
+
+        @Override
+        public byte[] reply(InputStream database) throws IOException {
+            byte[] chunk = FaultProxy.chunk(database);
+            if (hasInserted) {
+                throw new EOFException();
+            }
+            return chunk;
         }
     }
 

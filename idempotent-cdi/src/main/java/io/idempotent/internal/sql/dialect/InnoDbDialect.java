@@ -3,14 +3,20 @@
 package io.idempotent.internal.sql.dialect;
 
 import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.sql.SQLTimeoutException;
 import java.sql.Statement;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.StringJoiner;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
+import io.idempotent.internal.call.KeyHint;
 import io.idempotent.internal.sql.Claim;
 import io.idempotent.internal.sql.Dialect;
 import io.idempotent.internal.sql.Parameters;
@@ -19,6 +25,7 @@ import io.idempotent.internal.sql.Row.State;
 import io.idempotent.internal.sql.Session;
 import io.idempotent.internal.sql.Sql;
 import io.idempotent.internal.sql.Sql.Locks;
+import io.idempotent.internal.sql.SqlDatabase;
 import io.idempotent.internal.sql.SqlDatabase.Options;
 import io.idempotent.internal.sql.SqlStatement;
 import io.idempotent.internal.sql.TextEncoding;
@@ -96,24 +103,56 @@ abstract class InnoDbDialect extends StandardDialect {
      */
     @Override
     public Undo setTimeouts(Connection connection, Options options) throws SQLException {
-        return set(
-                connection,
-                "innodb_lock_wait_timeout = " + lockSeconds(options) + ", SESSION " + idleTimeout + " = "
-                        + options.idleTransactionTimeout().toSeconds());
+        long idleSeconds = options.idleTransactionTimeout().toSeconds();
+        return set(connection, Map.of("innodb_lock_wait_timeout", lockSeconds(options), idleTimeout, idleSeconds));
     }
 
     static long lockSeconds(Options options) {
         return Math.max(1, options.lockWait().toSeconds());
     }
 
-    /** Changes the timeouts of the session. */
-    final Undo set(Connection connection, String settings) throws SQLException {
-        String before = query(
-                connection,
-                "SELECT CONCAT('innodb_lock_wait_timeout = ', @@SESSION.innodb_lock_wait_timeout, ', SESSION "
-                        + idleTimeout + " = ', @@SESSION." + idleTimeout + ")");
-        execute(connection, "SET SESSION " + settings);
-        return () -> execute(connection, "SET SESSION " + before);
+    /** Changes variables of the session. User variables hold the old values meanwhile, which saves a query; so calls must not nest. */
+    static Undo set(Connection connection, Map<String, Long> variables) throws SQLException {
+        StringJoiner change = new StringJoiner(", ", "SET ", "");
+        StringJoiner restore = new StringJoiner(", ", "SET ", "");
+        variables.forEach((name, value) -> {
+            String variable = "@@SESSION." + name;
+            String saved = "@idempotent_" + name;
+            change.add(saved + " = " + variable).add(variable + " = " + value);
+            restore.add(variable + " = " + saved).add(saved + " = NULL");
+        });
+        execute(connection, change.toString());
+        return () -> execute(connection, restore.toString());
+    }
+
+    /** Before {@code execute()}, MySQL's driver would ask the server whether the session is read-only. */
+    @Override
+    public int executeUpdate(PreparedStatement statement) throws SQLException {
+        return statement.executeUpdate();
+    }
+
+    /** A transaction would take three more round trips. */
+    @Override
+    public <T> T writeApart(SqlDatabase database, Session.SqlFunction<Session, T> work) throws Exception {
+        return database.inAutoCommit(work);
+    }
+
+    /** A statement timeout that ends the wait for a semi-synchronous replica can leave the reply a success. */
+    @Override
+    OptionalLong insertReservation(Session session, Parameters values) throws SQLException {
+        long begin = System.nanoTime();
+        OptionalLong row = super.insertReservation(session, values);
+        if (TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - begin)
+                >= session.options().statementSeconds()) {
+            throw new SQLTimeoutException("The reservation took longer than the statement timeout");
+        }
+        return row;
+    }
+
+    /** Most keys are new, and a rejected reservation holds its locks only for a moment. */
+    @Override
+    public boolean readsFirst(KeyHint hint, boolean isClaim, Callable<Boolean> isSerializable) throws Exception {
+        return hint != KeyHint.UNKNOWN && super.readsFirst(hint, isClaim, isSerializable);
     }
 
     /**
@@ -202,9 +241,7 @@ abstract class InnoDbDialect extends StandardDialect {
     @Override
     @SuppressWarnings("try") // the resource is only there to be closed
     public void executeDdl(Connection connection, String ddl) throws SQLException {
-        String before = query(connection, "SELECT @@SESSION.lock_wait_timeout");
-        execute(connection, "SET SESSION lock_wait_timeout = 1");
-        try (Undo timeout = () -> execute(connection, "SET SESSION lock_wait_timeout = " + before)) {
+        try (Undo timeout = set(connection, Map.of("lock_wait_timeout", 1L))) {
             execute(connection, ddl);
         }
     }

@@ -5,6 +5,7 @@ package io.idempotent.internal.sql.dialect;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 import io.idempotent.internal.sql.Claim;
@@ -31,7 +32,7 @@ final class MySqlDialect extends InnoDbDialect {
     /** MySQL has no lock timeout for a single statement, and none below a second. */
     @Override
     Undo disableLockWaits(Connection connection) throws SQLException {
-        return set(connection, "innodb_lock_wait_timeout = 1");
+        return set(connection, Map.of("innodb_lock_wait_timeout", 1L));
     }
 
     @Override
