@@ -49,8 +49,8 @@ public interface IdempotencyContext {
     /**
      * An idempotency key for a downstream call, for example the {@code Idempotency-Key} of a request to a payment
      * provider. Every attempt of one call gets the same key for the same name, so the provider can deduplicate retries.
-     * The key contains nothing that the client sent. Under {@link WhenSucceeded#RUN_AGAIN}, successive runs get the
-     * same key too: put what distinguishes them into the name.
+     * The key contains nothing that the client sent. Under {@link WhenSucceeded#RUN_AGAIN} or a
+     * {@link Idempotent#period()}, successive runs get the same key too: put what distinguishes them into the name.
      *
      * @param name distinguishes several downstream calls of one method; not blank
      * @return 32 lower-case hexadecimal digits, as {@code docs/internals/digest.md} defines them

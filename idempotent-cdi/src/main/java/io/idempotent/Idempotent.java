@@ -121,7 +121,7 @@ public @interface Idempotent {
      * key. <code>"#{message['orderId']}"</code> reads a property of a JMS message.
      *
      * <p>A key without an expression is one for all calls. It deploys on methods without parameters, with
-     * {@link WhenSucceeded#RUN_AGAIN}, as for a job that must not run twice at once, and with
+     * {@link WhenSucceeded#RUN_AGAIN}, as for a job that must not run twice at once, with a {@link #period()}, and with
      * {@link #includePrincipal()}.
      *
      * @return the key's texts; empty when parameters are marked {@link IdempotencyKey}
@@ -274,4 +274,20 @@ public @interface Idempotent {
      */
     @Nonbinding
     String retention() default "";
+
+    /**
+     * Runs a scheduled method at most once per period across all nodes, whenever their timers fire. Other calls return
+     * without running it. By the store's clock, runs start at least the period less a tolerance apart, and do not
+     * overlap within {@link #maximumHold()}. The tolerance, for timers that fire early, is a tenth of the period and
+     * at most 15 seconds. A failed run does not count: a checked exception, too, rolls back the method's own
+     * transaction, unless {@code dontRollbackOn} or {@link #replayOn()} lists it.
+     *
+     * <p>The method needs no key, unless it has parameters that are not its scheduler's. With a key, each key has its
+     * own period. {@link WhenInProgress#SKIP} replaces {@link WhenInProgress#REJECT}, except with
+     * {@link WhenSucceeded#REJECT}. No {@link #recovery()} is needed: the next call repeats a run that crashed.
+     *
+     * @return an ISO-8601 duration of at least one second, in place of {@link #retention()}; empty for no period
+     */
+    @Nonbinding
+    String period() default "";
 }

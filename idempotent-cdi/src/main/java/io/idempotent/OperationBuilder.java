@@ -229,6 +229,16 @@ public final class OperationBuilder<T> {
     }
 
     /**
+     * Runs each key at most once per period, and skips other calls; see {@link Idempotent#period()}.
+     *
+     * @param period at least one second
+     * @return a builder with this option
+     */
+    public OperationBuilder<T> period(Duration period) {
+        return with("period", period.toString());
+    }
+
+    /**
      * Validates the options and creates the operation.
      *
      * @return the operation

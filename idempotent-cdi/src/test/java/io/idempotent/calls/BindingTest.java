@@ -50,7 +50,8 @@ class BindingTest {
                 .getMethod("book", String.class, BigDecimal.class)
                 .getAnnotation(Idempotent.class);
         for (Method member : Idempotent.class.getDeclaredMethods()) {
-            if (OF_REQUESTS.contains(member.getName())) {
+            // A period rules out several of the others; PeriodTest calls methods that have one.
+            if (OF_REQUESTS.contains(member.getName()) || member.getName().equals("period")) {
                 continue;
             }
             assertThat(Objects.deepEquals(member.invoke(annotation), member.getDefaultValue()))

@@ -32,7 +32,7 @@ public final class TestRecords {
     }
 
     /**
-     * Lets time pass for all records: leases and retentions end as if it had.
+     * Lets time pass for all records: leases, retentions and periods end as if it had.
      *
      * @param time how much
      */

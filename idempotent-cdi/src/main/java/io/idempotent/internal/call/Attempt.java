@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.call;
 
+import io.idempotent.internal.key.DigestEncoder;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -27,6 +28,10 @@ public final class Attempt {
     private final Lease lease;
     private final LongSupplier ticker;
     private final long startedAt;
+
+    /** Taken after the store's reply, so that no period ends early. */
+    private final long acquiredAt;
+
     private final AttemptStore steps;
     private final CompletionPolicy policy;
     private final InnerCalls innerCalls = new InnerCalls();
@@ -39,6 +44,7 @@ public final class Attempt {
         this.hold = hold;
         this.ticker = ticker;
         this.startedAt = askedAt;
+        this.acquiredAt = storeTime();
         this.lease = new Lease(ticker, call.definition().lease(), askedAt);
         this.steps = AttemptStore.of(call.operation());
         this.policy = new CompletionPolicy(
@@ -92,6 +98,23 @@ public final class Attempt {
         return startedAt;
     }
 
+    /** A completion as the store must get it now: a period counts from the start of the run. */
+    Completion asOfNow(Completion completion) {
+        return call.definition()
+                .period()
+                .map(period -> period.remainder(completion, Duration.ofNanos(storeTime() - acquiredAt)))
+                .orElse(completion);
+    }
+
+    private long storeTime() {
+        return store() instanceof StoreClock clock ? clock.now() : ticker.getAsLong();
+    }
+
+    /** Notifies the store's cache of a completion. */
+    void committed(Completion completion) {
+        store().committed(hold, asOfNow(completion));
+    }
+
     // The state.
 
     AttemptState state() {
@@ -130,7 +153,9 @@ public final class Attempt {
 
     private FailureType typeOf(Throwable failure) {
         if (!outcomes().isRejection(failure)) {
-            return call.operation().rules().typeOf(failure);
+            FailureType type = call.operation().rules().typeOf(failure);
+            // A failed run must not use up its period.
+            return type == FailureType.CHECKED && call.definition().hasPeriod() ? FailureType.INFRASTRUCTURE : type;
         }
         return TimeoutClassifier.mayStillRun(failure.getCause()) ? FailureType.REPLAYED_TIMEOUT : FailureType.REPLAYED;
     }
@@ -171,6 +196,18 @@ public final class Attempt {
     public OptionalLong fence() {
         call.operation().asyncCommit().beforeFenceIsRead(this, lease);
         return hold.fence();
+    }
+
+    /** The key of a downstream call. */
+    public String childKey(String name) {
+        if (call.definition().hasPeriod()) {
+            warnings()
+                    .once(
+                            "444",
+                            "childKey returns the same key in every period, so its receiver can drop later runs as duplicates."
+                                    + " Put what identifies the work into the name, and suppress this warning");
+        }
+        return DigestEncoder.childKey(hold.digest(), name);
     }
 
     // The lease.

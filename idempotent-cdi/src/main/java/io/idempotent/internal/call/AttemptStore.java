@@ -40,7 +40,7 @@ sealed interface AttemptStore {
     record Transactional() implements AttemptStore {
         @Override
         public Transition write(Attempt attempt, Completion completion) {
-            return attempt.store().complete(attempt.hold(), completion);
+            return attempt.store().complete(attempt.hold(), attempt.asOfNow(completion));
         }
 
         @Override
@@ -50,7 +50,7 @@ sealed interface AttemptStore {
 
         @Override
         public Transition confirm(Attempt attempt, Completion written, Completion latest) {
-            attempt.store().committed(attempt.hold(), latest);
+            attempt.committed(latest);
             if (!latest.equals(written)) {
                 latest.outcome().ifPresent(response -> attempt.store().amendApart(attempt.hold(), response));
             }
@@ -60,8 +60,8 @@ sealed interface AttemptStore {
         /** Tries twice: the effect is there, and the step can be repeated. */
         @Override
         public Transition complete(Attempt attempt, Completion completion) {
-            Transition first = attempt.store().completeApart(attempt.hold(), completion);
-            return first.isUnavailable() ? attempt.store().completeApart(attempt.hold(), completion) : first;
+            Transition first = attempt.store().completeApart(attempt.hold(), attempt.asOfNow(completion));
+            return first.isUnavailable() ? attempt.store().completeApart(attempt.hold(), attempt.asOfNow(completion)) : first;
         }
 
         @Override
@@ -93,15 +93,15 @@ sealed interface AttemptStore {
 
         @Override
         public Transition confirm(Attempt attempt, Completion written, Completion latest) {
-            Transition reply = attempt.store().complete(attempt.hold(), latest);
-            attempt.store().committed(attempt.hold(), latest);
+            Transition reply = attempt.store().complete(attempt.hold(), attempt.asOfNow(latest));
+            attempt.committed(latest);
             return reply;
         }
 
         /** Its client has already retried for as long as a call may wait. */
         @Override
         public Transition complete(Attempt attempt, Completion completion) {
-            return attempt.store().completeApart(attempt.hold(), completion);
+            return attempt.store().completeApart(attempt.hold(), attempt.asOfNow(completion));
         }
 
         @Override

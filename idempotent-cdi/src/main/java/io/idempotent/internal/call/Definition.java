@@ -40,6 +40,7 @@ import io.idempotent.spi.Binding;
  * @param onErrorStatus {@link OnErrorStatus#DEFAULT} only if neither the operation nor the settings choose
  * @param durability {@link Durability#AUTO} only if records are stored in memory
  * @param acknowledgeInDoubt empty if a duplicate of a call in doubt is rejected
+ * @param retention with a period, it counts from the start of a run
  * @param isOnMethod whether the method itself is annotated, not only its class
  */
 public record Definition(
@@ -64,6 +65,7 @@ public record Definition(
         Duration lease,
         Duration maximumHold,
         Duration retention,
+        Optional<Period> period,
         boolean isOnMethod) {
 
     private static final int LONGEST_NAME = 200;
@@ -129,6 +131,11 @@ public record Definition(
         return durability == Durability.DURABLE || durability == Durability.CLAIMED;
     }
 
+    /** Whether each key runs once per period, and not only once. */
+    public boolean hasPeriod() {
+        return period.isPresent();
+    }
+
     /** Whether its key comes with a request, and not from arguments. */
     public boolean isForRequests() {
         return !type.isFromArguments();
@@ -144,15 +151,16 @@ public record Definition(
                     : settings.redis().retention();
             DeprecatedSettings defaults = settings.deprecated();
             Duration lease = duration("lease", declared.lease(), settings.lease(), SECOND, DAY, "");
+            Optional<Period> period = period(declared);
             Duration maximumHold = duration(
                     "maximumHold",
                     declared.maximumHold(),
-                    longer(defaults.maximumHold().orElse(MAXIMUM_HOLD), lease),
+                    longer(defaults.maximumHold().orElse(period.isPresent() ? DAY : MAXIMUM_HOLD), lease),
                     lease,
                     TEN_YEARS,
                     LEASE_IS_LEAST);
             Duration retention =
-                    duration("retention", declared.retention(), defaultRetention, lease, TEN_YEARS, LEASE_IS_LEAST);
+                    period.map(Period::spacing).orElseGet(() -> duration("retention", declared.retention(), defaultRetention, lease, TEN_YEARS, LEASE_IS_LEAST));
             Duration retryAfter = duration(
                     "retryAfter", declared.retryAfter(), defaults.retryAfter().orElse(SECOND), SECOND, DAY, "");
             Duration waitLimit = duration(
@@ -162,6 +170,8 @@ public record Definition(
                     Duration.ofMillis(1),
                     lease,
                     LEASE_IS_MOST);
+            WhenSucceeded whenSucceeded = choice("whenSucceeded", declared.whenSucceeded());
+            boolean skips = period.isPresent() && declared.whenInProgress() == WhenInProgress.REJECT && whenSucceeded != WhenSucceeded.REJECT;
             return new Definition(
                     name(declared.name().isEmpty() ? defaultName : declared.name()),
                     declared.type(),
@@ -170,10 +180,10 @@ public record Definition(
                     List.of(declared.key()),
                     List.of(declared.payload()),
                     declared.includePrincipal(),
-                    choice("whenInProgress", declared.whenInProgress()),
+                    choice("whenInProgress", skips ? WhenInProgress.SKIP : declared.whenInProgress()),
                     waitLimit,
                     retryAfter,
-                    choice("whenSucceeded", declared.whenSucceeded()),
+                    whenSucceeded,
                     List.copyOf(Arrays.asList(declared.replayOn())),
                     Arrays.stream(declared.replayStatuses()).boxed().collect(Collectors.toUnmodifiableSet()),
                     resolved(choice("onErrorStatus", declared.onErrorStatus()), settings),
@@ -186,7 +196,21 @@ public record Definition(
                     lease,
                     maximumHold,
                     retention,
+                    period,
                     isOnMethod);
+        }
+
+        private Optional<Period> period(Idempotent declared) {
+            if (declared.period().isEmpty()) {
+                if (override("period").isPresent()) {
+                    problem("441", "'period' is configured for a method that declares none, and would let its duplicates run; remove the override, or add 'period' to the annotation");
+                }
+                return Optional.empty();
+            }
+            if (!override("retention").orElse(declared.retention()).isEmpty()) {
+                problem("440", "'period' cannot be combined with 'retention', since the record expires when the next run is due; remove 'retention'");
+            }
+            return Optional.of(new Period(duration("period", declared.period(), DAY, SECOND, TEN_YEARS, "")));
         }
 
         private static OnErrorStatus resolved(OnErrorStatus declared, Settings settings) {

@@ -167,7 +167,7 @@ final class OutcomeRecorder {
                 yield warnUnlessStored(attempt, attempt.steps().confirm(attempt, written, latest));
             }
             case CONFIRM_CLAIM -> {
-                store.committed(hold, attempt.completion().orElseGet(attempt.call()::gone));
+                attempt.committed(attempt.completion().orElseGet(attempt.call()::gone));
                 yield Transition.APPLIED;
             }
             case DISCARD_CLAIM -> {
@@ -197,7 +197,7 @@ final class OutcomeRecorder {
         boolean awaitsResponse = state.response() instanceof ResponseState.Deferred
                 && attempt.outcomes().awaitsResponse(completion);
         if (reply == Transition.APPLIED && !awaitsResponse) {
-            attempt.store().committed(attempt.hold(), completion);
+            attempt.committed(completion);
         }
         return reply == Transition.NOT_OWNER ? reply : warnUnlessStored(attempt, reply);
     }
@@ -206,7 +206,7 @@ final class OutcomeRecorder {
         Completion stored = attempt.completion().orElseGet(attempt.call()::gone);
         Completion latest = withResponse(attempt, stored);
         if (attempt.outcomes().awaitsResponse(stored)) {
-            attempt.store().committed(attempt.hold(), latest);
+            attempt.committed(latest);
         }
         if (!latest.equals(stored)) {
             attempt.store().amendApart(attempt.hold(), latest.outcome().orElseThrow());

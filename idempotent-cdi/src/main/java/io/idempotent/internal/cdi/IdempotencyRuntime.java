@@ -317,7 +317,7 @@ public class IdempotencyRuntime {
             if (name.isBlank()) {
                 throw new IllegalArgumentException("A child key needs a name that is not blank");
             }
-            return DigestEncoder.childKey(present().hold().digest(), name);
+            return present().childKey(name);
         }
 
         @Override

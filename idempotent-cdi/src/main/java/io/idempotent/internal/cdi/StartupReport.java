@@ -115,11 +115,13 @@ record StartupReport(DeployedApplication application, Settings settings, Stores 
     }
 
     private static String expressions(Definition definition, Method method) {
-        return Stream.concat(
+        return Stream.of(
                         definition.key().stream(),
                         Arrays.stream(method.getParameters())
                                 .filter(parameter -> parameter.isAnnotationPresent(IdempotencyKey.class))
-                                .map(parameter -> "@IdempotencyKey " + parameter.getName()))
+                                .map(parameter -> "@IdempotencyKey " + parameter.getName()),
+                        definition.period().stream().map(period -> "once per " + period.length()))
+                .flatMap(parts -> parts)
                 .collect(Collectors.joining(", "));
     }
 }

@@ -34,6 +34,9 @@ final class CheckedExceptionCheck {
         boolean mayOwnTransaction = !method.alwaysJoins()
                 || rules.start() == Start.FOR_EACH_CALL
                 || (rules.start() == Start.UNLESS_CALLER_HAS_ONE && definition.isForRequests());
+        if (definition.hasPeriod() && mayOwnTransaction) {
+            return;
+        }
         List<Class<?>> declared = Stream.of(method.rollbackOn(), rules.dontRollbackOn(), definition.replayOn())
                 .<Class<?>>flatMap(List::stream)
                 .toList();

@@ -73,6 +73,7 @@ public final class DefinitionCheck {
 
     /** The same if the result is an HTTP response, which needs no format. */
     DefinitionCheck allButResult(Definition definition, Type result, Optional<String> notTransactional) {
+        period(definition);
         skipping(definition, result);
         rejections(definition);
         durability(definition, notTransactional);
@@ -93,16 +94,28 @@ public final class DefinitionCheck {
     /** A duplicate that is skipped gets no result, so the method must have none, or an optional one. */
     private void skipping(Definition definition, Type type) {
         boolean skips = definition.whenInProgress() == WhenInProgress.SKIP;
+        boolean lacksResult = skips && type != void.class && type != Void.class && !OutcomeFormat.isOptional(type);
         rejectIf(
-                        skips && type != void.class && type != Void.class && !OutcomeFormat.isOptional(type),
+                        lacksResult && definition.hasPeriod(),
+                        "442",
+                        "'period' skips a call while another one runs, which leaves no result to return;" + " return void or an Optional, or set whenSucceeded = REJECT to reject all other calls")
+                .rejectIf(lacksResult && !definition.hasPeriod(),
                         "152",
                         "whenInProgress = SKIP returns no result to a duplicate, but the method has one; choose REJECT"
                                 + " or WAIT, or return an Optional")
                 .rejectIf(
-                        skips && definition.isForRequests(),
+                        skips && definition.isForRequests() && !definition.hasPeriod(),
                         "153",
                         "whenInProgress = SKIP would report success to a client while its request may still fail;"
                                 + " choose REJECT or WAIT");
+    }
+
+    private void period(Definition definition) {
+        if (definition.hasPeriod()) {
+            rejectIf(definition.isForRequests(), "440", "'period' cannot be combined with a key from the request, whose retries must never run; remove 'period'");
+            rejectIf(definition.whenSucceeded() == WhenSucceeded.RUN_AGAIN, "440", "'period' cannot be combined with RUN_AGAIN, which stores no run; remove 'whenSucceeded'");
+            rejectIf(definition.recovery() == Recovery.RECONCILE, "440", "'period' cannot be combined with RECONCILE, since all runs have the same key; remove 'recovery'");
+        }
     }
 
     private void rejections(Definition definition) {
@@ -178,7 +191,7 @@ public final class DefinitionCheck {
                                 + " remove that setting or 'durability'"
                         : "a DURABLE operation needs a database; set idempotent.datasource");
         notTransactional
-                .filter(why -> definition.recovery() == Recovery.UNSPECIFIED)
+                .filter(why -> definition.recovery() == Recovery.UNSPECIFIED && !definition.hasPeriod())
                 .ifPresent(why -> rejectIf(true, "114", "the operation is durable, but " + why));
     }
 

@@ -170,7 +170,9 @@ public final class MethodCheck {
     private void keys() {
         if (!definition.isForRequests()) {
             KeyCompiler compiler = compiler(method);
-            CollisionWarnings.checkTypes(keys(compiler, definition), (id, text) -> check.warnIf(true, id, text));
+            KeyTemplate keys = keys(compiler, definition);
+            CollisionWarnings.checkTypes(keys, (id, text) -> check.warnIf(true, id, text));
+            FireTimeCheck.check(method, definition, keys, check);
             check.reject(compiler.problems());
         }
     }
@@ -185,6 +187,9 @@ public final class MethodCheck {
     }
 
     private static KeyTemplate keys(KeyCompiler compiler, Definition definition) {
+        if (definition.hasPeriod()) {
+            return compiler.compileForPeriod(definition.key(), definition.payload());
+        }
         return compiler.compile(
                 definition.key(),
                 definition.payload(),

@@ -46,6 +46,9 @@ public final class KeyCompiler {
 
     private static final Pattern TIMER = Pattern.compile("jakarta\\.ejb\\.Timeout|.*\\.Schedule[sd]?");
 
+    /** Part of stored digests. */
+    private static final List<String> JOB_KEY = List.of("#{'job'}");
+
     private final Method method;
     private final String place;
     private final Map<String, Type> parameters = new LinkedHashMap<>();
@@ -111,6 +114,14 @@ public final class KeyCompiler {
         }
         return new KeyTemplate(
                 parts, texts("payload", payload).stream().flatMap(List::stream).toList());
+    }
+
+    /** The same for a method with a period. It needs no key, unless it has arguments that may tell one job from another. */
+    public KeyTemplate compileForPeriod(List<String> key, List<String> payload) {
+        boolean isOneJob = key.isEmpty()
+                && Arrays.stream(method.getParameters())
+                        .allMatch(parameter -> SchedulerArguments.isOne(parameter) && !parameter.isAnnotationPresent(IdempotencyKey.class));
+        return compile(isOneJob ? JOB_KEY : key, payload, true);
     }
 
     /**

@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.memory;
 
+import io.idempotent.internal.call.StoreClock;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -38,7 +39,7 @@ import io.idempotent.spi.Transition;
  * Expired records are dropped when their digest is asked for again, and in a sweep now and then. Thread-safe: one lock is held
  * for each step.
  */
-public final class MemoryStore implements IdempotencyStore, InDoubtRecords {
+public final class MemoryStore implements IdempotencyStore, InDoubtRecords, StoreClock {
     private static final int SWEEP_EVERY = 1024;
 
     private final Map<Digest, Entry> entries = new HashMap<>();
@@ -267,7 +268,8 @@ public final class MemoryStore implements IdempotencyStore, InDoubtRecords {
         passed.addAndGet(time.toNanos());
     }
 
-    private long now() {
+    @Override
+    public long now() {
         return ticker.getAsLong() + passed.get();
     }
 

@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.internal.key;
+
+import java.lang.reflect.Method;
+import java.lang.reflect.Parameter;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+import io.idempotent.internal.key.KeyTemplate.Argument;
+
+/** What EJB timers, Quarkus and Quartz pass to a job. By name, since none of them need be there. */
+public final class SchedulerArguments {
+
+    private static final Set<String> TYPES = Set.of("Timer", "ScheduledExecution", "JobExecutionContext");
+    private static final Pattern TIME = Pattern.compile("fireTime|.*FireTime|nextTimeout|timeRemaining");
+
+    private SchedulerArguments() {}
+
+    static boolean isOne(Parameter parameter) {
+        return TYPES.contains(parameter.getType().getSimpleName());
+    }
+
+    /** The names of the fire times that a method's key reads from such arguments. */
+    public static List<String> timesIn(KeyTemplate keys, Method method) {
+        return keys.keyParts().stream()
+                .filter(Argument.class::isInstance)
+                .map(Argument.class::cast)
+                .filter(argument -> isOne(method.getParameters()[argument.index()]))
+                .flatMap(argument -> argument.path().steps().stream())
+                .map(String::valueOf)
+                .filter(TIME.asMatchPredicate())
+                .toList();
+    }
+}
