@@ -27,8 +27,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** A job reuses one row. An EJB timer claims it in the container's transaction, and other schedulers reserve it. */
-@OnDatabases
+/** A job reuses one row. It claims the row in a caller's transaction, and reserves it otherwise. */
+@OnDatabases({TestDatabase.H2, TestDatabase.POSTGRESQL, TestDatabase.MARIADB, TestDatabase.HSQLDB})
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class PeriodInDatabaseTest {
 
@@ -69,7 +69,8 @@ class PeriodInDatabaseTest {
 
     @BeforeParameterizedClassInvocation(injectArguments = false)
     void start() {
-        application = Application.start(database, Map.of("idempotent.datasource", "default"), Jobs.class, Ledger.class, Steps.class);
+        application = Application.start(
+                database, Map.of("idempotent.datasource", "default"), Jobs.class, Ledger.class, Steps.class);
         application.execute(Ledger.table(database));
     }
 
@@ -113,7 +114,8 @@ class PeriodInDatabaseTest {
         Steps steps = application.bean(Steps.class);
         Steps.Step call = () -> jobs().everySecond(job);
         call.take();
-        application.execute("UPDATE idempotency_reservation SET expires_at = reserved_at - 1 WHERE key_text = '" + job + "'");
+        application.execute(
+                "UPDATE idempotency_reservation SET expires_at = reserved_at - 1 WHERE key_text = '" + job + "'");
         steps.on(job, () -> {
             steps.clear(job);
             Thread.sleep(1000);

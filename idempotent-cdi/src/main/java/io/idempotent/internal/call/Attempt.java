@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.call;
 
-import io.idempotent.internal.key.DigestEncoder;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -12,6 +11,7 @@ import java.util.function.UnaryOperator;
 import io.idempotent.KeyType;
 import io.idempotent.internal.call.AttemptState.Ownership;
 import io.idempotent.internal.call.CallState.FailureType;
+import io.idempotent.internal.key.DigestEncoder;
 import io.idempotent.internal.result.OutcomeFormat;
 import io.idempotent.internal.settings.Warnings;
 import io.idempotent.spi.Completion;

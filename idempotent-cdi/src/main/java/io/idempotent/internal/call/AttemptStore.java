@@ -61,7 +61,9 @@ sealed interface AttemptStore {
         @Override
         public Transition complete(Attempt attempt, Completion completion) {
             Transition first = attempt.store().completeApart(attempt.hold(), attempt.asOfNow(completion));
-            return first.isUnavailable() ? attempt.store().completeApart(attempt.hold(), attempt.asOfNow(completion)) : first;
+            return first.isUnavailable()
+                    ? attempt.store().completeApart(attempt.hold(), attempt.asOfNow(completion))
+                    : first;
         }
 
         @Override

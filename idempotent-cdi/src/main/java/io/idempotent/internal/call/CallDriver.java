@@ -89,7 +89,7 @@ public abstract sealed class CallDriver permits SyncCall, AsyncCall {
         long begin = events.begin();
         Gate.Decision decision;
         try {
-            decision = gate.admit(call, begin);
+            decision = gate.admit(call, caller, begin);
         } catch (OperationInProgressException inProgress) {
             if (call.definition().whenInProgress() == WhenInProgress.SKIP) {
                 skipped.accept(inProgress);

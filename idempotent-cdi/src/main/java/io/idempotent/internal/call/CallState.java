@@ -43,7 +43,10 @@ sealed interface CallState {
         REPLAYED_TIMEOUT,
         /** Listed in {@code dontRollbackOn}. */
         MEANT_TO_COMMIT,
-        /** A checked exception that is, or is caused by, an I/O, SQL, messaging, timeout or interruption failure. */
+        /**
+         * A checked exception that is, or is caused by, an I/O, SQL, messaging, timeout or interruption failure. With a period, every
+         * checked exception counts as one.
+         */
         INFRASTRUCTURE,
         /** Any other checked exception. */
         CHECKED,

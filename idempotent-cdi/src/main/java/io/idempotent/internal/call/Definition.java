@@ -159,8 +159,9 @@ public record Definition(
                     lease,
                     TEN_YEARS,
                     LEASE_IS_LEAST);
-            Duration retention =
-                    period.map(Period::spacing).orElseGet(() -> duration("retention", declared.retention(), defaultRetention, lease, TEN_YEARS, LEASE_IS_LEAST));
+            Duration retention = period.map(Period::spacing)
+                    .orElseGet(() -> duration(
+                            "retention", declared.retention(), defaultRetention, lease, TEN_YEARS, LEASE_IS_LEAST));
             Duration retryAfter = duration(
                     "retryAfter", declared.retryAfter(), defaults.retryAfter().orElse(SECOND), SECOND, DAY, "");
             Duration waitLimit = duration(
@@ -171,7 +172,9 @@ public record Definition(
                     lease,
                     LEASE_IS_MOST);
             WhenSucceeded whenSucceeded = choice("whenSucceeded", declared.whenSucceeded());
-            boolean skips = period.isPresent() && declared.whenInProgress() == WhenInProgress.REJECT && whenSucceeded != WhenSucceeded.REJECT;
+            boolean skips = period.isPresent()
+                    && declared.whenInProgress() == WhenInProgress.REJECT
+                    && whenSucceeded != WhenSucceeded.REJECT;
             return new Definition(
                     name(declared.name().isEmpty() ? defaultName : declared.name()),
                     declared.type(),
@@ -203,12 +206,16 @@ public record Definition(
         private Optional<Period> period(Idempotent declared) {
             if (declared.period().isEmpty()) {
                 if (override("period").isPresent()) {
-                    problem("441", "'period' is configured for a method that declares none, and would let its duplicates run; remove the override, or add 'period' to the annotation");
+                    problem(
+                            "441",
+                            "'period' is configured for a method that declares none, and would let its duplicates run; remove the override, or add 'period' to the annotation");
                 }
                 return Optional.empty();
             }
             if (!override("retention").orElse(declared.retention()).isEmpty()) {
-                problem("440", "'period' cannot be combined with 'retention', since the record expires when the next run is due; remove 'retention'");
+                problem(
+                        "440",
+                        "'period' cannot be combined with 'retention', since the record expires when the next run is due; remove 'retention'");
             }
             return Optional.of(new Period(duration("period", declared.period(), DAY, SECOND, TEN_YEARS, "")));
         }

@@ -15,6 +15,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 import io.idempotent.AlreadySucceededException;
+import io.idempotent.Durability;
 import io.idempotent.IdempotencyEvent.Outcome;
 import io.idempotent.IdempotencyException;
 import io.idempotent.InDoubtException;
@@ -30,6 +31,7 @@ import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Completion;
 import io.idempotent.spi.Digest;
+import io.idempotent.spi.IdempotencyStore;
 import io.idempotent.spi.Owner;
 import io.idempotent.spi.Reservation;
 import org.jspecify.annotations.Nullable;
@@ -128,6 +130,17 @@ final class Gate {
         return reported(call, () -> decide(call, true), begin);
     }
 
+    /**
+     * The same for a known caller. An EJB timer with a period reserves its key although its transaction has begun: a claim would end
+     * with a transaction timeout or with DDL, and let the next run overlap this one.
+     */
+    Decision admit(Call call, CallDriver.Caller caller, long begin) {
+        boolean reserves = call.definition().hasPeriod()
+                && caller == CallDriver.Caller.WITHOUT_TRANSACTION
+                && call.definition().durability() != Durability.CLAIMED;
+        return reported(call, () -> decide(call, !reserves), begin);
+    }
+
     /** The same for a call whose attempt ends later than its method, so that the method's transaction cannot carry it. */
     Decision admitRequest(Call call, long begin) {
         return reported(call, () -> decide(call, false), begin);
@@ -224,9 +237,18 @@ final class Gate {
             // their connection.
             recorder.awaitEnd(call);
         }
-        Acquisition reply = SkipCheck.ask(
-                call, recorder.unreleased(), store -> store.claim(call.reservation(owner), call.presumed(clock)));
+        Acquisition reply = SkipCheck.ask(call, recorder.unreleased(), store -> claimIn(store, call, owner));
         return claimed(call, transaction, reply, askedAt);
+    }
+
+    private Acquisition claimIn(IdempotencyStore store, Call call, Owner owner) {
+        try {
+            return call.definition().hasPeriod() && LayeredStore.innermost(store) instanceof HintedStore database
+                    ? database.claim(call.reservation(owner), call.presumed(clock), KeyHint.RECURRING)
+                    : store.claim(call.reservation(owner), call.presumed(clock));
+        } catch (StoreUnavailableException unopened) {
+            return Acquisition.unavailable(unopened);
+        }
     }
 
     private Decision claimed(Call call, Transaction transaction, Acquisition reply, long askedAt) {

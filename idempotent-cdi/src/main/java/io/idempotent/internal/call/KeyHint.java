@@ -10,5 +10,7 @@ public enum KeyHint {
     /** This node has reason to expect a duplicate. */
     REPEATED,
     /** The cache has marked it as completed. */
-    COMPLETED
+    COMPLETED,
+    /** It has a period: all nodes claim it again and again, often at the same moment. */
+    RECURRING
 }

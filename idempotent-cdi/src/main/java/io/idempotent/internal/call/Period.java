@@ -7,7 +7,7 @@ import java.time.Duration;
 import io.idempotent.spi.Completion;
 
 /**
- * How often a key may run. Stores know nothing of periods: the record of a run is retained until the next run is due, and a
+ * How often a key may run. The record of a run is retained until the next run is due, and a
  * call that is still running holds its key as any other does.
  */
 public record Period(Duration length) {

@@ -75,6 +75,7 @@ public final class SyncCall extends CallDriver {
     /** Whether a durable operation relies on a transaction, since it names no recovery, and the calling thread is in none. */
     public boolean missesTransaction(Operation operation) {
         return operation.definition().recovery() == Recovery.UNSPECIFIED
+                && operation.transaction().isTransactional()
                 && operation.isTransactional()
                 && transactions.get().isEmpty();
     }

@@ -31,7 +31,6 @@ import io.idempotent.internal.call.Attempt;
 import io.idempotent.internal.call.Drivers;
 import io.idempotent.internal.deployment.Components;
 import io.idempotent.internal.deployment.Modules;
-import io.idempotent.internal.key.DigestEncoder;
 import io.idempotent.internal.memory.MemoryStore;
 import io.idempotent.internal.platform.GlassFish;
 import io.idempotent.internal.platform.Quarkus;

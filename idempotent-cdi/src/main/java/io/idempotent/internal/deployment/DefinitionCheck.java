@@ -98,8 +98,10 @@ public final class DefinitionCheck {
         rejectIf(
                         lacksResult && definition.hasPeriod(),
                         "442",
-                        "'period' skips a call while another one runs, which leaves no result to return;" + " return void or an Optional, or set whenSucceeded = REJECT to reject all other calls")
-                .rejectIf(lacksResult && !definition.hasPeriod(),
+                        "'period' skips a call while another one runs, which leaves no result to return;"
+                                + " return void or an Optional, or set whenSucceeded = REJECT to reject all other calls")
+                .rejectIf(
+                        lacksResult && !definition.hasPeriod(),
                         "152",
                         "whenInProgress = SKIP returns no result to a duplicate, but the method has one; choose REJECT"
                                 + " or WAIT, or return an Optional")
@@ -112,9 +114,18 @@ public final class DefinitionCheck {
 
     private void period(Definition definition) {
         if (definition.hasPeriod()) {
-            rejectIf(definition.isForRequests(), "440", "'period' cannot be combined with a key from the request, whose retries must never run; remove 'period'");
-            rejectIf(definition.whenSucceeded() == WhenSucceeded.RUN_AGAIN, "440", "'period' cannot be combined with RUN_AGAIN, which stores no run; remove 'whenSucceeded'");
-            rejectIf(definition.recovery() == Recovery.RECONCILE, "440", "'period' cannot be combined with RECONCILE, since all runs have the same key; remove 'recovery'");
+            rejectIf(
+                    definition.isForRequests(),
+                    "440",
+                    "'period' cannot be combined with a key from the request, whose retries must never run; remove 'period'");
+            rejectIf(
+                    definition.whenSucceeded() == WhenSucceeded.RUN_AGAIN,
+                    "440",
+                    "'period' cannot be combined with RUN_AGAIN, which stores no run; remove 'whenSucceeded'");
+            rejectIf(
+                    definition.recovery() == Recovery.RECONCILE,
+                    "440",
+                    "'period' cannot be combined with RECONCILE, since all runs have the same key; remove 'recovery'");
         }
     }
 

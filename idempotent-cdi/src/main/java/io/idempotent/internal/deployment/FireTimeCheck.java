@@ -38,9 +38,14 @@ final class FireTimeCheck {
 
     /** Quarkus's annotation is repeatable, and its {@code cron} takes precedence. */
     private static boolean hasInterval(Annotation[] annotations) {
-        return Arrays.stream(annotations).anyMatch(annotation -> switch (annotation.annotationType().getSimpleName()) {
-            case "Scheduled" -> !attribute(annotation, "every").equals("") && attribute(annotation, "cron").equals("");
-            case "Schedules" -> attribute(annotation, "value") instanceof Annotation[] repeated && hasInterval(repeated);
+        return Arrays.stream(annotations).anyMatch(annotation -> switch (annotation
+                .annotationType()
+                .getSimpleName()) {
+            case "Scheduled" ->
+                !attribute(annotation, "every").equals("")
+                        && attribute(annotation, "cron").equals("");
+            case "Schedules" ->
+                attribute(annotation, "value") instanceof Annotation[] repeated && hasInterval(repeated);
             default -> false;
         });
     }
@@ -58,7 +63,8 @@ final class FireTimeCheck {
 
     /** The timeout method of an EJB, unless its class creates calendar timers and no others. */
     private static boolean mayServeIntervalTimer(Method method) {
-        if (!method.getName().equals("ejbTimeout") && !BeanMethod.annotations(method).contains("jakarta.ejb.Timeout")) {
+        if (!method.getName().equals("ejbTimeout")
+                && !BeanMethod.annotations(method).contains("jakarta.ejb.Timeout")) {
             return false;
         }
         Class<?> bean = method.getDeclaringClass();

@@ -120,7 +120,8 @@ public final class KeyCompiler {
     public KeyTemplate compileForPeriod(List<String> key, List<String> payload) {
         boolean isOneJob = key.isEmpty()
                 && Arrays.stream(method.getParameters())
-                        .allMatch(parameter -> SchedulerArguments.isOne(parameter) && !parameter.isAnnotationPresent(IdempotencyKey.class));
+                        .allMatch(parameter -> SchedulerArguments.isOne(parameter)
+                                && !parameter.isAnnotationPresent(IdempotencyKey.class));
         return compile(isOneJob ? JOB_KEY : key, payload, true);
     }
 

@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.memory;
 
-import io.idempotent.internal.call.StoreClock;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -19,6 +18,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.idempotent.internal.call.StoreClock;
 import io.idempotent.internal.reconcile.InDoubtRecords;
 import io.idempotent.internal.reconcile.ReconciliationDecision;
 import io.idempotent.spi.Acquisition;

@@ -12,9 +12,16 @@ import io.idempotent.spi.Reservation;
  * @param reservation who asks for what
  * @param presumed how the record is completed if the transaction commits without another completion
  * @param readsFirst see {@link Dialect#readsFirst}
+ * @param recurs whether the key has a period, so that a transaction that changes its row is taken for another run
  * @param onRowFound runs if the key turns out to have a row
  */
-public record Claim(Reservation reservation, Completion presumed, boolean readsFirst, Runnable onRowFound) {
+public record Claim(
+        Reservation reservation, Completion presumed, boolean readsFirst, boolean recurs, Runnable onRowFound) {
+
+    /** For a key without a period. */
+    public Claim(Reservation reservation, Completion presumed, boolean readsFirst, Runnable onRowFound) {
+        this(reservation, presumed, readsFirst, false, onRowFound);
+    }
 
     /** The parameters of {@link SqlStatement#CLAIM}. */
     public Parameters parameters() {

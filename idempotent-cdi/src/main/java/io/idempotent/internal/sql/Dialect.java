@@ -130,7 +130,7 @@ public interface Dialect {
         return switch (hint) {
             case NEW -> false;
             case UNKNOWN -> !isClaim && !isSerializable.call();
-            case REPEATED -> isClaim || !isSerializable.call();
+            case REPEATED, RECURRING -> isClaim || !isSerializable.call();
             case COMPLETED -> true;
         };
     }

@@ -104,7 +104,8 @@ public final class SqlStore implements HintedStore, AsyncCommit.Store, BatchStor
         Digest digest = reservation.digest();
         boolean readsFirst =
                 database.dialect().readsFirst(recentKeys.forClaim(digest, hint), true, database::isSerializable);
-        return new Claim(reservation, presumed, readsFirst, () -> recentKeys.rowFound(digest));
+        return new Claim(
+                reservation, presumed, readsFirst, hint == KeyHint.RECURRING, () -> recentKeys.rowFound(digest));
     }
 
     @Override

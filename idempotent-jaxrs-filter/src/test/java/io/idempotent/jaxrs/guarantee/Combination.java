@@ -110,7 +110,9 @@ record Combination(
         REPLAY,
         REJECT,
         WAIT,
-        SKIP
+        SKIP,
+        /** They come within the period, which implies {@code SKIP}. */
+        PERIOD
     }
 
     enum Tenants {
@@ -141,6 +143,10 @@ record Combination(
     /** Whether it has any of these values. */
     boolean has(Enum<?>... any) {
         return !Collections.disjoint(values(), Arrays.asList(any));
+    }
+
+    boolean skips() {
+        return duplicates == Duplicates.SKIP || duplicates == Duplicates.PERIOD;
     }
 
     boolean isAsync() {
@@ -187,7 +193,9 @@ record Combination(
     }
 
     WhenInProgress whenInProgress() {
-        return duplicates == Duplicates.REPLAY ? WhenInProgress.REJECT : WhenInProgress.valueOf(duplicates.name());
+        return has(Duplicates.REPLAY, Duplicates.PERIOD)
+                ? WhenInProgress.REJECT
+                : WhenInProgress.valueOf(duplicates.name());
     }
 
     WhenSucceeded whenSucceeded() {
@@ -199,7 +207,7 @@ record Combination(
         // A void method cannot ask its sender for a retry.
         boolean canSkip = (entry == Entry.METHOD || entry == Entry.BUILDER) && ending != Ending.NOT_DONE;
         return (boundary != Boundary.CLAIMED || canClaim)
-                && (duplicates != Duplicates.SKIP || canSkip)
+                && (!skips() || canSkip)
                 && (returnsResponse() || ending.status() == 200)
                 && (nesting != Nesting.INNER || !hasRequestKey())
                 && (tenants != Tenants.SWITCHED || (!returnsResponse() && entry != Entry.BUILDER))

@@ -130,7 +130,7 @@ final class Sender {
         if (!combination.has(Entry.BUILDER)) {
             return invoke();
         }
-        if (combination.has(Duplicates.SKIP)) {
+        if (combination.skips()) {
             built(idempotency().operation(name)).key(id).run(() -> event.run(id));
             return 200;
         }
@@ -166,7 +166,7 @@ final class Sender {
     }
 
     private <T> IdempotentOperation<T> built(OperationBuilder<T> builder) {
-        return withRules(builder)
+        return withRules(combination.has(Duplicates.PERIOD) ? builder.period(Duration.ofHours(1)) : builder)
                 .transaction(TransactionBoundary.REQUIRED)
                 .durability(combination.durability())
                 .whenInProgress(combination.whenInProgress())

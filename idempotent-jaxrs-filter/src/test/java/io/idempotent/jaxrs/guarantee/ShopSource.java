@@ -71,7 +71,7 @@ final class ShopSource {
     private static String method(Combination it) {
         String declaration = switch (it.entry()) {
             case METHOD ->
-                it.has(Duplicates.SKIP)
+                it.skips()
                         ? "public void NAME(String id) throws Exception { Event.current().run(id); }"
                         : "public Integer NAME(String id) throws Exception { return Event.current().run(id); }";
             case STAGE -> "public CompletionStage<Integer> NAME(String id) { return Event.current().stage(id); }";
@@ -83,7 +83,7 @@ final class ShopSource {
         return """
                 @Transactional(%s)
                 @Idempotent(name = "NAME", %s, durability = Durability.%s, recovery = Recovery.%s, waitLimit = "PT0.01S",
-                        whenInProgress = WhenInProgress.%s, whenSucceeded = WhenSucceeded.%s)
+                        whenInProgress = WhenInProgress.%s, whenSucceeded = WhenSucceeded.%s, period = "%s")
                 %s
                 """.formatted(
                         it.has(Rules.RECOMMENDED) ? "rollbackOn = Exception.class" : "",
@@ -92,6 +92,7 @@ final class ShopSource {
                         it.isAsync() ? "RETRY" : "UNSPECIFIED",
                         it.whenInProgress(),
                         it.whenSucceeded(),
+                        it.has(Duplicates.PERIOD) ? "PT1H" : "",
                         declaration)
                 .replace("NAME", it.operation());
     }

@@ -75,15 +75,20 @@ class StandardClaim {
                 return row.get().replyTo(claim.reservation());
             }
             if (row.isEmpty() && insert == Insert.DUPLICATE) {
-                return unavailable("Another call with this key has committed since this transaction took its snapshot,"
-                        + " or the table has a unique constraint besides those of the schema script");
+                return claim.recurs()
+                        ? IN_PROGRESS
+                        : unavailable(
+                                "Another call with this key has committed since this transaction took its snapshot,"
+                                        + " or the table has a unique constraint besides those of the schema script");
             }
             if (!lockKey()) {
                 return IN_PROGRESS;
             }
             if (row.isPresent() && discard(row.get())) {
                 tookOver = row.get().state() == State.IN_PROGRESS;
-            } else if (row.isPresent() && row.get().retentionLeft() > 0 && countsAsHeld(row.get())) {
+            } else if (row.isPresent()
+                    && (claim.recurs() || row.get().retentionLeft() > 0)
+                    && countsAsHeld(row.get())) {
                 return IN_PROGRESS;
             } else if (row.isPresent()) {
                 // A purge may have the row, or have removed it. The next insert tells that from a call.
