@@ -113,17 +113,21 @@ public final class GoldenWriter {
         return exchanges;
     }
 
-    /** The scripts that the release runs on an empty database. */
+    /** The scripts that the release runs on an empty database: one since 1.0.0, and up to two before. */
     private static String schema(Store store) throws IOException {
-        StringBuilder schema = new StringBuilder();
-        for (String name : List.of("schema.sql", "migration-2.sql")) {
-            try (InputStream script = Idempotent.class.getResourceAsStream(
-                    "/io/idempotent/internal/sql/" + store.directoryName() + "/" + name)) {
-                if (script != null) {
-                    schema.append(new String(script.readAllBytes(), StandardCharsets.UTF_8));
-                }
-            }
+        Optional<String> complete = script("sql", store, "schema.sql");
+        return complete.isPresent()
+                ? complete.get()
+                : script("internal/sql", store, "schema.sql").orElseThrow()
+                        + script("internal/sql", store, "migration-2.sql").orElse("");
+    }
+
+    private static Optional<String> script(String folder, Store store, String name) throws IOException {
+        try (InputStream script = Idempotent.class.getResourceAsStream(
+                "/io/idempotent/" + folder + "/" + store.directoryName() + "/" + name)) {
+            return script == null
+                    ? Optional.empty()
+                    : Optional.of(new String(script.readAllBytes(), StandardCharsets.UTF_8));
         }
-        return schema.toString();
     }
 }
