@@ -107,18 +107,28 @@ public final class Background implements AutoCloseable {
      * @param round takes as long as a store takes
      */
     public void repeat(String name, Duration interval, NonOverlappingTask.Round round) {
-        repeatWhile(() -> true, name, interval, round);
+        repeatWhen(() -> true, name, interval, round);
     }
 
     /** As {@link #repeat}, until a condition is false for the first time. */
     public void repeatWhile(BooleanSupplier isNeeded, String name, Duration interval, NonOverlappingTask.Round round) {
-        NonOverlappingTask task = new NonOverlappingTask(name, round);
-        Runnable tick = () -> {
+        BooleanSupplier isDue = () -> {
             if (!isNeeded.getAsBoolean()) {
                 // The scheduler drops a periodic task that throws.
                 throw new CancellationException();
             }
-            task.begin(maintenance::offer);
+            return true;
+        };
+        repeatWhen(isDue, name, interval, round);
+    }
+
+    /** As {@link #repeat}, but leaves a round out if it is not due. The condition must not block. */
+    public void repeatWhen(BooleanSupplier isDue, String name, Duration interval, NonOverlappingTask.Round round) {
+        NonOverlappingTask task = new NonOverlappingTask(name, round);
+        Runnable tick = () -> {
+            if (isDue.getAsBoolean()) {
+                task.begin(maintenance::offer);
+            }
         };
         rounds.add(scheduler.scheduleWithFixedDelay(
                 tick, interval.toMillis(), interval.toMillis(), TimeUnit.MILLISECONDS));

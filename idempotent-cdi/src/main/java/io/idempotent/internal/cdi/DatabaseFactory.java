@@ -16,6 +16,7 @@ import io.idempotent.internal.database.OpenDatabase;
 import io.idempotent.internal.reconcile.ReconciliationJob;
 import io.idempotent.internal.settings.Settings;
 import io.idempotent.internal.sql.SqlStore;
+import io.idempotent.internal.sql.admin.PacedPurge;
 import io.idempotent.internal.sql.admin.Purge;
 import io.idempotent.internal.sql.admin.SqlAdmin;
 import io.idempotent.spi.Digest;
@@ -78,10 +79,16 @@ final class DatabaseFactory {
                                 settings.records().showsKeys()),
                 new ReconciliationJob(
                         SqlAdmin.of(sql).doubts(), operations.reconciled(), reconciler, events, settings.reconcile()),
-                settings.deprecated().purgeBatch().map(purge::inBatchesOf).orElse(purge)::run);
+                PacedPurge.of(
+                        settings.deprecated()
+                                .purgeBatch()
+                                .map(purge::inBatchesOf)
+                                .orElse(purge),
+                        purgeInterval(),
+                        sql::acquiredKeys));
     }
 
-    Duration purgeInterval() {
+    private Duration purgeInterval() {
         return settings.deprecated()
                 .purgeInterval()
                 .orElse(settings.reconcile().interval().multipliedBy(ROUNDS_PER_PURGE));

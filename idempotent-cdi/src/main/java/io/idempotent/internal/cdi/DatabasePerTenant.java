@@ -150,7 +150,7 @@ final class DatabasePerTenant implements Databases {
     @Override
     public void startOn(Background background) {
         new TenantMaintenance(tenants, fanOut, System::nanoTime)
-                .startOn(background, settings.reconcile().interval(), factory.purgeInterval());
+                .startOn(background, settings.reconcile().interval());
     }
 
     private OpenDatabase open(Optional<String> tenant, Route route) {

@@ -21,6 +21,7 @@ import io.idempotent.internal.database.OpenDatabase;
 import io.idempotent.internal.monitoring.StoreStatus;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.sql.SqlStore;
+import io.idempotent.internal.sql.admin.PacedPurge;
 import io.idempotent.internal.sql.admin.SqlAdmin;
 import io.idempotent.internal.sql.schema.SchemaState;
 import io.idempotent.spi.Monitoring;
@@ -36,7 +37,6 @@ final class OneDatabase extends LazyDatabase implements Databases {
     private final Supplier<SchemaState> state;
     private final Function<Consumer<String>, Optional<SqlStore>> check;
     private final Function<SqlStore, OpenDatabase> factory;
-    private final Duration purgeInterval;
     private final LongSupplier ticker;
     private final long createdAt;
     private final Set<String> logged = ConcurrentHashMap.newKeySet();
@@ -50,14 +50,12 @@ final class OneDatabase extends LazyDatabase implements Databases {
             Supplier<SchemaState> state,
             Function<Consumer<String>, Optional<SqlStore>> check,
             Function<SqlStore, OpenDatabase> factory,
-            Duration purgeInterval,
             LongSupplier ticker) {
         // No backoff: a call may directly follow the migration that creates the tables.
         super(Duration.ZERO, ticker);
         this.state = state;
         this.check = check;
         this.factory = factory;
-        this.purgeInterval = purgeInterval;
         this.ticker = ticker;
         this.createdAt = ticker.getAsLong();
     }
@@ -80,7 +78,7 @@ final class OneDatabase extends LazyDatabase implements Databases {
         OpenDatabase open = checked.map(factory)
                 .orElseThrow(() -> new IllegalStateException(failed(problems).toString()));
         Background scheduler = Objects.requireNonNull(background);
-        scheduler.repeat("A purge", purgeInterval, open.purge());
+        scheduler.repeatWhen(open.purge()::isDue, "A purge", PacedPurge.STEP_INTERVAL, open.purge()::step);
         open.reconciliation().startOn(scheduler);
         if (!logged.isEmpty()) {
             LOG.log(System.Logger.Level.INFO, "The database of idempotent.datasource has passed its checks.");

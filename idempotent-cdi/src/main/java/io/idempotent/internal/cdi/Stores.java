@@ -148,7 +148,6 @@ final class Stores {
                 () -> SchemaState.of(cached, datasource, settings, Dialects::of),
                 found -> SqlBackend.open(cached, datasource, settings, Dialects::of, found),
                 sql -> factory.create(sql, resolver::tenant, server::reconcile),
-                factory.purgeInterval(),
                 System::nanoTime);
     }
 

@@ -6,9 +6,9 @@ import java.util.Optional;
 
 import io.idempotent.DocumentNumbers;
 import io.idempotent.IdempotencyRecords;
-import io.idempotent.internal.background.NonOverlappingTask;
 import io.idempotent.internal.reconcile.ReconciliationJob;
 import io.idempotent.internal.sql.SqlStore;
+import io.idempotent.internal.sql.admin.PacedPurge;
 import io.idempotent.internal.tiered.TieredStore;
 import io.idempotent.spi.Digest;
 import io.idempotent.spi.IdempotencyStore;
@@ -31,7 +31,7 @@ public record OpenDatabase(
         DocumentNumbers numbers,
         IdempotencyRecords records,
         ReconciliationJob reconciliation,
-        NonOverlappingTask.Round purge) {
+        PacedPurge purge) {
 
     void close() {
         reconciliation.close();

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Predicate;
 
 import io.idempotent.internal.call.AsyncCommit;
@@ -38,6 +39,7 @@ public final class SqlStore implements HintedStore, AsyncCommit.Store, BatchStor
 
     private final SqlDatabase database;
     private final RecentKeys recentKeys = new RecentKeys();
+    private final LongAdder acquiredKeys = new LongAdder();
 
     /** A store on a database that has the tables. */
     public SqlStore(SqlDatabase database) {
@@ -70,6 +72,18 @@ public final class SqlStore implements HintedStore, AsyncCommit.Store, BatchStor
         Acquisition reply = new SqlAcquisition(database, reservation)
                 .run(() -> database.dialect().readsFirst(refined, false, database::isSerializable));
         recentKeys.replied(reply);
+        return counted(reply);
+    }
+
+    /** How many keys this node has reserved or claimed. Each has added at most one row. */
+    public long acquiredKeys() {
+        return acquiredKeys.sum();
+    }
+
+    private Acquisition counted(Acquisition reply) {
+        if (reply instanceof Acquisition.Acquired) {
+            acquiredKeys.increment();
+        }
         return reply;
     }
 
@@ -94,7 +108,7 @@ public final class SqlStore implements HintedStore, AsyncCommit.Store, BatchStor
                 return confirmed.get();
             }
             Claim claim = newClaim(reservation, presumed, hint);
-            return database.inCallers(session -> database.dialect().claim(session, claim));
+            return counted(database.inCallers(session -> database.dialect().claim(session, claim)));
         } catch (Exception failure) {
             return Acquisition.unavailable(database.reported(failure));
         }
@@ -115,7 +129,9 @@ public final class SqlStore implements HintedStore, AsyncCommit.Store, BatchStor
             for (Reservation reservation : reservations) {
                 claims.add(newClaim(reservation, presumed, KeyHint.UNKNOWN));
             }
-            return database.inCallers(session -> database.dialect().claimAll(session, claims));
+            return database.inCallers(session -> database.dialect().claimAll(session, claims)).stream()
+                    .map(this::counted)
+                    .toList();
         } catch (Exception failure) {
             return List.of(Acquisition.unavailable(database.reported(failure)));
         }

@@ -14,6 +14,7 @@ import java.util.function.LongSupplier;
 import io.idempotent.internal.background.Background;
 import io.idempotent.internal.background.NonOverlappingTask;
 import io.idempotent.internal.database.OpenDatabase;
+import io.idempotent.internal.sql.admin.PacedPurge;
 import io.idempotent.internal.tenant.TenantDatabase.Health;
 
 /** Reconciles and purges in each tenant's database. A tenant whose last round has not ended misses the next one. Thread-safe. */
@@ -34,10 +35,11 @@ public final class TenantMaintenance {
     }
 
     /** Runs periodically, until the background closes. */
-    public void startOn(Background background, Duration reconcileInterval, Duration purgeInterval) {
+    public void startOn(Background background, Duration reconcileInterval) {
         background.repeat(
                 "Reconciliation of the tenants", reconcileInterval, () -> reconcileAll(background.reconcilers()));
-        background.repeat("Purge of the tenants", purgeInterval, this::purgeAll);
+        background.repeatWhen(
+                () -> !dueForPurge().isEmpty(), "Purge of the tenants", PacedPurge.STEP_INTERVAL, this::purgeAll);
     }
 
     private void reconcileAll(Executor reconcilers) throws InterruptedException {
@@ -75,14 +77,19 @@ public final class TenantMaintenance {
         logFailure("The expired-lease scan", database, open.reconciliation()::endExpired);
     }
 
-    private void purgeAll() throws InterruptedException {
-        List<TenantDatabase> idle = tenants.known().stream()
+    private List<TenantDatabase> dueForPurge() {
+        return tenants.known().stream()
                 .filter(database -> database.health() == Health.UP && !purging.contains(database))
+                .filter(database ->
+                        database.ifOpen().filter(open -> open.purge().isDue()).isPresent())
                 .toList();
-        fanOut.begin(idle, database -> {
+    }
+
+    private void purgeAll() throws InterruptedException {
+        fanOut.begin(dueForPurge(), database -> {
             if (purging.add(database)) {
                 try {
-                    logFailure("The purge", database, database.open().purge());
+                    logFailure("The purge", database, database.open().purge()::step);
                 } finally {
                     purging.remove(database);
                 }

@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.cdi;
 
-import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -27,7 +26,6 @@ class OneDatabaseTest {
                     return Optional.empty();
                 },
                 sql -> null,
-                Duration.ofMinutes(1),
                 now::get);
         try (LogBook log = LogBook.open()) {
             now.set(Databases.STARTUP_TIMEOUT.toNanos() - 1);

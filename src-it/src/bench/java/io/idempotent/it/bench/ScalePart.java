@@ -4,99 +4,85 @@ package io.idempotent.it.bench;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.concurrent.CompletableFuture;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicLong;
 
-import io.idempotent.internal.sql.SqlStore;
+import io.idempotent.internal.sql.admin.PacedPurge;
 import io.idempotent.internal.sql.admin.SqlAdmin;
 
-/** Figure 8, in SQL: first calls on a table with ten million records, beside those on an empty one. */
+/** First calls on a table with ten million records, beside those on an empty one, and during a purge. */
 final class ScalePart implements Part {
     private static final int RECORDS = 10_000_000;
-    private static final int EXPIRED_PER_ROUND = 6_000;
-    private static final int CALLERS = 8;
+    private static final String COLUMN = "PostgreSQL";
 
     private final Grid results = new Grid();
-
-    /** First calls on one of the two databases. */
-    private record Side(String name, String database, Way calls, Ledger ledger) {
-        Side(String name, String database, DurableApplication application) {
-            this(name, database, firstCalls(application), application.bean(Ledger.class));
-        }
-
-        double perSecond(Load load) throws Exception {
-            return calls.measure(ledger::runs, load).perSecond();
-        }
-    }
 
     @Override
     public void run(Setting setting) throws Exception {
         int records = setting.length().scaled(RECORDS);
         try (PostgresUnderTest server = new PostgresUnderTest()) {
-            String empty = server.createDatabase();
             String full = server.createDatabase();
             // An application creates the tables, and must not look at them while they are filled.
             new DurableApplication(server, server.port(), full).close();
             StoredRecords.fill(server, full, records);
-            results.add("MB per million records, with indexes", "result", server.storedBytes(full) / records);
-            try (DurableApplication onEmpty = new DurableApplication(server, server.port(), empty);
+            results.add("bytes per record, freshly packed", COLUMN, server.storedBytes(full) / records);
+            try (DurableApplication onEmpty = new DurableApplication(server, server.port(), server.createDatabase());
                     DurableApplication onFull = new DurableApplication(server, server.port(), full)) {
-                Side few = new Side("empty", empty, onEmpty);
-                Side many = new Side("full", full, onFull);
-                few.perSecond(Load.of(CALLERS, Duration.ofSeconds(1)));
-                server.analyze(empty);
-                Load.warmUp(
-                        2,
-                        (caller, number) ->
-                                (number % 2 == 0 ? few : many).calls.work().call(caller, number));
-                measure(setting, server, few, many, BareSqlStore.on(onFull.pool()));
+                Way.warmUp(List.of(calls("empty", onEmpty), calls("full", onFull)));
+                compare(
+                        setting,
+                        meter(server, "empty", onEmpty, Rounds.SLICE),
+                        meter(server, "full", onFull, Rounds.SLICE));
+                duringPurge(setting, server, onFull);
             }
         }
-        results.publish(setting.report(), "PostgreSQL with " + Series.number(records) + " records");
+        results.publish(setting.report(), "With " + Series.number(records) + " records");
     }
 
-    private void measure(Setting setting, PostgresUnderTest server, Side few, Side many, SqlStore store)
+    private void compare(Setting setting, Meter empty, Meter full) throws Exception {
+        results.add(
+                "reserved calls, compared with an empty table",
+                COLUMN,
+                Rounds.ratio(setting.length(), full::slice, empty::slice));
+        setting.report().costs(COLUMN, full, empty);
+    }
+
+    /** A slice lasts from one step of the purge to the next. The purge does not see the slices in between. */
+    private void duringPurge(Setting setting, PostgresUnderTest server, DurableApplication application)
             throws Exception {
-        Load load = Load.of(CALLERS, setting.length().slice(6, 2));
-        int expired = setting.length().scaled(EXPIRED_PER_ROUND);
-        Series quiet = new Series(new ArrayList<>());
-        Series purging = new Series(new ArrayList<>());
-        Series purged = new Series(new ArrayList<>());
-        for (int round = 1; round <= setting.length().rounds(); round++) {
-            server.execute(
-                    many.database,
-                    "UPDATE idempotency_reservation SET expires_at = id WHERE id BETWEEN " + ((round - 1) * expired + 1)
-                            + " AND " + round * expired);
-            double stored = many.perSecond(load);
-            double base = few.perSecond(load);
-            CompletableFuture<Integer> purge = CompletableFuture.supplyAsync(() -> purge(store));
-            Load.Done beside = Load.of(CALLERS, Duration.ofMinutes(1)).until(purge::isDone, many.calls.work());
-            if (purge.join() != expired) {
-                throw new IllegalStateException("Purged " + purge.join() + " records of " + expired);
-            }
-            quiet.values().add(stored / base);
-            purging.values().add(beside.perSecond() / base);
-            purged.values().add((double) expired / beside.calls());
+        Meter purging = meter(server, "during a purge", application, PacedPurge.STEP_INTERVAL);
+        Meter quiet = meter(server, "between purges", application, PacedPurge.STEP_INTERVAL);
+        AtomicLong added = new AtomicLong();
+        PacedPurge purge =
+                PacedPurge.of(SqlAdmin.of(BareSqlStore.on(application.pool())).purge(), Duration.ZERO, added::get);
+        for (int warmUp = 0; warmUp < setting.length().inProportion(200); warmUp++) {
+            purge.step();
         }
-        addRatio(setting.report(), "between purges", quiet);
-        addRatio(setting.report(), "during a purge", purging);
-        results.add("records that this purge deletes per call", "result", purged);
+        Series perCall = new Series(new ArrayList<>());
+        Callable<Double> withStep = () -> {
+            FutureTask<Long> step = new FutureTask<>(purge::step);
+            new Thread(step).start();
+            double perSecond = purging.slice();
+            double removed = step.get();
+            perCall.values().add(removed / (purging.messages() - added.getAndSet(purging.messages())));
+            return perSecond;
+        };
+        results.add(
+                "reserved calls during a purge, compared with none",
+                COLUMN,
+                Rounds.ratio(setting.length(), withStep, quiet::slice));
+        results.add("records purged per record added", COLUMN, perCall);
+        setting.report().costs(COLUMN, purging, quiet);
     }
 
-    private void addRatio(Report report, String when, Series ratio) {
-        String what = "reserved calls, to those on an empty table,";
-        report.add(Figure.atLeast(8, what, when, ratio.median(), 0.9, "ratios " + ratio.text()));
-        results.add(what + " " + when, "result", ratio);
+    private static Meter meter(PostgresUnderTest server, String name, DurableApplication application, Duration slice) {
+        return new Meter(
+                server, application.bean(Ledger.class), calls(name, application), Load.of(Selection.callers(), slice));
     }
 
-    private static Way firstCalls(DurableApplication application) {
-        return Way.first("reserved", application.bean(IdempotentLedger.class)::reservedWithResult);
-    }
-
-    private static int purge(SqlStore store) {
-        try {
-            return SqlAdmin.of(store).purge().run();
-        } catch (Exception failure) {
-            throw new IllegalStateException(failure);
-        }
+    private static Way calls(String name, DurableApplication application) {
+        return Way.first(name, application.bean(IdempotentLedger.class)::reservedWithResult);
     }
 }

@@ -31,7 +31,7 @@ final class StoredRecords {
 
     private StoredRecords() {}
 
-    /** The indexes that take every row are built afterwards, which takes a fraction of the time. */
+    /** The oldest tenth has expired. The indexes that take every row are built afterwards, which takes a fraction of the time. */
     static void fill(PostgresUnderTest server, String database, int records) throws IOException, SQLException {
         String expiryIndex = server.column(database, "SELECT pg_get_indexdef('ix_idem_expiry'::regclass)")
                 .get(0);
@@ -44,7 +44,7 @@ final class StoredRecords {
                     new BufferedOutputStream(new PGCopyOutputStream(connection.unwrap(PGConnection.class), COPY)))) {
                 rows.write(HEADER);
                 for (long id = 1; id <= records; id++) {
-                    write(rows, id);
+                    write(rows, id, id <= records / 10 ? id : YEAR_2100 + id);
                 }
                 rows.writeShort(-1);
             }
@@ -54,9 +54,9 @@ final class StoredRecords {
         }
     }
 
-    private static void write(DataOutputStream row, long id) throws IOException {
+    private static void write(DataOutputStream row, long id, long expiry) throws IOException {
         row.writeShort(7 + CONSTANT.size());
-        for (long number : new long[] {id, id, id, id, YEAR_2100 + id}) {
+        for (long number : new long[] {id, id, id, id, expiry}) {
             row.writeInt(Long.BYTES);
             row.writeLong(number);
         }

@@ -3,6 +3,8 @@
 package io.idempotent.internal.sql.admin;
 
 import java.sql.SQLException;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 
 import io.idempotent.internal.sql.Parameters;
@@ -21,9 +23,6 @@ public final class Purge {
     /** Small, since the commits of callers wait while the database writes what a batch has changed to the disk. */
     static final int BATCH = 100;
 
-    /** In a run; the next one goes on. */
-    private static final int MAX_BATCHES = 5000;
-
     private static final List<String> STATES = List.of("S", "R", "C", "P");
 
     private final SqlDatabase database;
@@ -40,48 +39,67 @@ public final class Purge {
     }
 
     /**
-     * Removes what is due now, and returns the number of rows.
+     * Removes what is due now without a pause, and returns the number of rows.
      *
      * @throws Exception without the rows' contents, if the database gave no clear reply
      */
     public int run() throws Exception {
-        return RedactedSqlError.redacting(this::removeExpired);
-    }
-
-    private int removeExpired() throws Exception {
+        Pass pass = begin();
         int removed = 0;
-        for (String state : STATES) {
-            // An index without the state would lead each further search through the rest of a backlog.
-            if (removed < MAX_BATCHES * batch) {
-                removed += reservations(state);
-            }
-        }
-        return removed + leases();
-    }
-
-    private int leases() throws Exception {
-        int removed = 0;
-        for (int batches = 0; batches < MAX_BATCHES; batches++) {
-            List<Long> orphans = database.inNew(session ->
-                    session.find(AdminStatement.ORPHANED_LEASES, row -> row.getLong(1), Parameters.of("limit", batch)));
-            int found = orphans.isEmpty() ? 0 : skippingLocked(orphans, Purge::removeLeases);
-            removed += found;
-            if (found < batch) {
-                break;
-            }
+        while (!pass.isOver()) {
+            removed += pass.nextBatch();
         }
         return removed;
     }
 
-    private int reservations(String state) throws Exception {
-        int removed = 0;
-        KeysetPage<Long> found = expired(state, KeysetPage.start());
-        for (int batches = 0; !found.rows().isEmpty() && batches < MAX_BATCHES; batches++) {
-            List<Long> rows = found.rows();
-            removed += skippingLocked(rows, Purge::remove);
-            found = rows.size() < batch ? KeysetPage.start() : expired(state, found);
+    /** One pass over both tables. It holds no connection between its batches. Not thread-safe. */
+    interface Pass {
+        boolean isOver();
+
+        /** Removes about one batch, and returns the number of rows. */
+        int nextBatch() throws Exception;
+    }
+
+    Pass begin() {
+        return new StateByState();
+    }
+
+    /** The records of each state in turn, and then the leases. */
+    private final class StateByState implements Pass {
+        private final Deque<String> states = new ArrayDeque<>(STATES);
+        private volatile KeysetPage<Long> page = KeysetPage.start();
+        private volatile boolean isOver;
+
+        @Override
+        public boolean isOver() {
+            return isOver;
         }
-        return removed;
+
+        @Override
+        public int nextBatch() throws Exception {
+            return RedactedSqlError.redacting(this::untilAFullPage);
+        }
+
+        private int untilAFullPage() throws Exception {
+            int removed = 0;
+            while (!states.isEmpty()) {
+                page = expired(states.getFirst(), page);
+                removed += skippingLocked(page.rows(), Purge::remove);
+                if (page.rows().size() == batch) {
+                    return removed;
+                }
+                states.removeFirst();
+                page = KeysetPage.start();
+            }
+            int leases = skippingLocked(orphanedLeases(), Purge::removeLeases);
+            isOver = leases < batch;
+            return removed + leases;
+        }
+    }
+
+    private List<Long> orphanedLeases() throws Exception {
+        return database.inNew(session ->
+                session.find(AdminStatement.ORPHANED_LEASES, row -> row.getLong(1), Parameters.of("limit", batch)));
     }
 
     private KeysetPage<Long> expired(String state, KeysetPage<Long> after) throws Exception {
@@ -102,6 +120,9 @@ public final class Purge {
 
     /** Not every database can skip a locked row. What stays locked until the timeout is left to the next run. */
     private int skippingLocked(List<Long> rows, Removal removal) throws Exception {
+        if (rows.isEmpty()) {
+            return 0;
+        }
         int removed = 0;
         for (List<Long> part : database.dialect().purgeTransactions(rows)) {
             try {

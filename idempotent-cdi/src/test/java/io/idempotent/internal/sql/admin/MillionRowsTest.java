@@ -75,7 +75,7 @@ class MillionRowsTest extends OnDatabase {
         server().execute(rows.formatted(digestOf, numbers), new byte[Row.OWNER_LENGTH], new byte[Fingerprint.LENGTH]);
     }
 
-    /** A run of a purge has an end, so that one node does not purge for hours. */
+    /** A run leaves out the rows that a caller has locked. */
     private static int purged(Purge purge) throws Exception {
         int all = 0;
         for (int removed = purge.run(); removed > 0; removed = purge.run()) {

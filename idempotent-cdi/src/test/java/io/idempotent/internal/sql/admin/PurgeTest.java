@@ -75,6 +75,19 @@ class PurgeTest extends OnDatabase {
     }
 
     @Test
+    void pace_countsReservedAndClaimedKeysButNoDuplicates() throws Exception {
+        long before = store.acquiredKeys();
+        Hold done = finished(keep("done"));
+        ask(done.digest());
+        server().inTransaction(() -> {
+            store.claim(reservation(anyDigest()), keep("done"));
+            store.claimAll(List.of(reservation(anyDigest()), reservation(done.digest())), keep("done"));
+        });
+
+        assertThat(store.acquiredKeys() - before).isEqualTo(3);
+    }
+
+    @Test
     void retainedRecord_isNotPurged() throws Exception {
         Hold kept = finished(keep("done"));
         finished(Completion.FREE);
