@@ -12,13 +12,16 @@ import jakarta.transaction.Transactional;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.WebApplicationException;
+import jakarta.ws.rs.core.Response;
 
 import io.idempotent.Durability;
 import io.idempotent.Idempotent;
 import io.idempotent.KeyType;
 import io.idempotent.Reconciles;
 import io.idempotent.Recovery;
+import io.idempotent.WhenSucceeded;
 import io.idempotent.spi.DoubtfulAttempt;
 import io.idempotent.spi.Reconciler;
 import io.idempotent.spi.Verdict;
@@ -45,6 +48,18 @@ public class DoubtDesk {
     @Idempotent(type = KeyType.HEADER, name = "refused", recovery = Recovery.RECONCILE, childKeys = "charge")
     public String refused(String order) {
         return charges.unanswered(order);
+    }
+
+    /** Stores no responses, and reports its failure by a status. */
+    @POST
+    @Path("unreplayed")
+    @Idempotent(
+            key = "#{order}",
+            name = "unreplayed",
+            recovery = Recovery.RECONCILE,
+            whenSucceeded = WhenSucceeded.REJECT)
+    public Response unreplayed(@QueryParam("status") int status, String order) {
+        return Response.status(status).build();
     }
 
     /** What it calls is in doubt, and not its own key. */
@@ -106,6 +121,11 @@ public class DoubtDesk {
     @Reconciles("refused")
     @ApplicationScoped
     public static class Refused extends Asking {}
+
+    /** Asks for the operation that stores no responses. */
+    @Reconciles("unreplayed")
+    @ApplicationScoped
+    public static class Unreplayed extends Asking {}
 
     /** Asks for the operation within. */
     @Reconciles("charge")

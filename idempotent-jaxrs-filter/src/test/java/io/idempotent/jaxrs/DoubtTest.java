@@ -64,6 +64,18 @@ class DoubtTest extends OnServer {
         assertThat(charges().made(order)).isOne();
     }
 
+    @ParameterizedTest
+    @CsvSource({"200, S", "404, S", "429, D", "500, D", "503, D"})
+    void errorStatus_isInDoubt_althoughNoResponseIsStored(int status, String state) throws Exception {
+        assertThat(sent("unreplayed?status=" + status, "order-" + status).statusCode())
+                .isEqualTo(status);
+
+        assertThat(database()
+                        .number("SELECT COUNT(*) FROM idempotency_reservation WHERE state = '" + state
+                                + "' AND key_text LIKE '%order-" + status + "%'"))
+                .isOne();
+    }
+
     /** What the inner operation says to its callers, "received", is not what was asked for here: nothing was done for it. */
     @Test
     void keyOfAnOperationWithinInDoubt_isReportedInDoubt_andTheRequestRunsOnceItIsKnown() throws Exception {

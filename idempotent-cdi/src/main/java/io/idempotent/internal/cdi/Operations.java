@@ -15,7 +15,6 @@ import java.util.stream.Collectors;
 
 import io.idempotent.IdempotencyException;
 import io.idempotent.KeyType;
-import io.idempotent.Recovery;
 import io.idempotent.Refusal;
 import io.idempotent.TransactionBoundary;
 import io.idempotent.WhenSucceeded;
@@ -309,8 +308,7 @@ final class Operations {
         OutcomeFormat all = new OutcomeFormat(
                         definition.name(), codec, result, settings.maxResult(), definition.replayOn())
                 .tracedBy(trace)
-                .withStatuses(responses.filter(
-                        format -> format.covers(result) && definition.recovery() != Recovery.RECONCILE));
+                .withStatuses(responses.filter(format -> format.covers(result)));
         OutcomeFormat stored = definition.whenSucceeded() == WhenSucceeded.REPLAY ? all : all.withoutContent();
         return responses
                 .filter(format -> definition.isForRequests())
