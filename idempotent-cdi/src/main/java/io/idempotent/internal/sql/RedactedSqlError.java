@@ -31,17 +31,10 @@ public final class RedactedSqlError extends Exception {
     /** A server can be set up to append the parameters of a statement to any error. */
     private static final String FIRST_PARAMETER = "$1 = ";
 
-    private final String state;
-
     private RedactedSqlError(SQLException error) {
         super("An error of the database, whose own message could quote data: "
                 + error.getClass().getName() + ", SQLState " + error.getSQLState() + ", code " + error.getErrorCode());
         setStackTrace(error.getStackTrace());
-        this.state = String.valueOf(error.getSQLState());
-    }
-
-    String state() {
-        return state;
     }
 
     /** The failure itself, or what stands in for it. */

@@ -21,10 +21,8 @@ public final class SqlFailures {
                                 .matches());
     }
 
-    /** Whether a statement of the library was rolled back for another transaction, which is how some databases report a locked key. */
+    /** Whether the transaction was rolled back because of another one, which is how some databases report a locked key. */
     public static boolean isLockConflict(Exception failure) {
-        return RedactedSqlError.all(failure).stream()
-                .anyMatch(cause ->
-                        cause instanceof RedactedSqlError error && error.state().startsWith("40"));
+        return RedactedSqlError.databaseErrors(failure).stream().anyMatch(error -> String.valueOf(error.getSQLState()).startsWith("40"));
     }
 }
