@@ -26,12 +26,19 @@ record Combination(
         BUILDER,
         /** Three items, of which the second one has the ending. */
         BATCH,
+        /** The same with {@code runEach}. */
+        PARTIAL_BATCH,
+        /** A method that returns an {@code Optional}, and whose key is optional. */
+        OPTIONAL,
+        /** The same without a key. Its sender retries, but sends no duplicates. */
+        NO_KEY,
         STAGE,
         UNI,
         HEADER,
         TOKEN,
         /** A key expression with a {@code Response}. */
-        WEBHOOK
+        WEBHOOK,
+        WEBHOOK_WITHOUT_KEY
     }
 
     enum Nesting {
@@ -149,6 +156,14 @@ record Combination(
         return duplicates == Duplicates.SKIP || duplicates == Duplicates.PERIOD;
     }
 
+    boolean isBatch() {
+        return entry == Entry.BATCH || entry == Entry.PARTIAL_BATCH;
+    }
+
+    boolean lacksKey() {
+        return entry == Entry.NO_KEY || entry == Entry.WEBHOOK_WITHOUT_KEY;
+    }
+
     boolean isAsync() {
         return entry == Entry.STAGE || entry == Entry.UNI;
     }
@@ -158,7 +173,7 @@ record Combination(
     }
 
     boolean returnsResponse() {
-        return hasRequestKey() || entry == Entry.WEBHOOK;
+        return hasRequestKey() || entry == Entry.WEBHOOK || entry == Entry.WEBHOOK_WITHOUT_KEY;
     }
 
     boolean isOverHttp() {
@@ -177,7 +192,7 @@ record Combination(
     boolean claims() {
         return isDurable()
                 && !isAsync()
-                && (boundary == Boundary.CLAIMED || entry == Entry.BATCH || (hasCaller() && !isOverHttp()));
+                && !lacksKey() && (boundary == Boundary.CLAIMED || isBatch() || (hasCaller() && !isOverHttp()));
     }
 
     /** The name of its operation and method. */
@@ -205,15 +220,24 @@ record Combination(
     boolean isPossible() {
         boolean canClaim = isDurable() && !isAsync() && !hasRequestKey() && duplicates != Duplicates.WAIT;
         // A void method cannot ask its sender for a retry.
-        boolean canSkip = (entry == Entry.METHOD || entry == Entry.BUILDER) && ending != Ending.NOT_DONE;
+        boolean canSkip = entry == Entry.OPTIONAL || ((entry == Entry.METHOD || entry == Entry.BUILDER) && ending != Ending.NOT_DONE);
         return (boundary != Boundary.CLAIMED || canClaim)
                 && (!skips() || canSkip)
                 && (returnsResponse() || ending.status() == 200)
                 && (nesting != Nesting.INNER || !hasRequestKey())
                 && (tenants != Tenants.SWITCHED || (!returnsResponse() && entry != Entry.BUILDER))
+                && (entry != Entry.PARTIAL_BATCH || !hasCaller())
+                // Otherwise it is like METHOD.
+                && (entry != Entry.OPTIONAL || duplicates == Duplicates.SKIP)
+                && (!lacksKey() || needsNoKey())
                 && (store != Store.MEMORY || !ending.failsStore())
                 // Beside a database, tokens are stored there.
                 && (store != Store.REDIS || entry != Entry.TOKEN);
+    }
+
+    /** Whether a delivery is repeated only after a rollback. */
+    private boolean needsNoKey() {
+        return rules == Rules.RECOMMENDED && duplicates == Duplicates.REPLAY && ending != Ending.CONCURRENT_DUPLICATE && ending != Ending.DDL_AND_RESULT && !ending.failsStore();
     }
 
     @Override

@@ -53,6 +53,7 @@ public final class Event implements Oracle.Subject {
     private final AtomicReference<Ending> ending;
     private final AtomicReference<Boundary> callersFault;
     private final AtomicBoolean beginsAsOtherTenant;
+    private final AtomicBoolean isAcknowledged = new AtomicBoolean();
 
     private Event(Combination combination, GoldenServer server, String id, Optional<String> tenant, boolean hasFaults) {
         this.combination = combination;
@@ -103,6 +104,9 @@ public final class Event implements Oracle.Subject {
 
     @Override
     public Reply deliver() {
+        if (combination.lacksKey() && isAcknowledged.get()) {
+            return Reply.ACKNOWLEDGED;
+        }
         current = this;
         presentTenant = beginsAsOtherTenant.getAndSet(false) ? Optional.of(OTHER_TENANT) : tenant;
         sender.prepare();
@@ -110,7 +114,9 @@ public final class Event implements Oracle.Subject {
             failStore();
         }
         try {
-            return sender.send();
+            Reply reply = sender.send();
+            isAcknowledged.set(reply == Reply.ACKNOWLEDGED);
+            return reply;
         } finally {
             if (combination.ending().failsStore()) {
                 backend.setDown(combination.store(), false);
@@ -144,7 +150,7 @@ public final class Event implements Oracle.Subject {
     }
 
     List<String> items() {
-        return combination.has(Entry.BATCH) ? List.of(id + "-first", id, id + "-last") : List.of(id);
+        return combination.isBatch() ? List.of(id + "-first", id, id + "-last") : List.of(id);
     }
 
     private String row(String item) {
@@ -170,6 +176,10 @@ public final class Event implements Oracle.Subject {
         }
         end(now);
         return now == Ending.NOT_DONE ? RETRY : now.status();
+    }
+
+    public Optional<Integer> optional() throws Exception {
+        return Optional.of(run(id));
     }
 
     public CompletionStage<Integer> stage(String item) {

@@ -75,11 +75,11 @@ record Exemption(String reason, Breach breach, String warning, Predicate<Combina
         return it.has(Ending.DDL_AND_FAILURE)
                 || (it.has(Ending.DDL_AND_RESULT)
                         && it.has(Boundary.CALLER_ROLLS_BACK, Boundary.CALLER_CATCHES_DEADLOCK))
-                || (it.has(Ending.EARLY_DDL_AND_FAILURE) && it.has(Entry.BATCH) && !it.isDurable());
+                || (it.has(Ending.EARLY_DDL_AND_FAILURE) && it.isBatch() && !it.isDurable());
     }
 
     private static boolean isRecordedApart(Combination it) {
-        return it.isAsync() || !it.isDurable();
+        return it.isAsync() || !it.isDurable() || it.lacksKey();
     }
 
     @Override

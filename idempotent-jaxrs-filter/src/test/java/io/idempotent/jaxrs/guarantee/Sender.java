@@ -8,19 +8,24 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 
 import jakarta.enterprise.inject.spi.CDI;
 import jakarta.ws.rs.core.Response;
 
+import io.idempotent.CallResult;
+import io.idempotent.CallResult.Status;
 import io.idempotent.Durability;
 import io.idempotent.Idempotency;
 import io.idempotent.IdempotencyException;
 import io.idempotent.IdempotentOperation;
 import io.idempotent.OperationBuilder;
+import io.idempotent.OperationInProgressException;
 import io.idempotent.Recovery;
 import io.idempotent.Refusal;
 import io.idempotent.TransactionBoundary;
@@ -34,6 +39,7 @@ import io.idempotent.jaxrs.guarantee.Oracle.Reply;
 import io.smallrye.mutiny.Uni;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /** Delivers an event through its entry, and reads the reply as the manual tells a sender to. */
 final class Sender {
@@ -84,7 +90,7 @@ final class Sender {
                 server.request("shop/" + combination.operation())
                         .header("X-Event", id)
                         .header("Idempotency-Key", key),
-                id);
+                combination.lacksKey() ? "" : id);
         return response.headers().allValues("Content-Type").contains("application/problem+json")
                 ? ofRejection(Refusal.valueOf(
                         field(response, "code").toUpperCase(Locale.ROOT).replace('-', '_')))
@@ -119,13 +125,8 @@ final class Sender {
 
     private int call() throws Exception {
         String name = combination.operation();
-        if (combination.has(Entry.BATCH)) {
-            IdempotentOperation<Void> batch = built(idempotency().operation(name));
-            batch.runBatch(event.items(), batch::key, item -> {
-                event.setTenant();
-                event.run(item);
-            });
-            return 200;
+        if (combination.isBatch()) {
+            return batch(built(idempotency().operation(name)));
         }
         if (!combination.has(Entry.BUILDER)) {
             return invoke();
@@ -134,7 +135,34 @@ final class Sender {
             built(idempotency().operation(name)).key(id).run(() -> event.run(id));
             return 200;
         }
-        return built(idempotency().operation(name, Integer.class)).key(id).call(() -> event.run(id));
+        AtomicReference<Status> expected = new AtomicReference<>(Status.REPLAYED);
+        CallResult<Integer> result = built(idempotency().operation(name, Integer.class)).key(id).callWithStatus(() -> {
+            expected.set(Status.RAN);
+            return event.run(id);
+        });
+        assertEquals(expected.get(), result.status(), combination::toString);
+        return result.value();
+    }
+
+    private int batch(IdempotentOperation<Void> batch) throws Exception {
+        IdempotentOperation.ItemAction<String> work = item -> {
+            event.setTenant();
+            event.run(item);
+        };
+        if (combination.has(Entry.BATCH)) {
+            batch.runBatch(event.items(), batch::key, work);
+            return 200;
+        }
+        for (CallResult<String> item : batch.runEach(event.items(), batch::key, work)) {
+            if (item.failure().orElse(null) instanceof OperationInProgressException busy) {
+                throw busy;
+            }
+            if (item.failure().isPresent()) {
+                // A dead letter, although the fault has passed when the item runs alone.
+                return 404;
+            }
+        }
+        return 200;
     }
 
     private int invoke() throws Exception {
@@ -143,7 +171,7 @@ final class Sender {
                 .loadClass(combination.returnsResponse() ? "shop.Shop$Resource" : "shop.Shop$Bean");
         try {
             return status(type.getMethod(combination.operation(), String.class)
-                    .invoke(CDI.current().select(type).get(), id));
+                    .invoke(CDI.current().select(type).get(), combination.lacksKey() ? null : id));
         } catch (InvocationTargetException | ExecutionException wrapper) {
             if (wrapper.getCause() instanceof Error error) {
                 throw error;
@@ -158,6 +186,9 @@ final class Sender {
         }
         if (result instanceof CompletionStage<?> stage) {
             return status(stage.toCompletableFuture().get(1, TimeUnit.MINUTES));
+        }
+        if (result instanceof Optional<?> optional) {
+            return status(optional.orElseThrow(() -> new OperationInProgressException("skipped", Duration.ZERO)));
         }
         if (result instanceof Response response) {
             return response.getStatus();

@@ -62,10 +62,18 @@ final class ShopSource {
 
     private static String methods(List<Combination> combinations, boolean ofResource) {
         return combinations.stream()
-                .filter(it -> it.returnsResponse() == ofResource && !it.has(Entry.BUILDER, Entry.BATCH))
+                .filter(it -> it.returnsResponse() == ofResource && !it.has(Entry.BUILDER) && !it.isBatch())
                 .map(ShopSource::method)
                 .distinct()
                 .collect(Collectors.joining());
+    }
+
+    private static String key(Combination it) {
+        return switch (it.entry()) {
+            case HEADER, TOKEN -> "type = KeyType." + it.entry();
+            case OPTIONAL, NO_KEY, WEBHOOK_WITHOUT_KEY -> "type = KeyType.OPTIONAL_PARAM, key = \"#{id}\"";
+            default -> "key = \"#{id}\"";
+        };
     }
 
     private static String method(Combination it) {
@@ -74,6 +82,8 @@ final class ShopSource {
                 it.skips()
                         ? "public void NAME(String id) throws Exception { Event.current().run(id); }"
                         : "public Integer NAME(String id) throws Exception { return Event.current().run(id); }";
+            case OPTIONAL, NO_KEY -> "public java.util.Optional<Integer> NAME(String id) throws Exception { return Event.current().optional(); }";
+            case WEBHOOK_WITHOUT_KEY -> "@POST @Path(\"NAME\") public Response NAME(String id) throws Exception { return Response.status(Event.current().optional().get()).build(); }";
             case STAGE -> "public CompletionStage<Integer> NAME(String id) { return Event.current().stage(id); }";
             case UNI ->
                 "public Uni<Integer> NAME(String id) { return Uni.createFrom().completionStage(Event.current().stage(id)); }";
@@ -87,7 +97,7 @@ final class ShopSource {
                 %s
                 """.formatted(
                         it.has(Rules.RECOMMENDED) ? "rollbackOn = Exception.class" : "",
-                        it.hasRequestKey() ? "type = KeyType." + it.entry() : "key = \"#{id}\"",
+                        key(it),
                         it.durability(),
                         it.isAsync() ? "RETRY" : "UNSPECIFIED",
                         it.whenInProgress(),
