@@ -8,7 +8,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An idempotent operation defined with {@link Idempotency}. Thread-safe.
+ * An idempotent operation defined with {@link Idempotency}. Thread-safe, but not serializable: do not store it in a
+ * session-scoped or view-scoped bean.
  *
  * @param <T> the type of the result
  */

@@ -23,7 +23,10 @@ import java.util.function.Predicate;
  * <p>Obligations: the store's own clock decides when a lease or retention has expired, never a client's; a record never
  * outlives its lease or retention; acquire compares fingerprints whatever the state; anything but a clear reply is
  * <em>unavailable</em>; no method throws when the store fails. Implementations are thread-safe. Every implementation
- * passes the same contract test, {@code StoreContract}.
+ * passes the same contract test, {@code StoreContract}, which needs AssertJ.
+ *
+ * <p>Override {@link #inspect}, so that records survive a change in what an endpoint compares; without it their retries get 422. To
+ * tolerate changed payload classes, store {@link Reservation#secondFingerprint()} too.
  */
 public interface IdempotencyStore {
 

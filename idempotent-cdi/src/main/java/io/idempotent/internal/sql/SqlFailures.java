@@ -23,6 +23,7 @@ public final class SqlFailures {
 
     /** Whether the transaction was rolled back because of another one, which is how some databases report a locked key. */
     public static boolean isLockConflict(Exception failure) {
-        return RedactedSqlError.databaseErrors(failure).stream().anyMatch(error -> String.valueOf(error.getSQLState()).startsWith("40"));
+        return RedactedSqlError.databaseErrors(failure).stream()
+                .anyMatch(error -> String.valueOf(error.getSQLState()).startsWith("40"));
     }
 }

@@ -192,7 +192,8 @@ record Combination(
     boolean claims() {
         return isDurable()
                 && !isAsync()
-                && !lacksKey() && (boundary == Boundary.CLAIMED || isBatch() || (hasCaller() && !isOverHttp()));
+                && !lacksKey()
+                && (boundary == Boundary.CLAIMED || isBatch() || (hasCaller() && !isOverHttp()));
     }
 
     /** The name of its operation and method. */
@@ -220,7 +221,8 @@ record Combination(
     boolean isPossible() {
         boolean canClaim = isDurable() && !isAsync() && !hasRequestKey() && duplicates != Duplicates.WAIT;
         // A void method cannot ask its sender for a retry.
-        boolean canSkip = entry == Entry.OPTIONAL || ((entry == Entry.METHOD || entry == Entry.BUILDER) && ending != Ending.NOT_DONE);
+        boolean canSkip = entry == Entry.OPTIONAL
+                || ((entry == Entry.METHOD || entry == Entry.BUILDER) && ending != Ending.NOT_DONE);
         return (boundary != Boundary.CLAIMED || canClaim)
                 && (!skips() || canSkip)
                 && (returnsResponse() || ending.status() == 200)
@@ -237,7 +239,11 @@ record Combination(
 
     /** Whether a delivery is repeated only after a rollback. */
     private boolean needsNoKey() {
-        return rules == Rules.RECOMMENDED && duplicates == Duplicates.REPLAY && ending != Ending.CONCURRENT_DUPLICATE && ending != Ending.DDL_AND_RESULT && !ending.failsStore();
+        return rules == Rules.RECOMMENDED
+                && duplicates == Duplicates.REPLAY
+                && ending != Ending.CONCURRENT_DUPLICATE
+                && ending != Ending.DDL_AND_RESULT
+                && !ending.failsStore();
     }
 
     @Override

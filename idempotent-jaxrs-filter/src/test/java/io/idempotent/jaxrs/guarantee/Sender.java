@@ -136,10 +136,12 @@ final class Sender {
             return 200;
         }
         AtomicReference<Status> expected = new AtomicReference<>(Status.REPLAYED);
-        CallResult<Integer> result = built(idempotency().operation(name, Integer.class)).key(id).callWithStatus(() -> {
-            expected.set(Status.RAN);
-            return event.run(id);
-        });
+        CallResult<Integer> result = built(idempotency().operation(name, Integer.class))
+                .key(id)
+                .callWithStatus(() -> {
+                    expected.set(Status.RAN);
+                    return event.run(id);
+                });
         assertEquals(expected.get(), result.status(), combination::toString);
         return result.value();
     }

@@ -82,8 +82,10 @@ final class ShopSource {
                 it.skips()
                         ? "public void NAME(String id) throws Exception { Event.current().run(id); }"
                         : "public Integer NAME(String id) throws Exception { return Event.current().run(id); }";
-            case OPTIONAL, NO_KEY -> "public java.util.Optional<Integer> NAME(String id) throws Exception { return Event.current().optional(); }";
-            case WEBHOOK_WITHOUT_KEY -> "@POST @Path(\"NAME\") public Response NAME(String id) throws Exception { return Response.status(Event.current().optional().get()).build(); }";
+            case OPTIONAL, NO_KEY ->
+                "public java.util.Optional<Integer> NAME(String id) throws Exception { return Event.current().optional(); }";
+            case WEBHOOK_WITHOUT_KEY ->
+                "@POST @Path(\"NAME\") public Response NAME(String id) throws Exception { return Response.status(Event.current().optional().get()).build(); }";
             case STAGE -> "public CompletionStage<Integer> NAME(String id) { return Event.current().stage(id); }";
             case UNI ->
                 "public Uni<Integer> NAME(String id) { return Uni.createFrom().completionStage(Event.current().stage(id)); }";
