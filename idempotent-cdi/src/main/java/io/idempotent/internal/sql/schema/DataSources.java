@@ -22,6 +22,11 @@ final class DataSources {
         return name.equals("default") ? server.bean(DataSource.class) : server.bean(DataSource.class, name);
     }
 
+    /** Whether the application itself may define the name. Payara binds a WAR's names only after CDI has started. */
+    static boolean mayBeBoundLater(String name) {
+        return isOfApplication(name) || name.startsWith("java:global/");
+    }
+
     /** Whether a name is in one of the application's own JNDI namespaces. */
     static boolean isOfApplication(String name) {
         return OF_APPLICATION.matcher(name).lookingAt();

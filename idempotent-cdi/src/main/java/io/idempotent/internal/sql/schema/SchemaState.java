@@ -43,7 +43,7 @@ public enum SchemaState {
             ServerLookup server, String datasource, Settings settings, Function<String, Dialect> dialects) {
         Optional<DataSource> source = DataSources.find(server, datasource);
         if (source.isEmpty()) {
-            return DataSources.isOfApplication(datasource) ? UNBOUND : SETTLED;
+            return DataSources.mayBeBoundLater(datasource) ? UNBOUND : SETTLED;
         }
         try {
             return server.bean(ContainerTransactions.class).orElseThrow().suspending(() -> {
