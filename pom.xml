@@ -215,6 +215,7 @@
                 <include>src/test/java/**/*.java</include>
                 <include>src/testkit/java/**/*.java</include>
                 <include>src/bench/java/**/*.java</include>
+                <include>docs/examples/*/src/**/*.java</include>
               </includes>
               <palantirJavaFormat>
                 <version>${palantir-java-format.version}</version>

@@ -1,7 +1,7 @@
 version: 2
 updates:
   - package-ecosystem: maven
-    directory: /
+    directories: ["/", "/docs/examples/*"]
     schedule:
       interval: weekly
     open-pull-requests-limit: 5

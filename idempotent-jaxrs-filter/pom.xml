@@ -20,7 +20,6 @@
     <!-- Real clients and senders of webhooks, for this module's tests alone. -->
     <jackson-jakarta-rs.version>2.18.2</jackson-jakarta-rs.version>
     <microprofile-rest-client-api.version>3.0.1</microprofile-rest-client-api.version>
-    <standardwebhooks.version>1.3.0</standardwebhooks.version>
     <stripe-java.version>33.2.0</stripe-java.version>
   </properties>
 
@@ -122,12 +121,6 @@
     <dependency>
       <groupId>io.idempotent</groupId>
       <artifactId>testing</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.standardwebhooks</groupId>
-      <artifactId>standardwebhooks</artifactId>
-      <version>${standardwebhooks.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>

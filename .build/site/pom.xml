@@ -127,10 +127,12 @@
                     <include>sample-war/src/main/**</include>
                     <include>src-it/src/**</include>
                     <include>src-it/quarkus/src/**</include>
+                    <include>src-it/quarkus/src/**</include>
                     <include>src-it/scenarios/src/**</include>
                   </includes>
                   <excludes>
                     <exclude>**/*.md</exclude>
+                    <exclude>docs/examples/*/target/**</exclude>
                   </excludes>
                 </resource>
                 <resource>

@@ -51,10 +51,9 @@
       <item name="Testing" href="docs/guide/testing.html"/>
     </menu>
     <menu name="Recipes">
+      <item name="Examples" href="docs/examples/README.html"/>
       <item name="Webhooks" href="docs/how-to/webhook.html"/>
-      <item name="Payment callbacks" href="docs/how-to/payment-callback.html"/>
       <item name="Double submit" href="docs/how-to/form.html"/>
-      <item name="Faces and servlet forms" href="docs/how-to/faces.html"/>
       <item name="REST API" href="docs/how-to/api.html"/>
       <item name="Scheduled jobs" href="docs/how-to/scheduled-jobs.html"/>
       <item name="JMS and Kafka" href="docs/how-to/message-consumer.html"/>

@@ -144,8 +144,9 @@ class HowToPagesTest {
 
     @Test
     void messageConsumer() throws Exception {
-        Page page = Page.of("how-to/message-consumer.md");
-        play(List.of(page), List.of("TransferListener", "TwoMessages"), (types, application) -> {
+        Page page = Page.of("how-to/message-consumer.md", "TransferListener");
+        Page bean = Page.ofSources("src-it/quarkus/src/main/java/shop", "TransferDesk");
+        play(List.of(page, bean), List.of("TransferListener"), (types, application) -> {
             Object desk = application.bean(types.type("TransferDesk"));
             List<String> sent = new ArrayList<>();
             Class<?> type = types.type("TransferListener");
@@ -166,14 +167,8 @@ class HowToPagesTest {
 
             onMessage.invoke(listener, message);
             onMessage.invoke(listener, message);
-            call(application.bean(types.type("TransferStream")), "receive", TRANSFER);
             assertThat(rows(application, "T-1")).isOne();
             assertThat(sent).isEmpty();
-            String second = TRANSFER.replace("T-1", "T-2");
-            for (int delivery = 0; delivery < 2; delivery++) {
-                call(application.bean(types.type("TransferBatches")), "receive", List.of(second, second));
-            }
-            assertThat(rows(application, "T-2")).isOne();
 
             application.execute("UPDATE idempotency_reservation SET state = 'P', result = NULL,"
                     + " lease_until = expires_at WHERE key_text = 'T-1'");

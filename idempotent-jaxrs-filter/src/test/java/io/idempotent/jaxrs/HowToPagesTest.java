@@ -39,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 
-/** What the guide and the recipes about HTTP show runs, and their commands print what stands there. */
+/** What the README, the guide and the order form show runs, and their commands print what stands there. */
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the pages' commands are for a POSIX shell")
 @Tag("one-runtime")
 @Tag("slow")
@@ -51,7 +51,7 @@ class HowToPagesTest {
             globalThis.document = { getElementById: () => form };
             globalThis.FormData = class { *[Symbol.iterator]() { yield ["number", "SO-8"]; yield ["amount", "5.00"]; } };
             const send = globalThis.fetch;
-            globalThis.fetch = (path, request) => send("http://127.0.0.1:%d/" + path, request);
+            globalThis.fetch = (path, request) => send("http://127.0.0.1:%d/" + path.replace("api/", ""), request);
             { %s }
             await Promise.all([1, 2].map(() => listeners[0]({ preventDefault() {} })));
             console.log(output.textContent);
@@ -73,26 +73,8 @@ class HowToPagesTest {
         redis.close();
     }
 
-    /** The login of the pages' clients; {@link TestLogin} believes it. */
-    @Priority(Priorities.AUTHENTICATION - 1)
-    public static class BasicLogin implements ContainerRequestFilter {
-        @Override
-        public void filter(ContainerRequestContext request) {
-            String header = request.getHeaderString("Authorization");
-            if (header != null) {
-                byte[] login = Base64.getDecoder().decode(header.substring("Basic ".length()));
-                String user = new String(login, StandardCharsets.UTF_8).replaceAll(":.*", "");
-                request.getHeaders().putSingle(TestLogin.HEADER, user);
-            }
-        }
-    }
-
     private interface Play {
         void on(RunningServer server) throws Exception;
-    }
-
-    private void play(Page page, Play afterwards) throws Exception {
-        play(List.of(ledger()), List.of(page), afterwards);
     }
 
     private static Page ledger() throws IOException {
@@ -103,16 +85,16 @@ class HowToPagesTest {
     private void play(List<Page> borrowed, List<Page> pages, Play afterwards) throws Exception {
         Thread thread = Thread.currentThread();
         ClassLoader tests = thread.getContextClassLoader();
-        Page.Application types = Page.compiled(
-                folder, Stream.concat(borrowed.stream(), pages.stream()).toArray(Page[]::new));
+        Page[] all = Stream.concat(borrowed.stream(), pages.stream()).toArray(Page[]::new);
+        Page.Application types = Page.compiled(folder, all);
         Map<String, String> settings = new HashMap<>();
-        for (Page page : pages) {
+        for (Page page : all) {
             settings.putAll(page.settings());
         }
         settings.put("idempotent.store", "auto");
         settings.put("idempotent.datasource", "default");
         settings.put("idempotent.redis.address", redis.address());
-        List<Class<?>> served = new ArrayList<>(List.of(TokenResource.class, TestLogin.class, BasicLogin.class));
+        List<Class<?>> served = new ArrayList<>(List.of(TokenResource.class));
         Stream.of(types.types())
                 .filter(type ->
                         type.isAnnotationPresent(jakarta.ws.rs.Path.class) || type.isAnnotationPresent(Provider.class))
@@ -138,83 +120,14 @@ class HowToPagesTest {
 
     @Test
     void firstPage() throws Exception {
-        play(Page.of("../README.md", "PaymentResource"), server -> {});
-    }
-
-    @Test
-    void paymentCallback() throws Exception {
-        Page desk = Page.of("guide/keys.md", "Payment", "PaymentDesk");
-        play(List.of(ledger(), desk), List.of(Page.of("how-to/payment-callback.md")), server -> {
-            assertThat(rows(server, "SO-7")).isOne();
-            assertThat(server.send(server.request("callbacks/acme")
-                                    .header("Content-Type", "application/json")
-                                    .header("X-Signature", "00")
-                                    .POST(HttpRequest.BodyPublishers.ofString("{}")))
-                            .statusCode())
-                    .isEqualTo(403);
-        });
-    }
-
-    @Test
-    void webhooks() throws Exception {
-        Page page = Page.of("how-to/webhook.md");
-        play(page, server -> {
-            WebhookSenders senders = new WebhookSenders(server, page.settings());
-            assertThat(rows(server, "S-1")).isOne();
-            for (WebhookSenders.Sender sender : senders.all()) {
-                assertBookedOnce(server, senders, sender);
-            }
-            assertThat(server.bean(Database.class)
-                            .number("SELECT COUNT(*) FROM idempotency_reservation"
-                                    + " WHERE key_text LIKE '2026010122001%' AND expires_at > "
-                                    + Instant.now().plus(Duration.ofDays(367)).toEpochMilli()))
-                    .as("Alipay's trades whose records outlast the refund period")
-                    .isEqualTo(4);
-        });
-    }
-
-    private static void assertBookedOnce(RunningServer server, WebhookSenders senders, WebhookSenders.Sender sender) {
-        String order = sender.order();
-        Consumer<HttpRequest.Builder> forbidden = forged ->
-                assertThat(senders.send(forged).statusCode()).as(order).isEqualTo(403);
-        Consumer<HttpResponse<byte[]>> acknowledged =
-                response -> assertThat(response.statusCode() + " " + OnServer.text(response))
-                        .as(order)
-                        .isEqualTo(sender.acknowledgement());
-        sender.forgeries().forEach(forbidden);
-        sender.earlier().stream().map(senders::send).forEach(acknowledged);
-
-        Database database = server.bean(Database.class);
-        database.execute("ALTER TABLE ledger RENAME TO ledger_offline");
-        assertThat(senders.send(sender.delivery()).statusCode()).as(order).isEqualTo(500);
-        database.execute("ALTER TABLE ledger_offline RENAME TO ledger");
-        assertThat(rows(server, order)).as(order).isZero();
-
-        HttpResponse<byte[]> first = OnServer.afterwards(() -> senders.send(sender.delivery()));
-        acknowledged.accept(first);
-        assertThat(rows(server, order)).as(order).isOne();
-        HttpResponse<byte[]> second = OnServer.afterwards(() -> senders.send(sender.redelivery()));
-        OnServer.assertSame(first, second);
-        assertThat(OnServer.isReplay(second)).as(order).isEqualTo(sender.replays());
-
-        sender.later().stream().map(senders::send).forEach(acknowledged);
-        sender.forgeries().forEach(forbidden);
-        assertThat(rows(server, order)).as(order).isOne();
-        assertThat(database.number(
-                        "SELECT COUNT(*) FROM ledger WHERE order_no = '" + order + "' AND amount = " + sender.amount()))
-                .as("the amount of %s", order)
-                .isOne();
+        play(List.of(), List.of(Page.of("../README.md", "PaymentResource")), server -> {});
     }
 
     @Test
     void form() throws Exception {
-        Page page = Page.of("how-to/form.md");
-        Path html = Files.writeString(
-                folder.resolve("order.html"), page.blocks("html").get(0));
-        play(page, server -> {
-            assertThat(server.send(server.request("order.html").GET()).body()).isEqualTo(Files.readAllBytes(html));
-            assertThat(rows(server, "SO-9")).isOne();
-            clickTwice(page.blocks("html").get(0), server);
+        String shop = "docs/examples/shop/src/main/";
+        play(List.of(ledger()), List.of(Page.ofSources(shop + "java/shop", "OrderResource")), server -> {
+            clickTwice(Page.source(shop + "webapp/order.html"), server);
             assertThat(rows(server, "SO-8")).isOne();
         });
     }
@@ -235,23 +148,8 @@ class HowToPagesTest {
     }
 
     @Test
-    void guideAndApi() throws Exception {
-        List<Page> pages = List.of(
-                Page.of("guide/first-method.md"),
-                Page.of("guide/keys.md"),
-                Page.of("guide/failures.md"),
-                Page.of("how-to/api.md", "ApiErrors", "Cors"));
-        play(List.of(), pages, server -> {
-            assertThat(rows(server, "bob")).isOne();
-            assertThat(rows(server, "cid")).isOne();
-        });
-    }
-
-    @Test
-    void existingEndpoint() throws Exception {
-        play(Page.of("how-to/existing-endpoint.md"), server -> {
-            assertThat(rows(server, "I-1")).isOne();
-            assertThat(rows(server, "I-2")).isOne();
-        });
+    void guide() throws Exception {
+        List<Page> pages = List.of(Page.of("guide/first-method.md"), Page.of("guide/keys.md"), Page.of("guide/failures.md"));
+        play(List.of(), pages, server -> assertThat(rows(server, "bob")).isOne());
     }
 }

@@ -4,6 +4,7 @@ package io.idempotent.it.cmt;
 
 import java.io.IOException;
 import java.net.URI;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -14,26 +15,25 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** The Faces form and the servlet form of the documentation, in a browser. */
+/** The Faces form and the servlet form of the shop example, in a browser. */
 abstract class FormRecipe extends WithBrowser {
-    private static final String PAGE = "how-to/faces.md";
+    private static final String SHOP = "docs/examples/shop/src/main/";
     private static final String FORM = "document.readyState === 'complete' && document.querySelector('[name$=formId]')";
     private static final String CLICK = "document.querySelector('[type=submit]').click()";
 
     abstract URI application();
 
     static Page[] classes() throws IOException {
-        return new Page[] {Page.of("guide/first-method.md", "Ledger", "LedgerResource"), Page.of(PAGE)};
+        return new Page[] {Page.of("guide/first-method.md", "Ledger", "LedgerResource"), Page.ofSources(SHOP + "java/shop", "Orders", "Checkout", "OrderServlet")};
     }
 
     /** By their names in the WAR. */
     static Map<String, String> files() throws IOException {
-        Page page = Page.of(PAGE);
-        List<String> views = page.blocks("xhtml");
-        return Map.of(
-                "checkout.xhtml", views.get(0),
-                "placed.xhtml", views.get(1),
-                "WEB-INF/faces-config.xml", page.blocks("xml").get(0));
+        Map<String, String> files = new HashMap<>();
+        for (String name : List.of("checkout.xhtml", "placed.xhtml", "WEB-INF/faces-config.xml")) {
+            files.put(name, Page.source(SHOP + "webapp/" + name));
+        }
+        return files;
     }
 
     @Test

@@ -58,6 +58,20 @@ public final class Page {
         return new Page(source.file, "```java\n" + source.text + "```", Set.of());
     }
 
+    /** Java files that pages show only in excerpts, as if a page showed them whole. The folder is relative to the repository. */
+    public static Page ofSources(String folder, String... types) throws IOException {
+        StringBuilder text = new StringBuilder();
+        for (String type : types) {
+            text.append("```java\n").append(source(folder + "/" + type + ".java")).append("```\n");
+        }
+        return new Page(Path.of(folder), text.toString(), Set.of(types));
+    }
+
+    /** Reads a file of the repository. */
+    public static String source(String file) throws IOException {
+        return Files.readString(Path.of(System.getProperty("basedir", "."), "..", file));
+    }
+
     /** What stands on the page in one language. */
     public List<String> blocks(String language) {
         return BLOCK.matcher(text)

@@ -1,39 +1,42 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.jaxrs;
+package webhooks;
 
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.charset.Charset;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
-import java.security.KeyPairGenerator;
 import java.security.Signature;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 
 import com.standardwebhooks.Webhook;
 
-/** The senders of the webhook recipes. Each signs a redelivery anew, as the real one does. */
-final class WebhookSenders {
+/** The sequences of events that the senders document. Each sender signs a redelivery anew, as the real one does. */
+final class Senders {
     private static final Charset GBK = Charset.forName("GBK");
     private static final int AN_HOUR = 3600;
+    private static final String SPONSORSHIP = """
+            {"action": "created", "sponsorship": {"node_id": "%s", "tier": {"monthly_price_in_cents": 500}}}""";
 
-    private final RunningServer server;
-    private final Map<String, String> settings;
+    private final Server server;
+    private final KeyPair alipayKeys;
+    private final Properties settings = new Properties();
     private final long now = Instant.now().getEpochSecond();
 
     /**
      * What a sender delivers for one payment, in order.
      *
      * @param order under which the payment is booked
+     * @param table to which the request writes
      * @param acknowledgement the status and the body that the sender expects
      * @param replays whether the resource method is idempotent, and not a bean that it calls
      * @param earlier events before the payment
@@ -42,6 +45,7 @@ final class WebhookSenders {
     record Sender(
             String order,
             String amount,
+            String table,
             String acknowledgement,
             boolean replays,
             List<HttpRequest.Builder> earlier,
@@ -50,40 +54,31 @@ final class WebhookSenders {
             List<HttpRequest.Builder> later,
             List<HttpRequest.Builder> forgeries) {}
 
-    WebhookSenders(RunningServer server, Map<String, String> settings) {
+    Senders(Server server, KeyPair alipayKeys) throws IOException {
         this.server = server;
-        this.settings = settings;
+        this.alipayKeys = alipayKeys;
+        try (var file = Senders.class.getResourceAsStream("/META-INF/microprofile-config.properties")) {
+            settings.load(file);
+        }
     }
 
     List<Sender> all() throws Exception {
-        KeyPair keys = KeyPairGenerator.getInstance("RSA").generateKeyPair();
-        // The server removes it when it closes.
-        System.setProperty(
-                "shop.alipay.public-key",
-                Base64.getEncoder().encodeToString(keys.getPublic().getEncoded()));
         return List.of(
                 stripe("pi_1", "990", "usd"),
                 stripe("pi_2", "100", "jpy"),
                 standard(),
                 gitHub(),
+                callback(),
                 // The end of the refund period, a product without refunds, a full refund, and a retry that is
                 // overtaken.
-                alipay(keys, "SO-3", "TRADE_SUCCESS", "TRADE_FINISHED"),
-                alipay(keys, "SO-4", "TRADE_FINISHED"),
-                alipay(keys, "SO-5", "TRADE_SUCCESS", "TRADE_CLOSED"),
-                alipay(keys, "SO-6", "TRADE_FINISHED", "TRADE_SUCCESS"));
-    }
-
-    HttpResponse<byte[]> send(HttpRequest.Builder request) {
-        try {
-            return server.send(request);
-        } catch (IOException | InterruptedException failure) {
-            throw new AssertionError(failure);
-        }
+                alipay("SO-3", "TRADE_SUCCESS", "TRADE_FINISHED"),
+                alipay("SO-4", "TRADE_FINISHED"),
+                alipay("SO-5", "TRADE_SUCCESS", "TRADE_CLOSED"),
+                alipay("SO-6", "TRADE_FINISHED", "TRADE_SUCCESS"));
     }
 
     private HttpRequest.Builder json(String path, String body) {
-        return OnServer.post(server.request("webhooks/" + path), OnServer.JSON, body);
+        return server.post(path, "application/json", body);
     }
 
     private static String hmac(String secret, String text) throws GeneralSecurityException {
@@ -96,10 +91,11 @@ final class WebhookSenders {
                 {"id": "evt_%1$s_%%d", "type": "payment_intent.%%s", "pending_webhooks": %%d,
                  "data": {"object": {"id": "%1$s", "amount_received": %2$s, "currency": "%3$s", "description": "caf\u00e9"}}}""".formatted(intent, amount, currency);
         String body = event.formatted(4, "succeeded", 2);
-        String secret = settings.get("shop.stripe.secret");
+        String secret = settings.getProperty("stripe.secret");
         return new Sender(
                 intent + "-" + currency,
                 amount,
+                "ledger",
                 "200 ",
                 false,
                 List.of(
@@ -128,6 +124,7 @@ final class WebhookSenders {
         return new Sender(
                 "I-9",
                 "9.90",
+                "ledger",
                 "204 ",
                 true,
                 List.of(standard("msg_0", body.replace("paid", "created"), now)),
@@ -146,17 +143,22 @@ final class WebhookSenders {
         return json("billing", body)
                 .header("Webhook-Id", id)
                 .header("webhook-timestamp", Long.toString(time))
-                .header("webhook-signature", new Webhook(settings.get("shop.billing.secret")).sign(id, time, body));
+                .header("webhook-signature", new Webhook(settings.getProperty("billing.secret")).sign(id, time, body));
+    }
+
+    /** GitHub's event for a new sponsorship, whose id is also that of the delivery. */
+    HttpRequest.Builder sponsorship(String id) throws GeneralSecurityException {
+        return gitHub(id, SPONSORSHIP.formatted(id));
     }
 
     private Sender gitHub() throws GeneralSecurityException {
-        String body = """
-                {"action": "created", "sponsorship": {"node_id": "S-2", "tier": {"monthly_price_in_cents": 500}}}""";
+        String body = SPONSORSHIP.formatted("S-2");
         HttpRequest.Builder unsigned = json("github", body).header("X-GitHub-Delivery", "d-2");
         HttpRequest.Builder signed = gitHub("d-2", body);
         return new Sender(
                 "S-2",
                 "5.00",
+                "scheduled_tasks",
                 "202 ",
                 true,
                 List.of(gitHub("d-ping", "{\"zen\": \"Ping.\", \"hook_id\": 1}")),
@@ -165,45 +167,69 @@ final class WebhookSenders {
                 List.of(
                         gitHub("d-3", body.replace("created", "pending_cancellation")),
                         gitHub("d-4", body.replace("created", "cancelled"))),
-                List.of(unsigned, signed.copy().POST(HttpRequest.BodyPublishers.ofString(body.replace("500", "900")))));
+                List.of(
+                        unsigned,
+                        unsigned.copy().header("X-Hub-Signature-256", "sha256=forged"),
+                        signed.copy().POST(HttpRequest.BodyPublishers.ofString(body.replace("500", "900")))));
     }
 
     private HttpRequest.Builder gitHub(String delivery, String body) throws GeneralSecurityException {
         return json("github", body)
                 .header("X-GitHub-Delivery", delivery)
-                .header("X-Hub-Signature-256", "sha256=" + hmac(settings.get("shop.github.secret"), body));
+                .header("X-Hub-Signature-256", "sha256=" + hmac(settings.getProperty("github.secret"), body));
     }
 
-    private Sender alipay(KeyPair keys, String order, String paid, String... laterStatuses)
-            throws GeneralSecurityException {
-        String app = settings.get("shop.alipay.app-id");
-        String first = notification(keys, app, order, paid, "10:00:00");
+    /** Two notifications of one payment. */
+    private Sender callback() throws GeneralSecurityException {
+        String body = """
+                {"notification": "n-1", "id": "P-1", "orderNo": "SO-7", "amount": 99.90}""";
+        return new Sender(
+                "SO-7",
+                "99.90",
+                "ledger",
+                "200 success",
+                false,
+                List.of(),
+                callback(body),
+                callback(body),
+                List.of(callback(body.replace("n-1", "n-2"))),
+                List.of(json("callbacks/acme", body), callback(body).setHeader("X-Signature", "00")));
+    }
+
+    private HttpRequest.Builder callback(String body) throws GeneralSecurityException {
+        return json("callbacks/acme", body)
+                .header("X-Signature", hmac(settings.getProperty("callbacks.secret.acme"), body));
+    }
+
+    Sender alipay(String order, String paid, String... laterStatuses) throws GeneralSecurityException {
+        String app = settings.getProperty("alipay.app-id");
+        String first = notification(app, order, paid, "10:00:00");
         List<HttpRequest.Builder> later = new ArrayList<>();
         for (String status : laterStatuses) {
-            later.add(form(notification(keys, app, order, status, "11:00:00")));
+            later.add(form(notification(app, order, status, "11:00:00")));
         }
         return new Sender(
                 order,
                 "9.90",
+                "ledger",
                 "200 success",
                 false,
-                List.of(form(notification(keys, app, order, "WAIT_BUYER_PAY", "09:59:00"))),
+                List.of(form(notification(app, order, "WAIT_BUYER_PAY", "09:59:00"))),
                 form(first),
-                form(notification(keys, app, order, paid, "10:04:00")),
+                form(notification(app, order, paid, "10:04:00")),
                 later,
                 List.of(
                         form(first.replace("9.90", "0.01")),
                         form("total_amount=0.01&" + first),
                         form(first.replaceAll("&sign=.*", "")),
-                        form(notification(keys, "another-merchant", order, paid, "10:00:00"))));
+                        form(notification("another-merchant", order, paid, "10:00:00"))));
     }
 
     private HttpRequest.Builder form(String body) {
-        return OnServer.post(server.request("webhooks/alipay"), "application/x-www-form-urlencoded; charset=GBK", body);
+        return server.post("alipay", "application/x-www-form-urlencoded; charset=GBK", body);
     }
 
-    private static String notification(KeyPair keys, String app, String order, String status, String time)
-            throws GeneralSecurityException {
+    private String notification(String app, String order, String status, String time) throws GeneralSecurityException {
         Map<String, String> fields = new TreeMap<>(Map.of(
                 "app_id",
                 app,
@@ -230,7 +256,7 @@ final class WebhookSenders {
             sent.add(name + "=" + URLEncoder.encode(value, GBK));
         });
         Signature rsa = Signature.getInstance("SHA256withRSA");
-        rsa.initSign(keys.getPrivate());
+        rsa.initSign(alipayKeys.getPrivate());
         rsa.update(signed.toString().getBytes(GBK));
         return sent + "&sign_type=RSA2&sign="
                 + URLEncoder.encode(Base64.getEncoder().encodeToString(rsa.sign()), GBK);

@@ -1,0 +1,26 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package shop;
+
+import jakarta.ws.rs.container.ContainerRequestContext;
+import jakarta.ws.rs.container.ContainerResponseContext;
+import jakarta.ws.rs.container.ContainerResponseFilter;
+import jakarta.ws.rs.ext.Provider;
+
+/** Lets a page from another origin send a key, and see that a response is a replay. */
+@Provider
+public class Cors implements ContainerResponseFilter {
+    private static final String SHOP = "https://shop.example";
+
+    @Override
+    public void filter(ContainerRequestContext request, ContainerResponseContext response) {
+        if (SHOP.equals(request.getHeaderString("Origin"))) {
+            var headers = response.getHeaders();
+            headers.putSingle("Access-Control-Allow-Origin", SHOP);
+            headers.putSingle("Access-Control-Allow-Methods", "GET, POST");
+            headers.putSingle("Access-Control-Allow-Headers", "Authorization, Content-Type, Idempotency-Key");
+            headers.putSingle("Access-Control-Expose-Headers", "Idempotent-Replayed, Location, Retry-After");
+            headers.putSingle("Vary", "Origin");
+        }
+    }
+}

@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package shop;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.security.enterprise.authentication.mechanism.http.BasicAuthenticationMechanismDefinition;
+import jakarta.security.enterprise.credential.UsernamePasswordCredential;
+import jakarta.security.enterprise.identitystore.CredentialValidationResult;
+import jakarta.security.enterprise.identitystore.IdentityStore;
+
+/** One user to try the shop with. Replace it with your own authentication. */
+@ApplicationScoped
+@BasicAuthenticationMechanismDefinition(realmName = "shop")
+public class Users implements IdentityStore {
+    public CredentialValidationResult validate(UsernamePasswordCredential login) {
+        return login.compareTo("ann", "secret")
+                ? new CredentialValidationResult("ann")
+                : CredentialValidationResult.INVALID_RESULT;
+    }
+}

@@ -1,0 +1,172 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package shop;
+
+import java.net.http.HttpRequest;
+import java.util.Base64;
+import java.util.Collections;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+class ShopIT {
+    private static final String KEY = "Idempotency-Key";
+    private static final String REPLAYED = "Idempotent-Replayed";
+    private static final String JSON = "application/json";
+    private static final String FORM = "application/x-www-form-urlencoded";
+    private static final String ANN = "Basic " + Base64.getEncoder().encodeToString("ann:secret".getBytes(UTF_8));
+
+    private static Server server;
+
+    @BeforeAll
+    static void start() throws Exception {
+        server = new Server();
+        server.start();
+    }
+
+    @AfterAll
+    static void stop() throws Exception {
+        server.kill();
+    }
+
+    @Test
+    void retry_getsTheStoredResponse() {
+        assertRunsAndReplays(201, transfer("bob", 5).header(KEY, "retry"));
+        assertThat(rows("bob")).isOne();
+    }
+
+    @Test
+    void concurrentDuplicates_bookOnce() throws Exception {
+        Callable<Integer> send = () -> status(transfer("dan", 5).header(KEY, "concurrent"));
+        ExecutorService clients = Executors.newCachedThreadPool();
+        var responses = clients.invokeAll(Collections.nCopies(4, send));
+        clients.shutdown();
+
+        assertThat(responses).map(Future::get).containsOnly(201);
+        assertThat(rows("dan")).isOne();
+    }
+
+    @Test
+    void failedInsert_releasesTheKey() {
+        assertThat(status(transfer("too-long".repeat(10), 5).header(KEY, "failed")))
+                .isEqualTo(500);
+
+        assertRunsAndReplays(201, transfer("eve", 5).header(KEY, "failed"));
+        assertThat(rows("eve")).isOne();
+    }
+
+    @Test
+    void reusedOrMissingKey_isRejectedInTheFormatOfTheApi() {
+        server.send(transfer("fay", 5).header(KEY, "reused"));
+
+        var reused = server.send(transfer("fay", 500).header(KEY, "reused"));
+        assertThat(reused.statusCode()).isEqualTo(422);
+        assertThat(reused.body()).startsWith("{\"error\":\"key-reused\",\"message\":");
+        var missing = server.send(transfer("fay", 5));
+        assertThat(missing.statusCode()).isEqualTo(400);
+        assertThat(missing.body()).startsWith("{\"error\":\"key-missing\",\"message\":");
+        assertThat(rows("fay")).isOne();
+    }
+
+    @Test
+    void eachCaller_hasSeparateKeys() {
+        assertRunsAndReplays(201, transfer("cid", 5).header(KEY, "shared"));
+        assertRunsAndReplays(201, transfer("cid", 5).header(KEY, "shared").header("Authorization", ANN));
+        assertThat(rows("cid")).isEqualTo(2);
+    }
+
+    @Test
+    void preflight_allowsTheKey() {
+        var response = server.send(server.request("api/transfers")
+                .method("OPTIONS", HttpRequest.BodyPublishers.noBody())
+                .header("Origin", "https://shop.example")
+                .header("Access-Control-Request-Method", "POST"));
+
+        assertThat(response.headers().firstValue("Access-Control-Allow-Headers"))
+                .hasValue("Authorization, Content-Type, Idempotency-Key");
+    }
+
+    @Test
+    void optionalKey_deduplicatesOnlyRequestsThatHaveOne() {
+        assertThat(status(numbered("api/invoices", "I-1"))).isEqualTo(204);
+        assertThat(status(numbered("api/invoices", "I-1"))).isEqualTo(204);
+        assertRunsAndReplays(204, numbered("api/invoices", "I-2").header(KEY, "optional"));
+
+        assertThat(rows("I-1")).isEqualTo(2);
+        assertThat(rows("I-2")).isOne();
+        assertThat(get("api/missing-keys/pay-invoice")).isEqualTo("2");
+    }
+
+    @Test
+    void token_placesOneOrder() {
+        assertThat(get("order.html")).contains("api/idempotent/token");
+        String token = server.send(server.request("api/idempotent/token").POST(HttpRequest.BodyPublishers.noBody()))
+                .body()
+                .replaceAll(".*\"token\":\"([^\"]*).*", "$1");
+
+        assertRunsAndReplays(200, numbered("api/orders", "SO-9").header(KEY, token));
+        assertThat(rows("SO-9")).isOne();
+    }
+
+    @Test
+    void resubmittedForm_getsTheFirstConfirmation() {
+        String fields = "article=tea&formId=" + formId("order") + "&amount=";
+        var first = server.send(server.post("order", FORM, fields + 5));
+        var second = server.send(server.post("order", FORM, fields + 5));
+
+        assertThat(second.headers().firstValue("Location"))
+                .isPresent()
+                .isEqualTo(first.headers().firstValue("Location"));
+        assertThat(status(server.post("order", FORM, fields + 6))).isEqualTo(422);
+        assertThat(rows("tea")).isOne();
+    }
+
+    @Test
+    void eachFacesForm_hasANewId() {
+        assertThat(formId("checkout.xhtml")).isNotEqualTo(formId("checkout.xhtml"));
+    }
+
+    private static void assertRunsAndReplays(int status, HttpRequest.Builder request) {
+        var first = server.send(request);
+        var retry = server.send(request);
+
+        assertThat(List.of(first.statusCode(), retry.statusCode())).containsOnly(status);
+        assertThat(retry.body()).isEqualTo(first.body());
+        assertThat(first.headers().firstValue(REPLAYED)).isEmpty();
+        assertThat(retry.headers().firstValue(REPLAYED)).hasValue("true");
+    }
+
+    private static HttpRequest.Builder transfer(String to, int amount) {
+        return server.post("api/transfers", JSON, "{\"to\": \"" + to + "\", \"amount\": " + amount + "}");
+    }
+
+    private static HttpRequest.Builder numbered(String path, String number) {
+        return server.post(path, JSON, "{\"number\": \"" + number + "\", \"amount\": 5}");
+    }
+
+    private static UUID formId(String page) {
+        return UUID.fromString(get(page).replaceAll("(?s).*formId\" value=\"([^\"]*).*", "$1"));
+    }
+
+    private static int status(HttpRequest.Builder request) {
+        return server.send(request).statusCode();
+    }
+
+    private static int rows(String order) {
+        return Integer.parseInt(get("api/ledger/" + order));
+    }
+
+    private static String get(String path) {
+        return server.send(server.request(path)).body().strip();
+    }
+}

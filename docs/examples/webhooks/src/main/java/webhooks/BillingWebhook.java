@@ -1,0 +1,70 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package webhooks;
+
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.transaction.Transactional;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.HeaderParam;
+import jakarta.ws.rs.NameBinding;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.container.ContainerRequestContext;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.ext.Provider;
+
+import com.standardwebhooks.Webhook;
+import com.standardwebhooks.exceptions.EmptyWebhookSecretException;
+import com.standardwebhooks.exceptions.WebhookVerificationException;
+import io.idempotent.Idempotent;
+
+/** For any sender that follows the Standard Webhooks specification. */
+@Path("billing")
+@RequestScoped
+public class BillingWebhook {
+    public record Invoice(String number, BigDecimal amount) {}
+
+    public record Event(String type, Invoice data) {}
+
+    @Inject
+    Ledger ledger;
+
+    @POST
+    @Signed
+    @Consumes("application/json")
+    @Transactional(rollbackOn = Exception.class)
+    @Idempotent(name = "billing-event", key = "#{id}", retention = "P35D")
+    public Response receive(@HeaderParam("webhook-id") String id, Event event) {
+        if (event.type().equals("invoice.paid")) {
+            ledger.add(event.data().number(), event.data().amount());
+        }
+        return Response.noContent().build();
+    }
+
+    @NameBinding
+    @Retention(RetentionPolicy.RUNTIME)
+    public @interface Signed {}
+
+    @Signed
+    @Provider
+    public static class Verifier extends SignatureFilter {
+        @Override
+        protected boolean isSigned(byte[] body, ContainerRequestContext request) {
+            try {
+                new Webhook(setting("billing.secret"))
+                        .verify(new String(body, StandardCharsets.UTF_8), request.getHeaders());
+                return true;
+            } catch (WebhookVerificationException forged) {
+                return false;
+            } catch (EmptyWebhookSecretException misconfigured) {
+                throw new IllegalStateException(misconfigured);
+            }
+        }
+    }
+}

@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package webhooks;
+
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
+import java.util.HexFormat;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.json.JsonObject;
+import jakarta.transaction.Transactional;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.HeaderParam;
+import jakarta.ws.rs.NameBinding;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.container.ContainerRequestContext;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.ext.Provider;
+
+import io.idempotent.Idempotent;
+
+/** Only stores the event, because GitHub waits ten seconds and never retries. */
+@Path("github")
+@RequestScoped
+public class GitHubWebhook {
+    @Inject
+    Inbox inbox;
+
+    @POST
+    @Signed
+    @Consumes("application/json")
+    @Transactional(rollbackOn = Exception.class)
+    @Idempotent(name = "github-delivery", key = "#{deliveryId}", retention = "P35D")
+    public Response receive(@HeaderParam("X-GitHub-Delivery") String deliveryId, JsonObject event) {
+        inbox.add(deliveryId, event.toString());
+        return Response.accepted().build();
+    }
+
+    @NameBinding
+    @Retention(RetentionPolicy.RUNTIME)
+    public @interface Signed {}
+
+    @Signed
+    @Provider
+    public static class Verifier extends SignatureFilter {
+        @Override
+        protected boolean isSigned(byte[] body, ContainerRequestContext request) throws GeneralSecurityException {
+            Mac mac = Mac.getInstance("HmacSHA256");
+            mac.init(new SecretKeySpec(setting("github.secret").getBytes(StandardCharsets.UTF_8), "HmacSHA256"));
+            String expected = "sha256=" + HexFormat.of().formatHex(mac.doFinal(body));
+            String sent = String.valueOf(request.getHeaderString("X-Hub-Signature-256"));
+            return MessageDigest.isEqual(
+                    expected.getBytes(StandardCharsets.UTF_8), sent.getBytes(StandardCharsets.UTF_8));
+        }
+    }
+}

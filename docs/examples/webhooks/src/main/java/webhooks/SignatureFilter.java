@@ -1,0 +1,39 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package webhooks;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.security.GeneralSecurityException;
+
+import jakarta.ws.rs.container.ContainerRequestContext;
+import jakarta.ws.rs.container.ContainerRequestFilter;
+import jakarta.ws.rs.core.Response;
+
+import org.eclipse.microprofile.config.ConfigProvider;
+
+/** Verifies the raw body before the library reads the key, and hands it on to the method. */
+public abstract class SignatureFilter implements ContainerRequestFilter {
+    private static final int MAX_BODY = 1024 * 1024;
+
+    protected abstract boolean isSigned(byte[] body, ContainerRequestContext request) throws GeneralSecurityException;
+
+    protected static String setting(String name) {
+        return ConfigProvider.getConfig().getValue(name, String.class);
+    }
+
+    @Override
+    public void filter(ContainerRequestContext request) throws IOException {
+        byte[] body = request.getEntityStream().readNBytes(MAX_BODY + 1);
+        request.setEntityStream(new ByteArrayInputStream(body));
+        try {
+            if (body.length > MAX_BODY) {
+                request.abortWith(Response.status(413).build());
+            } else if (!isSigned(body, request)) {
+                request.abortWith(Response.status(403).build());
+            }
+        } catch (GeneralSecurityException misconfigured) {
+            throw new IllegalStateException(misconfigured);
+        }
+    }
+}

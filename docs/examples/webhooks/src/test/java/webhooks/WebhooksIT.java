@@ -1,0 +1,198 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package webhooks;
+
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import webhooks.Senders.Sender;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+class WebhooksIT {
+    private static final String REPLAYED = "Idempotent-Replayed";
+
+    private static DatabaseServer database;
+    private static KeyPair alipayKeys;
+    private static Server server;
+
+    @BeforeAll
+    static void start() throws Exception {
+        Awaitility.setDefaultTimeout(Duration.ofMinutes(1));
+        database = new DatabaseServer();
+        alipayKeys = KeyPairGenerator.getInstance("RSA").generateKeyPair();
+        String publicKey =
+                Base64.getEncoder().encodeToString(alipayKeys.getPublic().getEncoded());
+        Map<String, String> settings = new HashMap<>();
+        settings.put("database.url", database.url());
+        settings.put("alipay.public-key", publicKey);
+        // Only to notice a crash sooner.
+        settings.put("inbox.heartbeat", "PT1S");
+        settings.put("idempotent.lease", "PT10S");
+        server = new Server(settings);
+        server.start();
+    }
+
+    @AfterAll
+    static void stop() throws Exception {
+        server.kill();
+        database.close();
+    }
+
+    static Stream<Named<Sender>> senders() throws Exception {
+        return new Senders(server, alipayKeys).all().stream().map(sender -> Named.of(sender.order(), sender));
+    }
+
+    @ParameterizedTest
+    @MethodSource("senders")
+    void eventsOfOnePayment_bookItOnce(Sender sender) throws Exception {
+        assertForgeriesAreRejected(sender);
+        sender.earlier().forEach(event -> acknowledged(sender, event));
+        assertThat(booked(sender.order())).isZero();
+
+        try (var outage = reject(sender.table(), "TRUE")) {
+            assertThat(status(sender.delivery())).isEqualTo(500);
+        }
+        assertThat(booked(sender.order())).isZero();
+
+        var first = acknowledged(sender, sender.delivery());
+        assertThat(booked(sender.order())).isOne();
+        var second = acknowledged(sender, sender.redelivery());
+        assertThat(second.headers().firstValue(REPLAYED).isPresent()).isEqualTo(sender.replays());
+        assertThat(second.headers().allValues("Content-Type"))
+                .isEqualTo(first.headers().allValues("Content-Type"));
+
+        sender.later().forEach(event -> acknowledged(sender, event));
+        assertForgeriesAreRejected(sender);
+        assertThat(booked(sender.order())).isOne();
+        assertThat(database.count("ledger WHERE order_no = '" + sender.order() + "' AND amount = " + sender.amount()))
+                .isOne();
+    }
+
+    @Test
+    void alipayRecord_outlastsTheRefundPeriod() throws Exception {
+        Sender alipay = new Senders(server, alipayKeys).alipay("SO-8", "TRADE_SUCCESS");
+        acknowledged(alipay, alipay.delivery());
+
+        long nextYear = Instant.now().plus(Duration.ofDays(367)).toEpochMilli();
+        assertThat(database.count(
+                        "idempotency_reservation WHERE key_text = '20260101220018' AND expires_at > " + nextYear))
+                .isOne();
+    }
+
+    @Test
+    void nodeKilledAfterThe202_doesTheWorkOnce() throws Exception {
+        database.execute("CREATE TRIGGER booking AFTER INSERT ON ledger FOR EACH ROW CALL 'webhooks.CrashPoint'");
+        database.execute(
+                "CREATE TRIGGER done BEFORE DELETE ON scheduled_tasks FOR EACH ROW CALL 'webhooks.CrashPoint'");
+        List<String> events = List.of(CrashPoint.BEFORE_COMMIT, CrashPoint.AFTER_COMMIT, "S-not-started");
+        try {
+            assertThat(status(sponsorship(CrashPoint.BEFORE_COMMIT))).isEqualTo(202);
+            assertThat(status(sponsorship(CrashPoint.AFTER_COMMIT))).isEqualTo(202);
+            assertThat(CrashPoint.BOTH_REACHED.await(1, TimeUnit.MINUTES)).isTrue();
+            // Both threads of the scheduler are busy now.
+            assertThat(status(sponsorship("S-not-started"))).isEqualTo(202);
+            server.kill();
+        } finally {
+            CrashPoint.KILLED.complete(null);
+        }
+        assertThat(events).map(WebhooksIT::rows).containsExactly(0, 1, 0);
+        assertThat(database.count("scheduled_tasks")).isEqualTo(3);
+
+        server.start();
+        assertThat(events).map(WebhooksIT::booked).containsExactly(1, 1, 1);
+
+        for (String event : events) {
+            assertThat(server.send(sponsorship(event)).headers().firstValue(REPLAYED))
+                    .hasValue("true");
+            assertThat(booked(event)).isOne();
+        }
+    }
+
+    @Test
+    void failedWork_isRetriedWithoutARedelivery() throws Exception {
+        try (var outage = reject("ledger", "TRUE")) {
+            assertThat(status(sponsorship("S-retried"))).isEqualTo(202);
+            await().until(() -> database.count("scheduled_tasks WHERE consecutive_failures > 0") == 1);
+        }
+        assertThat(booked("S-retried")).isOne();
+    }
+
+    @Test
+    void task_rollsBackWithTheKey() throws Exception {
+        try (var outage = reject("idempotency_reservation", "result IS NOT NULL")) {
+            assertThat(status(sponsorship("S-rolled-back"))).isEqualTo(503);
+        }
+        assertThat(booked("S-rolled-back")).isZero();
+    }
+
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void script_deliversAnEvent() throws Exception {
+        var script = new ProcessBuilder(
+                "sh", "deliver.sh", server.request("github").build().uri().toString());
+
+        assertThat(script.start().getInputStream()).asString(UTF_8).startsWith("HTTP/1.1 202");
+        assertThat(script.start().getInputStream()).asString(UTF_8).contains(REPLAYED + ": true");
+        assertThat(booked("S-1")).isOne();
+        assertThat(server.send(server.request("ledger/S-1")).body()).isEqualTo("1\n");
+    }
+
+    /** Makes writes of some rows fail, until it is closed. */
+    private static AutoCloseable reject(String table, String rows) throws SQLException {
+        database.execute("ALTER TABLE " + table + " ADD CONSTRAINT outage CHECK NOT (" + rows + ") NOCHECK");
+        return () -> database.execute("ALTER TABLE " + table + " DROP CONSTRAINT outage");
+    }
+
+    private static void assertForgeriesAreRejected(Sender sender) {
+        assertThat(sender.forgeries()).map(WebhooksIT::status).containsOnly(403);
+    }
+
+    private static HttpResponse<String> acknowledged(Sender sender, HttpRequest.Builder event) {
+        // The previous response can arrive a moment before its key is released.
+        var response =
+                await().pollDelay(Duration.ZERO).until(() -> server.send(event), sent -> sent.statusCode() != 409);
+        assertThat(response.statusCode() + " " + response.body()).isEqualTo(sender.acknowledgement());
+        return response;
+    }
+
+    private static HttpRequest.Builder sponsorship(String id) throws Exception {
+        return new Senders(server, alipayKeys).sponsorship(id);
+    }
+
+    private static int status(HttpRequest.Builder request) {
+        return server.send(request).statusCode();
+    }
+
+    /** The rows of an order, once all accepted work is done. */
+    private static int booked(String order) throws SQLException {
+        await().pollDelay(Duration.ZERO).until(() -> database.count("scheduled_tasks") == 0);
+        return rows(order);
+    }
+
+    private static int rows(String order) throws SQLException {
+        return database.count("ledger WHERE order_no = '" + order + "'");
+    }
+}
