@@ -33,6 +33,7 @@ import io.idempotent.internal.monitoring.NodeMonitoring;
 import io.idempotent.internal.monitoring.StoreStatus;
 import io.idempotent.internal.monitoring.Telemetry;
 import io.idempotent.internal.reconcile.ReconciliationJob;
+import io.idempotent.internal.platform.Quarkus;
 import io.idempotent.internal.settings.Findings;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.settings.ServerLookup;
@@ -119,9 +120,12 @@ record Bootstrap(
             DeployedApplication application, Settings settings, List<AutoCloseable> resources) {
         CdiLookup server = application.server();
         List<Problem> problems = new ArrayList<>(settings.problems());
-        problems.addAll(InterceptorOrder.problems(server.container()));
-        Stores stores = new Stores(server, settings, problems, resources);
         List<BeanMethod> methods = application.idempotentMethods();
+        // Quarkus removes interceptors that no method uses, and the builder API needs none.
+        if (!methods.isEmpty() || !Quarkus.isArc(server.container())) {
+            problems.addAll(InterceptorOrder.problems(server.container()));
+        }
+        Stores stores = new Stores(server, settings, problems, resources);
         Findings findings = new Findings(settings);
         problems.addAll(application.problems(findings));
         settings.deprecated().warnings().forEach(findings::warn);
