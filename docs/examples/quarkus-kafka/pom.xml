@@ -10,6 +10,8 @@
     <maven.compiler.parameters>true</maven.compiler.parameters>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <quarkus.version>3.33.2</quarkus.version>
+    <!-- For the process of the broker and the tests -->
+    <argLine>-Djava.util.logging.manager=org.jboss.logmanager.LogManager -XX:TieredStopAtLevel=1</argLine>
     <port>8080</port>
   </properties>
 
@@ -132,7 +134,7 @@
         <configuration>
           <executable>${java.home}/bin/java</executable>
           <classpathScope>test</classpathScope>
-          <commandlineArgs>-classpath %classpath transfers.Service ${port}</commandlineArgs>
+          <commandlineArgs>${argLine} -classpath %classpath transfers.Service ${port}</commandlineArgs>
         </configuration>
       </plugin>
     </plugins>

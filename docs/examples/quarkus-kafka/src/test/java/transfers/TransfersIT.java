@@ -51,12 +51,14 @@ class TransfersIT {
         deadLetters = new KafkaConsumer<>(broker.client(), new StringDeserializer(), new StringDeserializer());
         deadLetters.assign(List.of(FAILED));
         deadLetters.seek(FAILED, 0);
+        send(transfer("T-0", "5"));
         port = Broker.freePort();
         var command = Service.command(broker, port).redirectErrorStream(true).redirectOutput(LOG.toFile());
         command.environment().put("QUARKUS_DATASOURCE_JDBC_URL", database.url());
         service = command.start();
         await().until(() -> !service.isAlive() || Files.readString(LOG).contains("Listening on"));
         assertThat(LOG).content().contains("Listening on");
+        awaitCommitted(1);
     }
 
     @AfterAll
@@ -65,6 +67,11 @@ class TransfersIT {
         deadLetters.close();
         broker.close();
         database.close();
+    }
+
+    @Test
+    void transferFromBeforeTheStart_isBooked() throws Exception {
+        assertThat(rows("T-0")).isOne();
     }
 
     @Test
