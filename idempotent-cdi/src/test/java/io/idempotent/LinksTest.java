@@ -48,7 +48,12 @@ class LinksTest {
     void everyTestThatIsNamed_exists() throws IOException {
         Set<String> tests = new HashSet<>();
         for (Path module : List.of(
-                ROOT.resolve("idempotent-cdi"), ROOT.resolve("idempotent-jaxrs-filter"), ROOT.resolve("src-it"), ROOT.resolve("docs/examples/shop"), ROOT.resolve("docs/examples/webhooks"), ROOT.resolve("docs/examples/quarkus-kafka"))) {
+                ROOT.resolve("idempotent-cdi"),
+                ROOT.resolve("idempotent-jaxrs-filter"),
+                ROOT.resolve("src-it"),
+                ROOT.resolve("docs/examples/shop"),
+                ROOT.resolve("docs/examples/webhooks"),
+                ROOT.resolve("docs/examples/quarkus-kafka"))) {
             try (Stream<Path> files = Files.walk(module.resolve("src"))) {
                 files.map(file -> file.getFileName().toString().replace(".java", ""))
                         .forEach(tests::add);

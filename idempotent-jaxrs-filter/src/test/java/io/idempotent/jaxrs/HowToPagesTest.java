@@ -3,26 +3,16 @@
 package io.idempotent.jaxrs;
 
 import java.io.IOException;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-import jakarta.annotation.Priority;
-import jakarta.ws.rs.Priorities;
-import jakarta.ws.rs.container.ContainerRequestContext;
-import jakarta.ws.rs.container.ContainerRequestFilter;
 import jakarta.ws.rs.ext.Provider;
 
 import io.idempotent.jaxrs.testing.Database;
@@ -149,7 +139,8 @@ class HowToPagesTest {
 
     @Test
     void guide() throws Exception {
-        List<Page> pages = List.of(Page.of("guide/first-method.md"), Page.of("guide/keys.md"), Page.of("guide/failures.md"));
+        List<Page> pages =
+                List.of(Page.of("guide/first-method.md"), Page.of("guide/keys.md"), Page.of("guide/failures.md"));
         play(List.of(), pages, server -> assertThat(rows(server, "bob")).isOne());
     }
 }

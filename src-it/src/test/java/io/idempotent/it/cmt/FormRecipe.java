@@ -24,7 +24,10 @@ abstract class FormRecipe extends WithBrowser {
     abstract URI application();
 
     static Page[] classes() throws IOException {
-        return new Page[] {Page.of("guide/first-method.md", "Ledger", "LedgerResource"), Page.ofSources(SHOP + "java/shop", "Orders", "Checkout", "OrderServlet")};
+        return new Page[] {
+            Page.of("guide/first-method.md", "Ledger", "LedgerResource"),
+            Page.ofSources(SHOP + "java/shop", "Orders", "Checkout", "OrderServlet")
+        };
     }
 
     /** By their names in the WAR. */

@@ -62,7 +62,9 @@ public final class Page {
     public static Page ofSources(String folder, String... types) throws IOException {
         StringBuilder text = new StringBuilder();
         for (String type : types) {
-            text.append("```java\n").append(source(folder + "/" + type + ".java")).append("```\n");
+            text.append("```java\n")
+                    .append(source(folder + "/" + type + ".java"))
+                    .append("```\n");
         }
         return new Page(Path.of(folder), text.toString(), Set.of(types));
     }
