@@ -129,7 +129,7 @@ public final class Deliveries {
 
     /**
      * Runs a call to its end and then rolls its transaction back, as when the node dies before the commit. Only what the
-     * call did in that transaction is undone.
+     * call did in that transaction is undone. Not for {@code runEach}, which rejects a caller's transaction.
      *
      * @param call the call
      * @throws Exception what it threw
