@@ -276,8 +276,8 @@ public @interface Idempotent {
     String retention() default "";
 
     /**
-     * Runs a scheduled method at most once per period across all nodes, whenever their timers fire. Other calls return
-     * without running it. By the store's clock, runs start at least the period less a tolerance apart, and do not
+     * Runs a scheduled method at most once per period across all nodes, whenever their timers fire. Other calls are
+     * duplicates, and do not run it. By the store's clock, runs start at least the period less a tolerance apart, and do not
      * overlap within {@link #maximumHold()}. The tolerance, for timers that fire early, is a tenth of the period and
      * at most 15 seconds. A failed run does not count: a checked exception, too, rolls back the method's own
      * transaction, unless {@code dontRollbackOn} or {@link #replayOn()} lists it.

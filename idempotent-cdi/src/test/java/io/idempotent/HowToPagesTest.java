@@ -8,13 +8,11 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Date;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-import jakarta.ejb.Timer;
 import jakarta.enterprise.inject.spi.CDI;
 import jakarta.enterprise.inject.spi.Unmanaged;
 
@@ -122,23 +120,6 @@ class HowToPagesTest {
             }
             Class<?> result = method.getReturnType();
             return result.isInstance(self) ? self : result.isInterface() ? stub(result, answers, calls) : null;
-        });
-    }
-
-    @SuppressWarnings("JavaUtilDate") // The API of timers.
-    @Test
-    void scheduledJobs() throws Exception {
-        Page page = Page.of("how-to/scheduled-jobs.md", "Nightly", "Closing", "Collecting", "Export");
-        play(List.of(page), List.of(), (types, application) -> {
-            Object timer = stub(Timer.class, Map.of("getNextTimeout", new Date(5)), new ArrayList<>());
-            for (int node = 0; node < 2; node++) {
-                call(application.bean(types.type("Nightly")), "night");
-                call(application.bean(types.type("Collecting")), "collect", timer);
-                call(application.bean(types.type("Export")), "export");
-            }
-            assertThat(rows(application, "closing")).isOne();
-            assertThat(rows(application, "collection")).isOne();
-            assertThat(rows(application, "export")).isEqualTo(2);
         });
     }
 

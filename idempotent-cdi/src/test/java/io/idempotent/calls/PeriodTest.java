@@ -182,6 +182,11 @@ class PeriodTest {
             jobs = application.bean(Jobs.class);
         }
 
+        @BeforeEach
+        void forget() {
+            TestRecords.forgetAll();
+        }
+
         @AfterAll
         void stop() {
             application.close();
@@ -212,6 +217,18 @@ class PeriodTest {
             assertThat(RUNS).hasValue(1);
             TestRecords.letPass(Duration.ofMinutes(1));
             jobs.until(end);
+            assertThat(RUNS).hasValue(2);
+        }
+
+        @Test
+        void runThatNeverEnds_holdsTheKeyUntilItsLeaseExpires() {
+            jobs.until(new CompletableFuture<>());
+            TestRecords.letPass(Duration.ofMinutes(90));
+            jobs.until(CompletableFuture.completedFuture(null));
+            assertThat(RUNS).hasValue(1);
+
+            TestRecords.letPass(Duration.ofMinutes(30));
+            jobs.until(CompletableFuture.completedFuture(null));
             assertThat(RUNS).hasValue(2);
         }
 

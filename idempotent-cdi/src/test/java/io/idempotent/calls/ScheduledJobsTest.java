@@ -71,7 +71,7 @@ class ScheduledJobsTest {
         @Inject
         Steps steps;
 
-        @Transactional
+        @Transactional(rollbackOn = Exception.class)
         @Idempotent(name = "close-day", key = "#{day}", whenInProgress = WhenInProgress.SKIP)
         public void closeDay(LocalDate day) throws Exception {
             ledger.add(day.toString());

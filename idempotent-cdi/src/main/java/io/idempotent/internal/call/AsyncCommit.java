@@ -44,6 +44,7 @@ public final class AsyncCommit {
                 && transaction.isTransactional()
                 && definition.recovery() != Recovery.RECONCILE
                 && definition.whenSucceeded() != WhenSucceeded.RUN_AGAIN
+                && !definition.hasPeriod()
                 && readsNoFences);
     }
 

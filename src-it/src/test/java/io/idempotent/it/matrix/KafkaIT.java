@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.it.matrix;
 
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -10,9 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-import io.idempotent.it.ChildProcess;
 import io.idempotent.it.Patience;
-import io.idempotent.testing.Loopback;
 import io.idempotent.testing.Page;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -104,28 +101,11 @@ class KafkaIT {
         settings.put("idempotent.redis.max-durable-timeout", "PT5S");
     }
 
-    /** A process of its own, since only a system property keeps H2 on loopback. Returns its URL. */
+    /** Returns its URL. */
     private String startDatabase() {
-        int port = Loopback.freePort();
-        ProcessBuilder program = new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-Dh2.bindAddress=" + Loopback.HOST,
-                "-cp",
-                // With the library, whose scripts the migration runs.
-                System.getProperty("java.class.path"),
-                "org.h2.tools.Server",
-                "-tcp",
-                "-tcpPort",
-                String.valueOf(port),
-                "-ifNotExists");
-        ChildProcess database =
-                ChildProcess.start(program, Installed.directory("run").resolve("kafka-h2.log"));
-        started.push(database);
-        Patience.of(LIMIT)
-                .until(() -> !database.isAlive() || !database.lastLines(1).isEmpty());
-        assertThat(database.lastLines(20)).contains("TCP server running");
-        return "jdbc:h2:tcp://" + Loopback.HOST + ":" + port + "/mem:kafka;DB_CLOSE_DELAY=-1";
+        H2Server database = H2Server.start("kafka");
+        started.push(database.process());
+        return database.url();
     }
 
     private QuarkusServer node(String member, String group) {

@@ -26,7 +26,7 @@ final class ShopWar {
               <data-source>
                 <name>%s</name>
                 <class-name>org.h2.jdbcx.JdbcDataSource</class-name>
-                <url>jdbc:h2:mem:%s;DB_CLOSE_DELAY=-1</url>
+                <url>%s</url>
                 <user>sa</user>
                 <password>sa</password>
                 <isolation-level>TRANSACTION_READ_COMMITTED</isolation-level>
@@ -50,7 +50,7 @@ final class ShopWar {
         this.name = name;
         // WildFly shows an application its H2 only on request.
         file("META-INF/MANIFEST.MF", "Manifest-Version: 1.0\nDependencies: com.h2database.h2\n");
-        file("WEB-INF/web.xml", WEB_XML.formatted(Shop.DATASOURCE, name));
+        onDatabase("jdbc:h2:mem:" + name + ";DB_CLOSE_DELAY=-1");
         file("WEB-INF/beans.xml", "");
         resource("META-INF/microprofile-config.properties", SETTINGS.formatted(Shop.DATASOURCE, setting));
         // Flyway finds the directory on Open Liberty only by this file.
@@ -63,6 +63,10 @@ final class ShopWar {
             }
         });
         files.put("WEB-INF/lib/flyway.jar", jarOf(Flyway.class));
+    }
+
+    ShopWar onDatabase(String url) {
+        return file("WEB-INF/web.xml", WEB_XML.formatted(Shop.DATASOURCE, url));
     }
 
     ShopWar with(Class<?>... classes) {
