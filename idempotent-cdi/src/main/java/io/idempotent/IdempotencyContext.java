@@ -41,7 +41,7 @@ public interface IdempotencyContext {
      *
      * @return the fencing token; empty for {@link Durability#VOLATILE}, for a claimed key and for a call without a key
      * @throws IdempotencyException if PostgreSQL does not confirm that the call still holds its key. That is checked
-     *     only if earlier calls of the operation did not read their fencing tokens
+     *     only if no bean injects this context, and earlier calls of the operation did not read their fencing tokens
      * @throws IllegalStateException if no attempt runs on this thread
      */
     OptionalLong fence();

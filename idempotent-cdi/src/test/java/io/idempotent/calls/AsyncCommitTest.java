@@ -31,6 +31,14 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import jakarta.annotation.Priority;
+import jakarta.enterprise.context.Dependent;
+import jakarta.enterprise.inject.Instance;
+import jakarta.interceptor.AroundInvoke;
+import jakarta.interceptor.Interceptor;
+import jakarta.interceptor.InvocationContext;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -79,14 +87,29 @@ class AsyncCommitTest {
         }
     }
 
-    /** No test calls it: that it could is enough. */
+    /** No test calls these beans: that they could read a fencing token, or pass the context on, is enough. */
     @ApplicationScoped
-    public static class Carrier {
+    public static class WithField {
         @Inject
         IdempotencyContext context;
+    }
 
-        public long ship() {
-            return context.fence().orElseThrow();
+    @Dependent
+    public static class WithConstructor {
+        @Inject
+        WithConstructor(Instance<IdempotencyContext> context) {}
+    }
+
+    @Transactional(Transactional.TxType.NEVER)
+    @Interceptor
+    @Priority(Interceptor.Priority.APPLICATION)
+    public static class WithInitializer {
+        @Inject
+        void use(IdempotencyContext context) {}
+
+        @AroundInvoke
+        Object intercept(InvocationContext invocation) throws Exception {
+            return invocation.proceed();
         }
     }
 
@@ -197,10 +220,11 @@ class AsyncCommitTest {
         assertThat(commitsAround(() -> 1L)).isEqualTo(WAITS);
     }
 
-    @Test
-    void applicationWithABeanThatReadsFences_alwaysWaits() throws Exception {
+    @ParameterizedTest
+    @ValueSource(classes = {WithField.class, WithConstructor.class, WithInitializer.class})
+    void applicationThatInjectsTheContext_alwaysWaits(Class<?> bean) throws Exception {
         stop();
-        startWith(Till.class, Charges.class, Ledger.class, Carrier.class);
+        startWith(Till.class, Charges.class, Ledger.class, bean);
         try {
             Till beside = application.bean(Till.class);
             beside.book(fresh());

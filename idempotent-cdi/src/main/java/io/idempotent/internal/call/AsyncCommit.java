@@ -19,8 +19,8 @@ import io.idempotent.spi.Reservation;
  * Decides whether the reservations of one operation commit without waiting for the disk. A crash of the database can lose such a
  * reservation. The commit point then finds no row, so the method cannot commit.
  *
- * <p>The database can reuse the fencing token of a lost reservation. So the first calls of an operation wait for the disk, and so do
- * all calls once one has read its token. Thread-safe.
+ * <p>The database can reuse the fencing token of a lost reservation. So all calls wait for the disk if a bean injects the context.
+ * For code that looks the context up, the first calls of an operation wait, and so do all calls once one has read its token. Thread-safe.
  */
 public final class AsyncCommit {
     private static final Duration DISK_TIMEOUT = Duration.ofSeconds(5);
@@ -38,7 +38,7 @@ public final class AsyncCommit {
         this.isAllowed = isAllowed;
     }
 
-    /** Allowed if a rollback undoes the operation, it is no mutual exclusion, and no bean is known to read fencing tokens. */
+    /** Allowed if a rollback undoes the operation, it is no mutual exclusion, and no bean injects the context, which has the fencing token. */
     public static AsyncCommit of(Definition definition, TransactionBoundary transaction, boolean readsNoFences) {
         return new AsyncCommit(definition.isDurable()
                 && transaction.isTransactional()

@@ -78,7 +78,7 @@ final class Operations {
         this.settings = settings;
         this.stores = stores;
         this.readsNoFences = server.bean(IdempotentClasses.class)
-                .filter(IdempotentClasses::readsFences)
+                .filter(IdempotentClasses::injectsContext)
                 .isEmpty();
         this.knowsAllClasses = server.bean(IdempotentClasses.class).isPresent();
         // No reference to the constructor, which would look for JSON-B even if the application needs none.

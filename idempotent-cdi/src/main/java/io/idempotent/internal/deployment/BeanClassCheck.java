@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-import io.idempotent.IdempotencyContext;
 import io.idempotent.internal.call.Definition;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.settings.SettingsReader;
@@ -182,16 +181,4 @@ public final class BeanClassCheck {
                 && IntStream.range(0, general.length).allMatch(i -> general[i].isAssignableFrom(special[i]));
     }
 
-    /** Whether a bean has an {@link IdempotencyContext} and asks it for fencing tokens. */
-    static boolean readsFences(String beanClass) {
-        return load(beanClass).stream()
-                .filter(type ->
-                        UninterceptedCalls.fields(type).anyMatch(field -> field.getType() == IdempotencyContext.class))
-                .flatMap(type -> DeclaredTypes.superclasses(type).stream())
-                .flatMap(type -> ClassFile.of(type.getName(), type.getClassLoader()).stream())
-                .flatMap(file -> file.code().stream())
-                .flatMap(code -> code.calls().stream())
-                .anyMatch(called -> called.owner().equals(IdempotencyContext.class.getName())
-                        && called.name().equals("fence"));
-    }
 }

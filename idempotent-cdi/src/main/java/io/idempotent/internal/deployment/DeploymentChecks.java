@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import jakarta.decorator.Decorator;
 import jakarta.enterprise.context.Dependent;
@@ -83,6 +84,8 @@ public class DeploymentChecks implements BuildCompatibleExtension {
 
     private final Set<String> specialized = new LinkedHashSet<>();
     private final Set<String> beanClasses = new LinkedHashSet<>();
+    private final Set<String> interceptorClasses = new LinkedHashSet<>();
+
     /** Interceptors that only {@code beans.xml} enables, with their bindings. */
     private final Map<String, Set<String>> withoutPriority = new LinkedHashMap<>();
 
@@ -119,12 +122,13 @@ public class DeploymentChecks implements BuildCompatibleExtension {
     }
 
     /**
-     * Notes the interceptors that only {@code beans.xml} enables, and those that check rights too late.
+     * Notes each interceptor, whether only {@code beans.xml} enables it, and whether it checks rights too late.
      *
      * @param interceptor an interceptor
      */
     @Registration(types = Object.class)
     public void noteInterceptor(InterceptorInfo interceptor) {
+        interceptorClasses.add(interceptor.declaringClass().name());
         Set<String> bindings = interceptor.interceptorBindings().stream()
                 .map(AnnotationInfo::name)
                 .collect(Collectors.toSet());
@@ -174,7 +178,7 @@ public class DeploymentChecks implements BuildCompatibleExtension {
                 .scope(Dependent.class)
                 .withParam(IdempotentClasses.NAMES, idempotent)
                 .withParam(IdempotentClasses.PROVIDED, provided.toArray(String[]::new))
-                .withParam(IdempotentClasses.READS_FENCES, beanClasses.stream().anyMatch(BeanClassCheck::readsFences))
+                .withParam(IdempotentClasses.INJECTS_CONTEXT, Stream.concat(beanClasses.stream(), interceptorClasses.stream()).anyMatch(ContextHolders::holdsContext))
                 .createWith(IdempotentClasses.class);
     }
 

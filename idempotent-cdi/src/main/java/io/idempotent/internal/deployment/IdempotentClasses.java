@@ -15,21 +15,21 @@ import jakarta.enterprise.inject.build.compatible.spi.SyntheticBeanCreator;
 public class IdempotentClasses implements SyntheticBeanCreator<IdempotentClasses> {
     static final String NAMES = "names";
     static final String PROVIDED = "provided";
-    static final String READS_FENCES = "readsFences";
+    static final String INJECTS_CONTEXT = "injectsContext";
 
     private final List<String> names;
     private final List<String> provided;
-    private final boolean readsFences;
+    private final boolean injectsContext;
 
     /** For the container. */
     public IdempotentClasses() {
         this(List.of(), List.of(), false);
     }
 
-    private IdempotentClasses(List<String> names, List<String> provided, boolean readsFences) {
+    private IdempotentClasses(List<String> names, List<String> provided, boolean injectsContext) {
         this.names = List.copyOf(names);
         this.provided = List.copyOf(provided);
-        this.readsFences = readsFences;
+        this.injectsContext = injectsContext;
     }
 
     public List<String> names() {
@@ -41,9 +41,9 @@ public class IdempotentClasses implements SyntheticBeanCreator<IdempotentClasses
         return provided.contains(type.getName());
     }
 
-    /** Whether the code of any bean may read a fencing token. */
-    public boolean readsFences() {
-        return readsFences;
+    /** Whether any bean or interceptor is given the context, and so can read fencing tokens. */
+    public boolean injectsContext() {
+        return injectsContext;
     }
 
     @Override
@@ -51,6 +51,6 @@ public class IdempotentClasses implements SyntheticBeanCreator<IdempotentClasses
         return new IdempotentClasses(
                 List.of(parameters.get(NAMES, String[].class)),
                 List.of(parameters.get(PROVIDED, String[].class)),
-                parameters.get(READS_FENCES, Boolean.class));
+                parameters.get(INJECTS_CONTEXT, Boolean.class));
     }
 }

@@ -270,7 +270,7 @@ final class UninterceptedCalls {
     }
 
     /** With the inherited ones. */
-    static Stream<Field> fields(Class<?> type) {
+    private static Stream<Field> fields(Class<?> type) {
         return DeclaredTypes.superclasses(type).stream().flatMap(each -> DeclaredTypes.fields(each).stream());
     }
 

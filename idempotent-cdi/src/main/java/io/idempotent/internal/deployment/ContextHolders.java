@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.internal.deployment;
+
+import java.lang.reflect.Executable;
+import java.lang.reflect.Field;
+import java.lang.reflect.MalformedParameterizedTypeException;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
+import java.util.Arrays;
+import java.util.stream.Stream;
+
+import io.idempotent.IdempotencyContext;
+import io.idempotent.internal.types.DeclaredTypes;
+
+/** Finds the beans that are given an {@link IdempotencyContext}. They, and any code that they pass it to, can read fencing tokens. */
+final class ContextHolders {
+    private ContextHolders() {}
+
+    /** Whether a field or a parameter is declared as the context, or for example as an {@code Instance} of it. */
+    static boolean holdsContext(String beanClass) {
+        return BeanClassCheck.load(beanClass).stream()
+                .flatMap(type -> DeclaredTypes.superclasses(type).stream())
+                .anyMatch(ContextHolders::declaresContext);
+    }
+
+    private static boolean declaresContext(Class<?> type) {
+        try {
+            return DeclaredTypes.fields(type).stream().map(Field::getGenericType).anyMatch(ContextHolders::isContext)
+                    || Stream.<Executable>concat(Arrays.stream(type.getDeclaredConstructors()), DeclaredTypes.methods(type).stream())
+                            .flatMap(executable -> Arrays.stream(executable.getGenericParameterTypes()))
+                            .anyMatch(ContextHolders::isContext);
+        } catch (LinkageError | TypeNotPresentException | MalformedParameterizedTypeException optionalDependency) {
+            return DeclaredTypes.fields(type).stream().map(Field::getType).anyMatch(ContextHolders::isContext);
+        }
+    }
+
+    private static boolean isContext(Type type) {
+        return type == IdempotencyContext.class
+                || (type instanceof ParameterizedType generic
+                        && Arrays.asList(generic.getActualTypeArguments()).contains(IdempotencyContext.class));
+    }
+}
