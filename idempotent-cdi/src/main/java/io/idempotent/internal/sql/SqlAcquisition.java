@@ -33,6 +33,9 @@ final class SqlAcquisition {
     /** More than a statement that has looked at the clock can wait. */
     private static final Duration EXPIRY_MARGIN = Duration.ofHours(1);
 
+    /** The SQLState of a statement that the server has cancelled and undone. */
+    private static final String CANCELLED = "57014";
+
     private final SqlDatabase database;
     private final Reservation reservation;
     private final AtomicBoolean wrote = new AtomicBoolean();
@@ -139,6 +142,7 @@ final class SqlAcquisition {
     /** The reply to an insert can be lost or late. A timeout with an error code is the server's, which has undone the insert. */
     private boolean mayHaveCommitted(SQLException failure) {
         return database.fault(failure) == Fault.OTHER
+ && !CANCELLED.equals(failure.getSQLState())
                 && !(failure instanceof SQLTimeoutException && failure.getErrorCode() > 0);
     }
 

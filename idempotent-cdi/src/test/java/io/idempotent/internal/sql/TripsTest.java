@@ -39,15 +39,15 @@ class TripsTest extends Samples {
         int bounds = database.isMySql() ? 2 : 0;
         Map<String, Integer> expected = new TreeMap<>(Map.of(
                 "reservation",
-                postgres ? 2 : 1 + bounds,
+                1 + bounds,
                 "reservation, read first",
-                postgres ? 3 : 2 + bounds,
+                2 + bounds,
                 "commit point",
                 1,
                 "completion apart",
                 postgres ? 2 : 4 + bounds,
                 "duplicate",
-                postgres ? 3 : 2 + bounds,
+                2 + bounds,
                 "duplicate, read first",
                 1,
                 "confirmation",
@@ -61,11 +61,11 @@ class TripsTest extends Samples {
                 (database.isMySql() ? 2 : 1) + bounds));
         expected.putAll(Map.of(
                 "alone: first call",
-                postgres ? 2 : 1 + bounds,
+                1 + bounds,
                 "alone: duplicate of this node's key",
                 1,
                 "alone: duplicate of another node's key",
-                postgres ? 3 : 2 + bounds,
+                2 + bounds,
                 "alone: the next such duplicate",
                 1));
         try (SqlFixture fixture = SqlFixture.start(database);

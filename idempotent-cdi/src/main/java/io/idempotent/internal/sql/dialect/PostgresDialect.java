@@ -29,6 +29,7 @@ import io.idempotent.internal.sql.Row;
 import io.idempotent.internal.sql.Session;
 import io.idempotent.internal.sql.Sql;
 import io.idempotent.internal.sql.Sql.Locks;
+import io.idempotent.internal.sql.SqlDatabase;
 import io.idempotent.internal.sql.SqlDatabase.Options;
 import io.idempotent.internal.sql.SqlStatement;
 import io.idempotent.internal.sql.TextEncoding;
@@ -196,6 +197,12 @@ final class PostgresDialect extends StandardDialect {
     @Override
     public Insertion reserve(Session session, Parameters values) throws SQLException {
         return Insertion.of(session.insert(SqlStatement.RESERVE, values));
+    }
+
+    /** The statement sets its timeouts for its own implicit transaction. */
+    @Override
+    public <T> T writeApart(SqlDatabase database, Session.SqlFunction<Session, T> work) throws Exception {
+        return database.inAutoCommit(work);
     }
 
     /** PostgreSQL has no gap locks, so a wait that was not for a table is one for the key. A row without an owner is a call's only if that claims it. */

@@ -35,8 +35,12 @@ final class StagedConnection extends Passing<Connection> {
         };
     }
 
-    void hasRun(Wording wording) {
-        done.add(wording);
+    void hasRun(Wording wording) throws SQLException {
+        if (wording == Wording.RESERVE && target().getAutoCommit()) {
+            Gate.pass(Point.AFTER_RESERVATION);
+        } else {
+            done.add(wording);
+        }
     }
 
     void runsAfterCommit(PostponedStatement statement) {
