@@ -180,5 +180,4 @@ public final class BeanClassCheck {
         return general.length == special.length
                 && IntStream.range(0, general.length).allMatch(i -> general[i].isAssignableFrom(special[i]));
     }
-
 }

@@ -26,8 +26,11 @@ final class ContextHolders {
 
     private static boolean declaresContext(Class<?> type) {
         try {
-            return DeclaredTypes.fields(type).stream().map(Field::getGenericType).anyMatch(ContextHolders::isContext)
-                    || Stream.<Executable>concat(Arrays.stream(type.getDeclaredConstructors()), DeclaredTypes.methods(type).stream())
+            return DeclaredTypes.fields(type).stream()
+                            .map(Field::getGenericType)
+                            .anyMatch(ContextHolders::isContext)
+                    || Stream.<Executable>concat(
+                                    Arrays.stream(type.getDeclaredConstructors()), DeclaredTypes.methods(type).stream())
                             .flatMap(executable -> Arrays.stream(executable.getGenericParameterTypes()))
                             .anyMatch(ContextHolders::isContext);
         } catch (LinkageError | TypeNotPresentException | MalformedParameterizedTypeException optionalDependency) {

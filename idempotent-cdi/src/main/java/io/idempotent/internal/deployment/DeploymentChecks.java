@@ -178,7 +178,10 @@ public class DeploymentChecks implements BuildCompatibleExtension {
                 .scope(Dependent.class)
                 .withParam(IdempotentClasses.NAMES, idempotent)
                 .withParam(IdempotentClasses.PROVIDED, provided.toArray(String[]::new))
-                .withParam(IdempotentClasses.INJECTS_CONTEXT, Stream.concat(beanClasses.stream(), interceptorClasses.stream()).anyMatch(ContextHolders::holdsContext))
+                .withParam(
+                        IdempotentClasses.INJECTS_CONTEXT,
+                        Stream.concat(beanClasses.stream(), interceptorClasses.stream())
+                                .anyMatch(ContextHolders::holdsContext))
                 .createWith(IdempotentClasses.class);
     }
 

@@ -142,7 +142,7 @@ final class SqlAcquisition {
     /** The reply to an insert can be lost or late. A timeout with an error code is the server's, which has undone the insert. */
     private boolean mayHaveCommitted(SQLException failure) {
         return database.fault(failure) == Fault.OTHER
- && !CANCELLED.equals(failure.getSQLState())
+                && !CANCELLED.equals(failure.getSQLState())
                 && !(failure instanceof SQLTimeoutException && failure.getErrorCode() > 0);
     }
 

@@ -92,7 +92,7 @@ public final class SqlDatabase {
      *
      * @param lockWait how long a statement of ours waits for a row that another transaction holds; some databases cut it
      *     to whole seconds, at least one
-     * @param statementTimeout when the driver cancels a statement
+     * @param statementTimeout when a statement is cancelled
      * @param maxNested how many threads may ask for a second connection inside a transaction at once, at least one
      * @param nestedWait how long the others wait for a permit
      */
