@@ -128,6 +128,11 @@ public final class JtaServer implements AutoCloseable {
         return pool(connections, PATIENT, factory -> factory.jdbcUrl(url).jdbcTransactionIsolation(isolation));
     }
 
+    /** The same, with the XADataSource of this name. */
+    public static AgroalDataSource xaPool(String url, int connections, String provider) {
+        return pool(connections, PATIENT, factory -> factory.jdbcUrl(url).connectionProviderClassName(provider));
+    }
+
     private static AgroalDataSource pool(
             int connections,
             Function<AgroalConnectionFactoryConfigurationSupplier, AgroalConnectionFactoryConfigurationSupplier>

@@ -49,8 +49,10 @@ public record NamedSql(String text, List<String> names, List<Integer> offsets) {
         return expanded;
     }
 
-    /** The text of an {@code INSERT … VALUES} with that many rows. */
+    /** The text of an {@code INSERT … VALUES} with that many rows. Its row ends at its last parenthesis. */
     String textForRows(int rows) {
-        return text + ("," + text.substring(text.lastIndexOf("VALUES") + "VALUES".length())).repeat(rows - 1);
+        int end = text.lastIndexOf(')') + 1;
+        String row = text.substring(text.lastIndexOf("VALUES") + "VALUES".length(), end);
+        return text.substring(0, end) + ("," + row).repeat(rows - 1) + text.substring(end);
     }
 }

@@ -107,6 +107,13 @@ public final class Session implements AutoCloseable {
         execute(sql, sql.textForRows(rows.size()), rows, PreparedStatement::executeUpdate);
     }
 
+    /** The same with a {@code RETURNING} clause. */
+    public <T> List<T> insertAll(Sql statement, SqlFunction<ResultSet, T> reader, List<Parameters> rows)
+            throws SQLException {
+        NamedSql sql = parsed(statement);
+        return execute(sql, sql.textForRows(rows.size()), rows, ready -> rows(ready, reader));
+    }
+
     private NamedSql parsed(Sql statement) throws SQLException {
         if (!isOwn) {
             return database.statements().inCallers(statement);

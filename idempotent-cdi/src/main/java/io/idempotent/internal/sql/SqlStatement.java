@@ -33,7 +33,7 @@ public enum SqlStatement implements Sql {
     CLAIM(Locks.SEVERAL, """
             INSERT INTO {reservation}
               ({call_columns} state, result, attempt, reserved_at, lease_until, handled_at, expires_at)
-            VALUES ({call_values} :state, :result, 1, {now}, {now}, {now}, {now} + :retention)"""),
+            VALUES ({call_values} :state, :result, 1, {claim_times})"""),
 
     READ(Locks.NONE, """
             SELECT {row_columns}, l.lease_until - {now} AS renewed_left
@@ -166,6 +166,7 @@ public enum SqlStatement implements Sql {
             Map.entry(
                     "call_values",
                     ":digest, :tenant, :operation, :key, :new_owner, :fingerprint, :recovery, <<2::second_fingerprint, :of_method,>>"),
+            Map.entry("claim_times", "{now}, {now}, {now}, {now} + :retention"),
             Map.entry("row_columns", ROW_COLUMNS),
             Map.entry("no_fingerprint", "NULL"),
             Map.entry("reserved_expiry", "GREATEST({now} + :retention, :min_expiry)"),

@@ -4,22 +4,32 @@ package io.idempotent.internal.sql;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 
 import io.agroal.api.AgroalDataSource;
 import io.agroal.api.configuration.AgroalConnectionFactoryConfiguration.TransactionIsolation;
+import io.idempotent.Durability;
+import io.idempotent.Idempotency;
+import io.idempotent.IdempotentOperation;
+import io.idempotent.KeyedCall;
 import io.idempotent.internal.call.KeyHint;
+import io.idempotent.internal.tx.ContainerTransactions;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Completion;
 import io.idempotent.spi.Digest;
 import io.idempotent.spi.Hold;
 import io.idempotent.spi.Transition;
+import io.idempotent.testing.Application;
 import io.idempotent.testing.FaultProxy;
 import io.idempotent.testing.JtaServer;
 import io.idempotent.testing.TestDatabase;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -82,6 +92,77 @@ class TripsTest extends Samples {
             }
             assertThat(found).isEqualTo(expected);
         }
+    }
+
+    /** Beyond those of the same transaction without the library. */
+    @Test
+    void wholeCallsOnInnoDb_takeTheExpectedRoundTrips() throws Exception {
+        boolean isMySql = TestDatabase.MARIADB.isMySql();
+        int bounds = isMySql ? 2 : 0;
+        int claim = (isMySql ? 2 : 1) + bounds;
+        // On MySQL, queries return the ids and the digests that were set.
+        int chunk = isMySql ? 4 : 1;
+        try (TripCounter proxy = new TripCounter(TestDatabase.MARIADB.newUrl());
+                Application application = Application.start(
+                        TestDatabase.MARIADB,
+                        JtaServer.pool(proxy.url(), 5),
+                        Map.of("idempotent.datasource", "default", "idempotent.suppress-checks", "unchecked:346"))) {
+            Idempotency idempotency = application.bean(Idempotency.class);
+            ContainerTransactions caller = application.bean(ContainerTransactions.class);
+            IdempotentOperation<Void> book = idempotency.operation("book").build();
+            IdempotentOperation<Void> unchecked =
+                    idempotency.operation("unchecked").build();
+            IdempotentOperation<Void> claimed = idempotency
+                    .operation("claimed")
+                    .durability(Durability.CLAIMED)
+                    .build();
+            application.execute("CREATE TABLE ledger (entry INTEGER)");
+            KeyedCall.Action work = () -> application.execute("INSERT INTO ledger VALUES (1)");
+            int plain = proxy.fewest(() -> joined(caller, work));
+
+            assertThat(proxy.fewest(() -> book.key(UUID.randomUUID()).run(work)) - plain)
+                    .as("reservation and completion")
+                    .isEqualTo(1 + bounds + 1);
+            assertThat(proxy.fewest(() -> claimed.key(UUID.randomUUID()).run(work)) - plain)
+                    .as("claim and completion")
+                    .isEqualTo(claim + 1);
+            assertThat(proxy.fewest(() -> joined(
+                                    caller, () -> book.key(UUID.randomUUID()).run(work)))
+                            - plain)
+                    .as("claim, completion and the check before the caller's commit")
+                    .isEqualTo(claim + 2);
+            assertThat(proxy.fewest(() -> joined(
+                                    caller,
+                                    () -> unchecked.key(UUID.randomUUID()).run(work)))
+                            - plain)
+                    .as("the same with that check suppressed")
+                    .isEqualTo(claim + 1);
+            List<UUID> done = keys(25);
+            book.runBatch(done, book::key, item -> {});
+            int empty = plain - proxy.fewest(work::run);
+            assertThat(proxy.fewest(() -> book.runBatch(keys(50), book::key, item -> {})) - empty)
+                    .as("one chunk, a completion for each item, and two checks")
+                    .isEqualTo(bounds + chunk + 50 + 2);
+            assertThat(proxy.fewest(() -> book.runBatch(
+                                    Stream.concat(done.stream(), keys(25).stream())
+                                            .toList(),
+                                    book::key,
+                                    item -> {}))
+                            - empty)
+                    .as("one read for all duplicates, before which the driver asks for the isolation level")
+                    .isEqualTo(2 + bounds + chunk + 25 + 2);
+        }
+    }
+
+    private static List<UUID> keys(int count) {
+        return Stream.generate(UUID::randomUUID).limit(count).toList();
+    }
+
+    private static void joined(ContainerTransactions caller, KeyedCall.Action work) throws Exception {
+        caller.call(() -> {
+            work.run();
+            return true;
+        });
     }
 
     private static Map<String, Integer> steps(SqlStore store, JtaServer server, TripCounter proxy) throws Exception {
@@ -151,15 +232,14 @@ class TripsTest extends Samples {
     }
 
     /** Passes everything, and counts how often the client sends after a reply. */
-    private static final class TripCounter implements FaultProxy.Link, AutoCloseable {
+    private static final class TripCounter implements AutoCloseable {
         private final String databaseUrl;
         private final FaultProxy proxy;
         private final AtomicInteger trips = new AtomicInteger();
-        private volatile boolean hasReply = true;
 
         TripCounter(String databaseUrl) {
             this.databaseUrl = databaseUrl;
-            this.proxy = FaultProxy.before(databaseUrl, () -> this);
+            this.proxy = FaultProxy.before(databaseUrl, CountedLink::new);
         }
 
         String url() {
@@ -171,27 +251,40 @@ class TripsTest extends Samples {
             return databaseUrl.contains("postgresql") ? 0 : 1;
         }
 
+        /** Of several runs, since background work and new connections add to some. */
+        int fewest(JtaServer.Action step) throws Exception {
+            int fewest = Integer.MAX_VALUE;
+            for (int i = 0; i < WARM; i++) {
+                fewest = Math.min(fewest, trips(step));
+            }
+            return fewest;
+        }
+
         int trips(JtaServer.Action step) throws Exception {
             int before = trips.get();
             step.run();
             return trips.get() - before;
         }
 
-        @Override
-        public byte[] request(InputStream client) throws IOException {
-            byte[] chunk = FaultProxy.chunk(client);
-            if (hasReply) {
-                hasReply = false;
-                trips.incrementAndGet();
-            }
-            return chunk;
-        }
+        private final class CountedLink implements FaultProxy.Link {
+            private volatile boolean hasReply = true;
 
-        @Override
-        public byte[] reply(InputStream database) throws IOException {
-            byte[] chunk = FaultProxy.chunk(database);
-            hasReply = true;
-            return chunk;
+            @Override
+            public byte[] request(InputStream client) throws IOException {
+                byte[] chunk = FaultProxy.chunk(client);
+                if (hasReply) {
+                    hasReply = false;
+                    trips.incrementAndGet();
+                }
+                return chunk;
+            }
+
+            @Override
+            public byte[] reply(InputStream database) throws IOException {
+                byte[] chunk = FaultProxy.chunk(database);
+                hasReply = true;
+                return chunk;
+            }
         }
 
         @Override

@@ -7,6 +7,7 @@ import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
 import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,6 +31,7 @@ import io.idempotent.internal.sql.SqlDatabase.Options;
 import io.idempotent.internal.sql.SqlStatement;
 import io.idempotent.internal.sql.TextEncoding;
 import io.idempotent.internal.sql.Undo;
+import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Digest;
 import io.idempotent.spi.Hold;
 
@@ -43,6 +45,9 @@ import io.idempotent.spi.Hold;
 abstract class InnoDbDialect extends StandardDialect {
     /** UTC, since a local time stands for two instants when the clocks are put back. Constant within a statement. */
     private static final String NOW = "(TIMESTAMPDIFF(MICROSECOND, '1970-01-01', UTC_TIMESTAMP(6)) DIV 1000)";
+
+    /** A value may name an earlier column, which is less to parse. */
+    private static final String CLAIM_TIMES = "{now}, reserved_at, reserved_at, reserved_at + :retention";
 
     /** As {@link SqlStatement#COMPLETE_CLAIM}, but by the row's id: a search by digest would lock a gap. */
     private static final Sql COMPLETE_CLAIM = Sql.of(Locks.SEVERAL, """
@@ -87,12 +92,15 @@ abstract class InnoDbDialect extends StandardDialect {
 
     @Override
     public Map<String, String> expressions(Options options) {
-        return Map.of("now", NOW, "present", NOW, "limit", "LIMIT :limit");
+        return Map.of("now", NOW, "present", NOW, "limit", "LIMIT :limit", "claim_times", CLAIM_TIMES);
     }
 
     @Override
     List<Sql> ownStatements() {
-        return Stream.of(super.ownStatements(), EMPTY_WRITES, List.of(COMPLETE_CLAIM, ADD_EXPIRED_LEASE, lockRow))
+        return Stream.of(
+                        super.ownStatements(),
+                        EMPTY_WRITES,
+                        List.of(COMPLETE_CLAIM, ADD_EXPIRED_LEASE, InnoDbBatch.READ, lockRow))
                 .flatMap(List::stream)
                 .toList();
     }
@@ -176,6 +184,18 @@ abstract class InnoDbDialect extends StandardDialect {
     @Override
     StandardClaim newClaim(Session session, Claim claim) {
         return new InnoDbClaim(this, session, claim);
+    }
+
+    abstract InnoDbBatch newBatch(Session session);
+
+    @Override
+    List<Acquisition> claimInOrder(Session session, List<Claim> claims) throws SQLException {
+        List<Acquisition> replies = new ArrayList<>();
+        while (replies.size() < claims.size() && shouldContinue(replies)) {
+            int end = Math.min(replies.size() + InnoDbBatch.CHUNK, claims.size());
+            replies.addAll(newBatch(session).run(claims.subList(replies.size(), end)));
+        }
+        return replies;
     }
 
     /** The caller's transaction can be long, so nothing in it may lock a gap. */

@@ -4,9 +4,12 @@ package io.idempotent.internal.sql.dialect;
 
 import java.sql.Connection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
+import io.idempotent.internal.sql.Session;
 import io.idempotent.internal.sql.Sql;
 import io.idempotent.internal.sql.Sql.Locks;
 import io.idempotent.internal.sql.SqlDatabase.Options;
@@ -41,7 +44,7 @@ final class MariaDbDialect extends InnoDbDialect {
 
     @Override
     public String templateInCallers(Sql statement) {
-        if (statement.equals(SqlStatement.CLAIM)) {
+        if (statement.equals(SqlStatement.CLAIM) || statement.equals(MariaDbBatch.INSERT)) {
             return waiting("0", statement.template());
         }
         return statement.equals(ADD_EXPIRED_LEASE) ? waiting("1", statement.template()) : statement.template();
@@ -54,6 +57,17 @@ final class MariaDbDialect extends InnoDbDialect {
     private static String waiting(String seconds, String template) {
         return "SET STATEMENT innodb_lock_wait_timeout = " + seconds + ", max_statement_time = {statement_seconds} FOR "
                 + template;
+    }
+
+    @Override
+    InnoDbBatch newBatch(Session session) {
+        return new MariaDbBatch(this, session);
+    }
+
+    @Override
+    List<Sql> ownStatements() {
+        return Stream.concat(super.ownStatements().stream(), Stream.of(MariaDbBatch.INSERT))
+                .toList();
     }
 
     /** The statements of a claim carry their own timeouts. */

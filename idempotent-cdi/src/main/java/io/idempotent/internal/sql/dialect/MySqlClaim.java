@@ -13,6 +13,7 @@ import io.idempotent.internal.sql.Session;
 import io.idempotent.internal.sql.Sql;
 import io.idempotent.internal.sql.Sql.Locks;
 import io.idempotent.spi.Bytes;
+import io.idempotent.spi.Digest;
 
 /**
  * Claims a key on MySQL without ever having an insert rejected. At REPEATABLE READ, MySQL undoes such a row and keeps a lock on its
@@ -31,7 +32,7 @@ final class MySqlClaim extends InnoDbDialect.InnoDbClaim {
               ({call_columns} state, result, attempt, reserved_at, lease_until, handled_at, expires_at)
             VALUES (CONCAT(CAST(:prefix AS BINARY), UNHEX(HEX(~TIMESTAMPDIFF(MICROSECOND, '1970-01-01', UTC_TIMESTAMP(6)))), CAST(:nonce AS BINARY)),
                     :tenant, :operation, :key, :new_owner, :fingerprint, :recovery, <<2::second_fingerprint, :of_method,>>
-                    :state, :result, 1, {now}, {now}, {now}, {now} + :retention)""");
+                    :state, :result, 1, {claim_times})""");
 
     static final Sql SET_DIGEST = Sql.of(Locks.SEVERAL, "UPDATE {reservation} SET digest = :digest WHERE id = :id");
 
@@ -49,12 +50,7 @@ final class MySqlClaim extends InnoDbDialect.InnoDbClaim {
 
     @Override
     boolean insertRow() throws SQLException {
-        byte[] nonce = new byte[Long.BYTES];
-        ThreadLocalRandom.current().nextBytes(nonce);
-        long id = session.insert(
-                        INSERT,
-                        claim.parameters().and("prefix", precedingPrefix()).and("nonce", Bytes.of(nonce)))
-                .orElseThrow();
+        long id = session.insert(INSERT, parameters(claim)).orElseThrow();
         Parameters row = Parameters.of("id", id).and("digest", digest);
         try {
             if (session.update(SET_DIGEST, row) != 1) {
@@ -71,8 +67,17 @@ final class MySqlClaim extends InnoDbDialect.InnoDbClaim {
         return true;
     }
 
+    /** Those of {@link #INSERT}. */
+    static Parameters parameters(Claim claim) {
+        byte[] nonce = new byte[Long.BYTES];
+        ThreadLocalRandom.current().nextBytes(nonce);
+        return claim.parameters()
+                .and("prefix", precedingPrefix(claim.reservation().digest()))
+                .and("nonce", Bytes.of(nonce));
+    }
+
     /** The first half of the digest, minus one. */
-    private Bytes precedingPrefix() {
+    private static Bytes precedingPrefix(Digest digest) {
         byte[] prefix = digest.value().toArray(0, PREFIX_LENGTH);
         int index = PREFIX_LENGTH;
         do {

@@ -41,10 +41,17 @@ final class MySqlDialect extends InnoDbDialect {
     }
 
     @Override
+    InnoDbBatch newBatch(Session session) {
+        return new MySqlBatch(this, session);
+    }
+
+    @Override
     List<Sql> ownStatements() {
-        return Stream.concat(
-                        super.ownStatements().stream(),
-                        Stream.of(MySqlClaim.INSERT, MySqlClaim.SET_DIGEST, MySqlClaim.DELETE))
+        return Stream.of(
+                        super.ownStatements(),
+                        MySqlBatch.STATEMENTS,
+                        List.of(MySqlClaim.INSERT, MySqlClaim.SET_DIGEST, MySqlClaim.DELETE))
+                .flatMap(List::stream)
                 .toList();
     }
 }

@@ -56,9 +56,14 @@ class StandardClaim {
     }
 
     final Acquisition run() throws SQLException {
+        return runAfter(claim.readsFirst() ? Insert.SKIPPED : insert());
+    }
+
+    /** Goes on after the first insert, which may be that of a batch. */
+    final Acquisition runAfter(Insert first) throws SQLException {
         boolean tookOver = false;
         for (int round = 0; round < ROUNDS; round++) {
-            Insert insert = round == 0 && claim.readsFirst() ? Insert.SKIPPED : insert();
+            Insert insert = round == 0 ? first : insert();
             if (insert == Insert.DONE) {
                 return new Acquisition.Acquired(claim.reservation().hold(), tookOver);
             }

@@ -135,8 +135,13 @@ abstract class StandardDialect implements Dialect {
     @SuppressWarnings("try") // the resource is only there to be closed
     public List<Acquisition> claimAll(Session session, List<Claim> claims) throws SQLException {
         try (Undo lockWaits = disableLockWaits(session.connection())) {
-            return untilRejected(claims, claim -> newClaim(session, claim).run());
+            return claimInOrder(session, claims);
         }
+    }
+
+    /** {@link #claimAll}, once lock waits are disabled. */
+    List<Acquisition> claimInOrder(Session session, List<Claim> claims) throws SQLException {
+        return untilRejected(claims, claim -> newClaim(session, claim).run());
     }
 
     static List<Acquisition> untilRejected(List<Claim> claims, SqlFunction<Claim, Acquisition> step)

@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.internal.sql.dialect;
+
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+import io.idempotent.internal.sql.Claim;
+import io.idempotent.internal.sql.Parameters;
+import io.idempotent.internal.sql.Session;
+import io.idempotent.internal.sql.Sql;
+import io.idempotent.internal.sql.Sql.Locks;
+import io.idempotent.internal.sql.SqlStatement;
+import io.idempotent.spi.Digest;
+
+/** Inserts all keys or none. With IGNORE, each duplicate would lock a gap, and other errors would be hidden. */
+final class MariaDbBatch extends InnoDbBatch {
+    static final Sql INSERT = Sql.of(Locks.SEVERAL, SqlStatement.CLAIM.template() + " RETURNING digest, id");
+
+    MariaDbBatch(InnoDbDialect dialect, Session session) {
+        super(dialect, session);
+    }
+
+    @Override
+    Map<Digest, Status> insert(List<Claim> claims) throws SQLException {
+        List<Parameters> rows = claims.stream().map(Claim::parameters).toList();
+        try {
+            return session.insertAll(INSERT, InnoDbBatch::inserted, rows).stream()
+                    .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+        } catch (SQLException failure) {
+            return switch (dialect.fault(failure)) {
+                case DUPLICATE -> Map.of();
+                case LOCKED -> undecided(claims);
+                case TRANSIENT, ROLLED_BACK, OTHER -> throw failure;
+            };
+        }
+    }
+}

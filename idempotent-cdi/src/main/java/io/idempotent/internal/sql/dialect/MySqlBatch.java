@@ -1,0 +1,111 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.internal.sql.dialect;
+
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+import io.idempotent.internal.sql.Claim;
+import io.idempotent.internal.sql.Dialect.Fault;
+import io.idempotent.internal.sql.Parameters;
+import io.idempotent.internal.sql.Session;
+import io.idempotent.internal.sql.Sql;
+import io.idempotent.internal.sql.Sql.Locks;
+import io.idempotent.spi.Digest;
+import io.idempotent.spi.Owner;
+
+/** Does what {@link MySqlClaim} does, for many keys: one insert under temporary digests, and one update that sets the real ones. */
+final class MySqlBatch extends InnoDbBatch {
+    /** A small table would otherwise be scanned, and all of it locked. */
+    private static final String TABLE = "{reservation} FORCE INDEX (PRIMARY)";
+
+    private static final String OWN_ROWS = " WHERE id IN (:ids) AND owner IN (:owners)";
+
+    /** Not the driver's generated keys: MariaDB's returns only the first, and MySQL's caches the increment, which clusters change. */
+    private static final Sql LAST_ID =
+            Sql.of(Locks.NONE, "SELECT LAST_INSERT_ID(), @@SESSION.auto_increment_increment");
+
+    /**
+     * Without IGNORE, a duplicate would undo the rows before it, and leave a gap lock in place of each. No error stays hidden: a key that
+     * is skipped and has no row ends in a single claim. After a lock timeout, LAST_INSERT_ID() is the row that waited.
+     */
+    private static final Sql SET_DIGESTS = Sql.of(
+            Locks.SEVERAL,
+            "UPDATE IGNORE " + TABLE + " SET digest = UNHEX(ELT(FIELD(LAST_INSERT_ID(id), :ids), :digests))"
+                    + OWN_ROWS);
+
+    /** The update's count includes skipped rows. A locking read fixes no snapshot. */
+    private static final Sql DIGESTS =
+            Sql.of(Locks.SEVERAL, "SELECT digest, id FROM " + TABLE + OWN_ROWS + " FOR UPDATE");
+
+    private static final Sql DELETE = Sql.of(Locks.SEVERAL, "DELETE {reservation} FROM " + TABLE + OWN_ROWS);
+
+    static final List<Sql> STATEMENTS = List.of(LAST_ID, SET_DIGESTS, DIGESTS, DELETE);
+
+    MySqlBatch(InnoDbDialect dialect, Session session) {
+        super(dialect, session);
+    }
+
+    private record TemporaryRow(long id, Digest digest, Owner owner) {}
+
+    @Override
+    Map<Digest, Status> insert(List<Claim> claims) throws SQLException {
+        List<TemporaryRow> rows = insertTemporary(claims);
+        Map<Digest, Status> statuses = setDigests(rows);
+        List<TemporaryRow> rejected = rows.stream()
+                .filter(row -> !(statuses.get(row.digest()) instanceof Status.Inserted))
+                .toList();
+        if (!rejected.isEmpty() && session.update(DELETE, find(rejected)) != rejected.size()) {
+            throw new SQLException("The rows of one insert did not get consecutive ids");
+        }
+        return statuses;
+    }
+
+    private List<TemporaryRow> insertTemporary(List<Claim> claims) throws SQLException {
+        session.insertAll(
+                MySqlClaim.INSERT, claims.stream().map(MySqlClaim::parameters).toList());
+        return session.first(LAST_ID, ids -> numbered(claims, ids.getLong(1), ids.getLong(2)), Parameters.NONE)
+                .orElseThrow();
+    }
+
+    private static List<TemporaryRow> numbered(List<Claim> claims, long first, long increment) {
+        List<TemporaryRow> rows = new ArrayList<>();
+        for (Claim claim : claims) {
+            rows.add(new TemporaryRow(
+                    first + rows.size() * increment,
+                    digest(claim),
+                    claim.reservation().owner()));
+        }
+        return rows;
+    }
+
+    private Map<Digest, Status> setDigests(List<TemporaryRow> rows) throws SQLException {
+        List<String> digests =
+                rows.stream().map(row -> row.digest().value().hex()).toList();
+        try {
+            session.update(SET_DIGESTS, find(rows).and("digests", digests));
+        } catch (SQLException failure) {
+            if (dialect.fault(failure) != Fault.LOCKED) {
+                throw failure;
+            }
+            long id = session.first(LAST_ID, row -> row.getLong(1), Parameters.NONE)
+                    .orElseThrow();
+            TemporaryRow locked =
+                    rows.stream().filter(row -> row.id() == id).findAny().orElseThrow(() -> failure);
+            return Map.of(locked.digest(), new Status.Locked());
+        }
+        Set<Digest> real = rows.stream().map(TemporaryRow::digest).collect(Collectors.toSet());
+        return session.find(DIGESTS, InnoDbBatch::inserted, find(rows)).stream()
+                .filter(row -> real.contains(row.getKey()))
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+
+    private static Parameters find(List<TemporaryRow> rows) {
+        return Parameters.of("ids", rows.stream().map(TemporaryRow::id).toList())
+                .and("owners", rows.stream().map(TemporaryRow::owner).toList());
+    }
+}
