@@ -66,7 +66,8 @@ public interface IdempotentOperation<T> {
     /**
      * Runs a batch whose items can fail independently. It first tries all items in one transaction, at the cost of {@link #runBatch}.
      * If that fails, it rolls back and runs each item in a transaction of its own. <b>The callback can therefore run twice for an
-     * item</b>; at most one run commits, and only the last fires an {@link IdempotencyEvent}.
+     * item</b>; at most one run commits, and only the last fires an {@link IdempotencyEvent}. A rollback does not restore Java objects,
+     * so create entities inside the callback.
      *
      * <p>An item fails if its key is unusable or reused, if the key function or the callback throws an exception, or if its
      * transaction cannot commit, for example after {@link IdempotencyContext#markNotDone()}. Later items still run, also those

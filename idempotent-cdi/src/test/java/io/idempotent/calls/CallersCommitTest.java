@@ -22,11 +22,15 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 
 import io.agroal.api.AgroalDataSource;
+import io.idempotent.CallResult;
+import io.idempotent.CallResult.Status;
 import io.idempotent.Idempotency;
 import io.idempotent.Idempotent;
 import io.idempotent.IdempotentOperation;
+import io.idempotent.IdempotentOperation.ItemAction;
 import io.idempotent.KeyedCall;
 import io.idempotent.Recovery;
+import io.idempotent.StoreUnavailableException;
 import io.idempotent.TransactionLostException;
 import io.idempotent.calls.CallsThatSkipTest.Timer;
 import io.idempotent.testing.Application;
@@ -143,6 +147,44 @@ class CallersCommitTest {
             book(operation);
             application.execute("ROLLBACK TO SAVEPOINT item");
         });
+    }
+
+    private static IdempotentOperation<Void> withOptionalKey(String name) {
+        return application.bean(Idempotency.class).operation(name).optionalKey().build();
+    }
+
+    /** As when a callback catches a deadlock. */
+    @Test
+    void itemsWithoutAKey_thatTheDatabaseRollsBack_doNotCountAsRun() throws Exception {
+        IdempotentOperation<Void> book = withOptionalKey("undone");
+        List<String> items = List.of("before", "victim", "after");
+        ItemAction<String> work = item -> {
+            ledger.add(order);
+            if (item.equals("victim")) {
+                application.execute("ROLLBACK");
+            }
+        };
+
+        assertThat(book.runEach(items, item -> book.key(), work))
+                .map(CallResult::status)
+                .containsExactly(Status.RAN, Status.FAILED, Status.RAN);
+        assertThatThrownBy(() -> book.runBatch(items, item -> book.key(), work))
+                .isInstanceOf(TransactionLostException.class);
+        assertThat(ledger.rows(order)).isEqualTo(2);
+    }
+
+    @Test
+    void databaseThatTakesNoWrites_isNoFaultOfItemsWithoutAKey() {
+        IdempotentOperation<Void> book = withOptionalKey("read-only");
+        List<String> tables = List.of("ledger", "idempotency_reservation");
+        tables.forEach(table ->
+                application.execute("ALTER TABLE %s ADD CONSTRAINT no_%<s CHECK (1 = 0) NOCHECK".formatted(table)));
+        try {
+            assertThatThrownBy(() -> book.runEach(List.of(order, order), item -> book.key(), ledger::add))
+                    .isInstanceOf(StoreUnavailableException.class);
+        } finally {
+            tables.forEach(table -> application.execute("ALTER TABLE %s DROP CONSTRAINT no_%<s".formatted(table)));
+        }
     }
 
     @Test

@@ -148,6 +148,7 @@ public final class BatchCall {
 
     private List<Integer> runOrRollBack(List<Item> items) throws Exception {
         try {
+            Optional<BatchMarker> marker = markIfKeysAreMissing(items);
             takeKeys(items);
             List<Integer> ran = new ArrayList<>();
             for (Item item : items) {
@@ -160,6 +161,7 @@ public final class BatchCall {
                 }
             }
             current.set(OptionalInt.empty());
+            marker.ifPresent(BatchMarker::remove);
             if (!ran.isEmpty()) {
                 phase.set(Phase.COMMITTING);
             }
@@ -169,6 +171,15 @@ public final class BatchCall {
             endWaiting(failure);
             throw failure;
         }
+    }
+
+    private Optional<BatchMarker> markIfKeysAreMissing(List<Item> items) {
+        return items.stream()
+                .map(Item::call)
+                .filter(call -> !call.hasKey())
+                .findFirst()
+                .filter(call -> transactions.get().filter(Transaction::isActive).isPresent())
+                .flatMap(BatchMarker::write);
     }
 
     private void takeKeys(List<Item> items) throws Exception {

@@ -34,6 +34,17 @@ public interface TransactionGuard {
      */
     Transition releaseProvisional(List<Hold> claims, Consumer<Hold> firstReleased);
 
+    /**
+     * Writes a marker in the calling thread's transaction, for work that has no record to show a rollback.
+     *
+     * @param marker with a digest that no record has
+     * @return applied or unavailable
+     */
+    Transition mark(Hold marker);
+
+    /** Deletes it again; not owner if the transaction has lost it. */
+    Transition unmark(Hold marker);
+
     /** A store in the application's database. */
     interface Source {
         TransactionGuard guard();

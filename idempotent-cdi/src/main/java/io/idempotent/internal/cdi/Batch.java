@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -111,13 +112,24 @@ final class Batch<E> {
         return List.copyOf(results.values());
     }
 
-    /** False if it has rolled back. Its events are then dropped, since each item is about to fire another. */
+    /**
+     * False if it has rolled back. Its events are then dropped, since each item is about to fire another. Also false, with no item run,
+     * in a runtime without transactions: there nothing could roll back.
+     */
     private boolean tryTogether(Boundary boundary) throws Exception {
         Queue<Runnable> events = new ConcurrentLinkedQueue<>();
         BatchCall batch = runtime.drivers().newBatch();
+        AtomicBoolean canRollBack = new AtomicBoolean();
+        Boundary onlyInTransaction = all -> boundary.around(() -> {
+            canRollBack.set(runtime.drivers().sync().isInTransaction());
+            return canRollBack.get() ? all.call() : null;
+        });
         try {
-            reportDone(items, batch.run(items, boundary, false, events::add));
-            return true;
+            Set<Integer> ran = batch.run(items, onlyInTransaction, false, events::add);
+            if (canRollBack.get()) {
+                reportDone(items, ran);
+            }
+            return canRollBack.get();
         } catch (Exception failure) {
             failures.requireRepeatable(batch, failure);
             events.clear();

@@ -35,6 +35,15 @@ public enum SqlStatement implements Sql {
               ({call_columns} state, result, attempt, reserved_at, lease_until, handled_at, expires_at)
             VALUES ({call_values} :state, :result, 1, {claim_times})"""),
 
+    /** A row that only its transaction sees. It is released, and expires, in case DDL commits it. */
+    INSERT_MARKER(Locks.SEVERAL, """
+            INSERT INTO {reservation}
+              (digest, owner, fingerprint, tenant_id, operation, key_text, recovery, state, attempt, reserved_at, lease_until, expires_at)
+            VALUES (:digest, :owner, :fingerprint, '-', 'batch marker', 'marker', 'A', 'R', 1, 0, 0, {now} + :retention)"""),
+
+    DELETE_MARKER(Locks.SEVERAL, """
+            DELETE FROM {reservation} WHERE digest = :digest AND owner = :owner"""),
+
     READ(Locks.NONE, """
             SELECT {row_columns}, l.lease_until - {now} AS renewed_left
             FROM {reservation} r

@@ -3,6 +3,7 @@
 package io.idempotent.internal.sql;
 
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -16,6 +17,9 @@ import io.idempotent.spi.Transition;
 
 /** Asks the driver or the rows whether the database has ended a transaction by itself. A check that fails proves nothing. */
 record SqlTransactionGuard(SqlDatabase database) implements TransactionGuard {
+    /** Longer than a batch, so that no purge waits for its marker. */
+    private static final Duration MARKER_RETENTION = Duration.ofDays(1);
+
     @Override
     public boolean mayRestart() {
         return !database.detectsAborts();
@@ -66,6 +70,27 @@ record SqlTransactionGuard(SqlDatabase database) implements TransactionGuard {
             return Transition.unavailable(RedactedSqlError.redact(failure));
         } finally {
             released.stream().findFirst().ifPresent(firstReleased);
+        }
+    }
+
+    @Override
+    public Transition mark(Hold marker) {
+        return changeRow(
+                SqlStatement.INSERT_MARKER,
+                Row.parameters(marker).and("fingerprint", marker.fingerprint()).and("retention", MARKER_RETENTION));
+    }
+
+    @Override
+    public Transition unmark(Hold marker) {
+        return changeRow(SqlStatement.DELETE_MARKER, Row.parameters(marker));
+    }
+
+    private Transition changeRow(SqlStatement statement, Parameters values) {
+        try {
+            return database.inCallers(
+                    session -> session.update(statement, values) == 1 ? Transition.APPLIED : Transition.NOT_OWNER);
+        } catch (SQLException | RuntimeException failure) {
+            return Transition.unavailable(database.reported(failure));
         }
     }
 
