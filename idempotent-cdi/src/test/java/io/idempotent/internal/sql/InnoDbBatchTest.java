@@ -2,7 +2,9 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.sql;
 
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -14,6 +16,8 @@ import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Acquisition.Acquired;
 import io.idempotent.spi.Acquisition.InProgress;
 import io.idempotent.spi.Acquisition.Succeeded;
+import io.idempotent.spi.Completion;
+import io.idempotent.spi.Reservation;
 import io.idempotent.spi.Transition;
 import io.idempotent.testing.JtaServer;
 import io.idempotent.testing.OnDatabases;
@@ -116,6 +120,28 @@ class InnoDbBatchTest extends OnDatabase {
             assertThat(server().number(ROWS + " WHERE state = 'P'")).isEqualTo(2);
             assertThat(server().number(ROWS)).isEqualTo(4);
         }
+    }
+
+    /** The margin of the shorter retention has passed by then. */
+    @ParameterizedTest
+    @ValueSource(longs = {1, 86_400})
+    void retention_countsFromTheCompletion(long seconds) throws Exception {
+        Duration retention = Duration.ofSeconds(seconds);
+        List<Reservation> calls = Stream.of(reservation(digest(1)), reservation(digest(2)))
+                .map(call -> new Reservation(
+                        call.digest(), call.fingerprint(), call.owner(), LEASE, retention, call.origin()))
+                .toList();
+
+        server().inTransaction(() -> {
+            List<Acquisition> replies = store.claimAll(calls, keep("gone"));
+            server().execute("DO SLEEP(0.03)");
+            replies.forEach(reply ->
+                    store.complete(hold(reply), new Completion(keep("done").outcome(), retention, Optional.empty())));
+        });
+
+        assertThat(server().number(ROWS + " WHERE handled_at > reserved_at AND expires_at - handled_at >= "
+                        + retention.toMillis()))
+                .isEqualTo(2);
     }
 
     @Test

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 import io.idempotent.internal.sql.Claim;
+import io.idempotent.internal.sql.ClaimedRow;
 import io.idempotent.internal.sql.Parameters;
 import io.idempotent.internal.sql.Row;
 import io.idempotent.internal.sql.Session;
@@ -50,6 +51,7 @@ abstract class InnoDbBatch {
 
     final InnoDbDialect dialect;
     final Session session;
+    private final long begin = System.nanoTime();
     private final Map<Digest, Status> known = new HashMap<>();
 
     InnoDbBatch(InnoDbDialect dialect, Session session) {
@@ -118,7 +120,7 @@ abstract class InnoDbBatch {
     private Acquisition reply(Claim claim) throws SQLException {
         Status status = known.get(digest(claim));
         if (status instanceof Status.Inserted row) {
-            session.putResource(claim.reservation().owner(), row.id());
+            ClaimedRow.note(session, claim, row.id(), begin);
             return new Acquisition.Acquired(claim.reservation().hold(), false);
         }
         StandardClaim single = dialect.newClaim(session, claim);

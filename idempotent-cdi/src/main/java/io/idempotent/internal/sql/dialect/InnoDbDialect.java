@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 
 import io.idempotent.internal.call.KeyHint;
 import io.idempotent.internal.sql.Claim;
+import io.idempotent.internal.sql.ClaimedRow;
 import io.idempotent.internal.sql.Dialect;
 import io.idempotent.internal.sql.Parameters;
 import io.idempotent.internal.sql.Row;
@@ -52,6 +53,10 @@ abstract class InnoDbDialect extends StandardDialect {
     /** As {@link SqlStatement#COMPLETE_CLAIM}, but by the row's id: a search by digest would lock a gap. */
     private static final Sql COMPLETE_CLAIM = Sql.of(Locks.SEVERAL, """
             UPDATE {reservation} SET {completed} WHERE id = :id AND owner = :owner""");
+
+    /** The usual completion. It changes no index, and is short, since driver and server parse it at every call. */
+    private static final Sql SET_RESULT = Sql.of(Locks.SEVERAL, """
+            UPDATE {reservation} SET result = :result, handled_at = {present} WHERE id = :id AND owner = :owner""");
 
     /**
      * Gives an expired lease to an attempt that has none. A search for a lease then locks that one, and not the gap
@@ -100,7 +105,7 @@ abstract class InnoDbDialect extends StandardDialect {
         return Stream.of(
                         super.ownStatements(),
                         EMPTY_WRITES,
-                        List.of(COMPLETE_CLAIM, ADD_EXPIRED_LEASE, InnoDbBatch.READ, lockRow))
+                        List.of(COMPLETE_CLAIM, SET_RESULT, ADD_EXPIRED_LEASE, InnoDbBatch.READ, lockRow))
                 .flatMap(List::stream)
                 .toList();
     }
@@ -206,8 +211,9 @@ abstract class InnoDbDialect extends StandardDialect {
 
         @Override
         boolean insertRow() throws SQLException {
-            OptionalLong row = session.insert(SqlStatement.CLAIM, claim.parameters());
-            row.ifPresent(id -> session.putResource(claim.reservation().owner(), id));
+            long sentAt = System.nanoTime();
+            OptionalLong row = session.insert(SqlStatement.CLAIM, ClaimedRow.parameters(claim));
+            row.ifPresent(id -> ClaimedRow.note(session, claim, id, sentAt));
             return row.isPresent();
         }
 
@@ -222,8 +228,12 @@ abstract class InnoDbDialect extends StandardDialect {
 
     @Override
     public boolean completeClaim(Session session, Hold hold, Parameters completion) throws SQLException {
-        Optional<Long> row = session.resource(hold.owner(), Long.class);
-        return row.isPresent() && session.update(COMPLETE_CLAIM, completion.and("id", row.get())) == 1;
+        Optional<ClaimedRow> row = session.resource(hold.owner(), ClaimedRow.class);
+        if (row.isEmpty()) {
+            return false;
+        }
+        Sql update = row.get().lacksOnlyResult(completion) ? SET_RESULT : COMPLETE_CLAIM;
+        return session.update(update, completion.and("id", row.get().id())) == 1;
     }
 
     /** By code first: MySQL's driver gives a lock timeout the SQLState of a deadlock. */

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 import io.idempotent.internal.sql.Claim;
+import io.idempotent.internal.sql.ClaimedRow;
 import io.idempotent.internal.sql.Parameters;
 import io.idempotent.internal.sql.Session;
 import io.idempotent.internal.sql.Sql;
@@ -25,7 +26,7 @@ final class MariaDbBatch extends InnoDbBatch {
 
     @Override
     Map<Digest, Status> insert(List<Claim> claims) throws SQLException {
-        List<Parameters> rows = claims.stream().map(Claim::parameters).toList();
+        List<Parameters> rows = claims.stream().map(ClaimedRow::parameters).toList();
         try {
             return session.insertAll(INSERT, InnoDbBatch::inserted, rows).stream()
                     .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));

@@ -6,6 +6,7 @@ import java.sql.SQLException;
 import java.util.concurrent.ThreadLocalRandom;
 
 import io.idempotent.internal.sql.Claim;
+import io.idempotent.internal.sql.ClaimedRow;
 import io.idempotent.internal.sql.Dialect;
 import io.idempotent.internal.sql.Dialect.Fault;
 import io.idempotent.internal.sql.Parameters;
@@ -50,6 +51,7 @@ final class MySqlClaim extends InnoDbDialect.InnoDbClaim {
 
     @Override
     boolean insertRow() throws SQLException {
+        long sentAt = System.nanoTime();
         long id = session.insert(INSERT, parameters(claim)).orElseThrow();
         Parameters row = Parameters.of("id", id).and("digest", digest);
         try {
@@ -63,7 +65,7 @@ final class MySqlClaim extends InnoDbDialect.InnoDbClaim {
             }
             throw failure;
         }
-        session.putResource(claim.reservation().owner(), id);
+        ClaimedRow.note(session, claim, id, sentAt);
         return true;
     }
 
@@ -71,7 +73,7 @@ final class MySqlClaim extends InnoDbDialect.InnoDbClaim {
     static Parameters parameters(Claim claim) {
         byte[] nonce = new byte[Long.BYTES];
         ThreadLocalRandom.current().nextBytes(nonce);
-        return claim.parameters()
+        return ClaimedRow.parameters(claim)
                 .and("prefix", precedingPrefix(claim.reservation().digest()))
                 .and("nonce", Bytes.of(nonce));
     }

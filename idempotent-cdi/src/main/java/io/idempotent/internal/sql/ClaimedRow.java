@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.internal.sql;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+import io.idempotent.internal.sql.Row.State;
+
+/** The row that a claim has inserted with {@link #parameters}, stored with its transaction. */
+public final class ClaimedRow {
+    private final long id;
+    private final Claim claim;
+    private final long sentAt;
+    private final AtomicBoolean isUnchanged = new AtomicBoolean(true);
+
+    private ClaimedRow(long id, Claim claim, long sentAt) {
+        this.id = id;
+        this.claim = claim;
+        this.sentAt = sentAt;
+    }
+
+    /** Those of the claim, with the {@link RetentionMargin}. */
+    public static Parameters parameters(Claim claim) {
+        return claim.parameters()
+                .and("retention", RetentionMargin.addedTo(claim.reservation().retention()));
+    }
+
+    /**
+     * Stores the row under its owner.
+     *
+     * @param sentAt {@link System#nanoTime} before the insert was sent
+     */
+    public static void note(Session session, Claim claim, long id, long sentAt) {
+        session.putResource(claim.reservation().owner(), new ClaimedRow(id, claim, sentAt));
+    }
+
+    public long id() {
+        return id;
+    }
+
+    /** Whether the row already has the state and the retention that a completion asks for. True only at the first call. */
+    public boolean lacksOnlyResult(Parameters completion) {
+        Duration retention = claim.reservation().retention();
+        return isUnchanged.getAndSet(false)
+                && claim.presumed().outcome().isPresent()
+                && completion.get("state") == State.SUCCEEDED
+                && completion.get("failure").equals(Optional.empty())
+                && completion.get("retention").equals(retention)
+                && System.nanoTime() - sentAt < RetentionMargin.of(retention).toNanos();
+    }
+}
