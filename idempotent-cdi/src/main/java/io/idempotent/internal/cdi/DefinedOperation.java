@@ -203,12 +203,19 @@ final class DefinedOperation<T> implements IdempotentOperation<T> {
     private @Nullable Object inContainer(TransactionBoundary boundary, Callable<@Nullable Object> work)
             throws Exception {
         return switch (boundary) {
-            case REQUIRED -> transactions().required(work);
-            case REQUIRES_NEW ->
-                transactions().<@Nullable Object>suspending(() -> transactions().requiresNew(work));
+            case REQUIRED -> transactions().required(enlisting(work));
+            case REQUIRES_NEW -> {
+                Callable<@Nullable Object> enlisted = enlisting(work);
+                yield transactions().<@Nullable Object>suspending(() -> transactions().requiresNew(enlisted));
+            }
             case NOT_SUPPORTED -> transactions().<@Nullable Object>suspending(work);
             case CALLERS -> work.call();
         };
+    }
+
+    /** A caller that has a transaction must keep its connections in that one. */
+    private Callable<@Nullable Object> enlisting(Callable<@Nullable Object> work) {
+        return runtime.drivers().sync().isInTransaction() ? work : () -> runtime.enlistment().around(work);
     }
 
     private ContainerTransactions transactions() {
