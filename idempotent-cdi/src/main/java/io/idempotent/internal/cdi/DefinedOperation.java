@@ -206,7 +206,8 @@ final class DefinedOperation<T> implements IdempotentOperation<T> {
             case REQUIRED -> transactions().required(enlisting(work));
             case REQUIRES_NEW -> {
                 Callable<@Nullable Object> enlisted = enlisting(work);
-                yield transactions().<@Nullable Object>suspending(() -> transactions().requiresNew(enlisted));
+                yield transactions()
+                        .<@Nullable Object>suspending(() -> transactions().requiresNew(enlisted));
             }
             case NOT_SUPPORTED -> transactions().<@Nullable Object>suspending(work);
             case CALLERS -> work.call();
@@ -215,7 +216,9 @@ final class DefinedOperation<T> implements IdempotentOperation<T> {
 
     /** A caller that has a transaction must keep its connections in that one. */
     private Callable<@Nullable Object> enlisting(Callable<@Nullable Object> work) {
-        return runtime.drivers().sync().isInTransaction() ? work : () -> runtime.enlistment().around(work);
+        return runtime.drivers().sync().isInTransaction()
+                ? work
+                : () -> runtime.enlistment().around(work);
     }
 
     private ContainerTransactions transactions() {
