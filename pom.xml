@@ -658,7 +658,7 @@
                       <arg>-Werror</arg>
                       <arg>-XDcompilePolicy=simple</arg>
                       <arg>--should-stop=ifError=FLOW</arg>
-                      <arg>-Xplugin:ErrorProne -XepDisableAllWarnings -Xep:NullAway:OFF -XepOpt:NullAway:OnlyNullMarked=true</arg>
+                      <arg>-Xplugin:ErrorProne -XepDisableAllWarnings -XepExcludedPaths:.*/jmh_generated/.* -Xep:NullAway:OFF -XepOpt:NullAway:OnlyNullMarked=true</arg>
                     </compilerArgs>
                   </configuration>
                 </execution>

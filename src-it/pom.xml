@@ -729,11 +729,7 @@
               <execution>
                 <id>default-testCompile</id>
                 <configuration>
-                  <!-- Without Error Prone: what JMH generates is not written as it wants. -->
-                  <compilerArgs combine.self="override">
-                    <arg>-Xlint:none</arg>
-                  </compilerArgs>
-                  <annotationProcessorPaths combine.self="override">
+                  <annotationProcessorPaths combine.children="append">
                     <path>
                       <groupId>org.openjdk.jmh</groupId>
                       <artifactId>jmh-generator-annprocess</artifactId>
