@@ -155,7 +155,7 @@ class CallersCommitTest {
 
     /** As when a callback catches a deadlock. */
     @Test
-    void itemsWithoutAKey_thatTheDatabaseRollsBack_doNotCountAsRun() throws Exception {
+    void items_thatTheDatabaseRollsBack_doNotCountAsRun() throws Exception {
         IdempotentOperation<Void> book = withOptionalKey("undone");
         List<String> items = List.of("before", "victim", "after");
         ItemAction<String> work = item -> {
@@ -171,6 +171,9 @@ class CallersCommitTest {
         assertThatThrownBy(() -> book.runBatch(items, item -> book.key(), work))
                 .isInstanceOf(TransactionLostException.class);
         assertThat(ledger.rows(order)).isEqualTo(2);
+
+        assertThat(book.runEach(items, book::key, work)).map(CallResult::status).containsExactly(Status.RAN, Status.FAILED, Status.RAN);
+        assertThat(ledger.rows(order)).isEqualTo(4);
     }
 
     @Test
