@@ -172,7 +172,9 @@ class CallersCommitTest {
                 .isInstanceOf(TransactionLostException.class);
         assertThat(ledger.rows(order)).isEqualTo(2);
 
-        assertThat(book.runEach(items, book::key, work)).map(CallResult::status).containsExactly(Status.RAN, Status.FAILED, Status.RAN);
+        assertThat(book.runEach(items, book::key, work))
+                .map(CallResult::status)
+                .containsExactly(Status.RAN, Status.FAILED, Status.RAN);
         assertThat(ledger.rows(order)).isEqualTo(4);
     }
 

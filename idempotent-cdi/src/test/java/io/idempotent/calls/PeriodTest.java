@@ -5,6 +5,7 @@ package io.idempotent.calls;
 import java.lang.annotation.Repeatable;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -120,6 +121,11 @@ class PeriodTest {
         @Timeout
         @Idempotent(key = "#{timer.nextTimeout}")
         public void calendar(Timer timer) {}
+
+        @Idempotent(key = "#{timer.info}", period = "PT1H")
+        public void region(Timer timer) {
+            RUNS.incrementAndGet();
+        }
     }
 
     @BeforeEach
@@ -253,6 +259,18 @@ class PeriodTest {
                 assertThat(sync.<String>runBatch(List.of("a", "b"), sync::key, item -> {}))
                         .containsExactly(due);
             }
+        }
+
+        @Test
+        void timersWithTheirInfoAsKey_haveAPeriodEach() {
+            for (String info : List.of("eu", "us", "eu")) {
+                application.bean(CalendarTimer.class).region((Timer) Proxy.newProxyInstance(
+                        Timer.class.getClassLoader(),
+                        new Class<?>[] {Timer.class},
+                        (timer, method, arguments) -> info));
+            }
+
+            assertThat(RUNS).hasValue(2);
         }
 
         @Test

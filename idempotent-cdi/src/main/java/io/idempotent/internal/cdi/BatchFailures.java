@@ -69,7 +69,9 @@ record BatchFailures(Operation operation) {
     void requireItemsFault(Exception failure) throws Exception {
         requireNoInterrupt(failure);
         for (Throwable cause : Problem.causes(failure).toList()) {
-            if (cause instanceof IdempotencyException rejection && OF_NO_ITEM.contains(rejection.refusal()) && !isLostClaim(rejection)) {
+            if (cause instanceof IdempotencyException rejection
+                    && OF_NO_ITEM.contains(rejection.refusal())
+                    && !isLostClaim(rejection)) {
                 throw rejection;
             }
         }
@@ -80,7 +82,9 @@ record BatchFailures(Operation operation) {
 
     /** A claim has no lease. Only a rollback inside the callback loses it, as after a deadlock that the callback has caught. */
     private boolean isLostClaim(IdempotencyException rejection) {
-        return rejection.refusal() == Refusal.LEASE_LOST && operation.isTransactional() && rejection.operation().equals(operation.name());
+        return rejection.refusal() == Refusal.LEASE_LOST
+                && operation.isTransactional()
+                && rejection.operation().equals(operation.name());
     }
 
     private static void requireNoInterrupt(Exception failure) throws Exception {

@@ -6,17 +6,32 @@ import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 
+import io.idempotent.IdempotencyKey;
 import io.idempotent.internal.call.Definition;
 import io.idempotent.internal.key.KeyTemplate;
 import io.idempotent.internal.key.SchedulerArguments;
 
-/** Finds keys that read a time on which the nodes do not agree. They agree only on the scheduled times of a cron or calendar trigger. */
+/**
+ * Checks what the key of a job takes from its scheduler. Nodes agree only on the scheduled times of a cron or calendar trigger, and a
+ * method that serves several jobs needs a key for each.
+ */
 final class FireTimeCheck {
+
+    /** What tells one job from another, for an EJB, Quarkus and Quartz. */
+    private static final Set<String> JOB_GETTERS =
+            Set.of("getInfo", "getSchedule", "getTrigger", "getJobDetail", "getMergedJobDataMap");
 
     private FireTimeCheck() {}
 
     static void check(BeanMethod method, Definition definition, KeyTemplate keys, DefinitionCheck check) {
+        check.warnIf(
+                definition.hasPeriod() && definition.key().isEmpty() && mayServeSeveralJobs(method.method()),
+                "445",
+                "the method may serve several timers, but has no key, so only one of them runs in each period. Add a key that"
+                        + " names the job, such as key = \"#{timer.info}\", or a constant one if there is only one job");
         List<String> times = SchedulerArguments.timesIn(keys, method.method());
         if (times.isEmpty()) {
             return;
@@ -67,15 +82,34 @@ final class FireTimeCheck {
                 && !BeanMethod.annotations(method).contains("jakarta.ejb.Timeout")) {
             return false;
         }
-        Class<?> bean = method.getDeclaringClass();
-        List<String> factories = ClassFile.of(bean.getName(), bean.getClassLoader()).stream()
-                .flatMap(file -> file.code().stream())
-                .flatMap(code -> code.calls().stream())
+        List<String> factories = callsInClassOf(method)
                 .filter(called -> called.owner().equals("jakarta.ejb.TimerService"))
                 .map(ClassFile.Signature::name)
                 .filter(name -> name.startsWith("create"))
                 .distinct()
                 .toList();
         return !factories.equals(List.of("createCalendarTimer"));
+    }
+
+    /** Whether its class asks the scheduler's argument for the job, or passes that argument on. */
+    private static boolean mayServeSeveralJobs(Method method) {
+        return Arrays.stream(method.getParameters())
+                        .noneMatch(parameter -> parameter.isAnnotationPresent(IdempotencyKey.class))
+                && Arrays.stream(method.getParameterTypes())
+                        .anyMatch(type -> callsInClassOf(method).anyMatch(called -> readsJob(called, type)));
+    }
+
+    private static boolean readsJob(ClassFile.Signature called, Class<?> argument) {
+        int place = called.descriptor().indexOf(argument.descriptorString());
+        return called.owner().equals(argument.getName())
+                ? JOB_GETTERS.contains(called.name())
+                : place >= 0 && place < called.descriptor().indexOf(')');
+    }
+
+    private static Stream<ClassFile.Signature> callsInClassOf(Method method) {
+        Class<?> bean = method.getDeclaringClass();
+        return ClassFile.of(bean.getName(), bean.getClassLoader()).stream()
+                .flatMap(file -> file.code().stream())
+                .flatMap(code -> code.calls().stream());
     }
 }
