@@ -32,6 +32,7 @@ import io.idempotent.internal.monitoring.ActivityLog;
 import io.idempotent.internal.monitoring.NodeMonitoring;
 import io.idempotent.internal.monitoring.StoreStatus;
 import io.idempotent.internal.monitoring.Telemetry;
+import io.idempotent.internal.platform.PayaraEnlistment;
 import io.idempotent.internal.platform.Quarkus;
 import io.idempotent.internal.reconcile.ReconciliationJob;
 import io.idempotent.internal.settings.Findings;
@@ -159,6 +160,7 @@ record Bootstrap(
                 : Background.of(server);
         resources.add(0, background);
         StartupReport report = new StartupReport(application, settings, stores, operations);
+        PayaraEnlistment.warning().ifPresent(findings::warn);
         report.logWhenReady(findings);
         NodeMonitoring monitoring = new NodeMonitoring(
                 settings.isInMemory() ? "memory" : "database",

@@ -23,6 +23,7 @@ import io.idempotent.internal.call.CallDriver.Invocation;
 import io.idempotent.internal.call.Operation;
 import io.idempotent.internal.call.SyncCall;
 import io.idempotent.internal.key.KeyTemplate;
+import io.idempotent.internal.platform.PayaraEnlistment;
 import io.idempotent.internal.tx.ContainerTransactions;
 import org.jspecify.annotations.Nullable;
 
@@ -81,10 +82,10 @@ final class DefinedOperation<T> implements IdempotentOperation<T> {
         public CallResult<@Nullable T> callWithStatus(Callable<? extends @Nullable T> work) throws Exception {
             AtomicBoolean ran = new AtomicBoolean();
             AtomicReference<@Nullable Exception> skipped = new AtomicReference<>();
-            T value = (T) runOnce(identified(), skipped::set, () -> {
+            T value = (T) PayaraEnlistment.<@Nullable Object>around(() -> runOnce(identified(), skipped::set, () -> {
                 ran.set(true);
                 return work.call();
-            });
+            }));
             Optional<Exception> inProgress = Optional.ofNullable(skipped.get());
             Status duplicate = inProgress.isPresent() ? Status.IN_PROGRESS : Status.REPLAYED;
             return new CallResult<@Nullable T>(ran.get() ? Status.RAN : duplicate, value, inProgress);
@@ -203,22 +204,12 @@ final class DefinedOperation<T> implements IdempotentOperation<T> {
     private @Nullable Object inContainer(TransactionBoundary boundary, Callable<@Nullable Object> work)
             throws Exception {
         return switch (boundary) {
-            case REQUIRED -> transactions().required(enlisting(work));
-            case REQUIRES_NEW -> {
-                Callable<@Nullable Object> enlisted = enlisting(work);
-                yield transactions()
-                        .<@Nullable Object>suspending(() -> transactions().requiresNew(enlisted));
-            }
+            case REQUIRED -> transactions().required(work);
+            case REQUIRES_NEW ->
+                transactions().<@Nullable Object>suspending(() -> transactions().requiresNew(work));
             case NOT_SUPPORTED -> transactions().<@Nullable Object>suspending(work);
             case CALLERS -> work.call();
         };
-    }
-
-    /** A caller that has a transaction must keep its connections in that one. */
-    private Callable<@Nullable Object> enlisting(Callable<@Nullable Object> work) {
-        return runtime.drivers().sync().isInTransaction()
-                ? work
-                : () -> runtime.enlistment().around(work);
     }
 
     private ContainerTransactions transactions() {

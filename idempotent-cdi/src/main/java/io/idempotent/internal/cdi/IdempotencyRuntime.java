@@ -33,7 +33,6 @@ import io.idempotent.internal.deployment.Components;
 import io.idempotent.internal.deployment.Modules;
 import io.idempotent.internal.memory.MemoryStore;
 import io.idempotent.internal.platform.GlassFish;
-import io.idempotent.internal.platform.PayaraEnlistment;
 import io.idempotent.internal.platform.Quarkus;
 import io.idempotent.internal.settings.ServerLookup;
 import io.idempotent.internal.tx.ContainerTransactions;
@@ -47,7 +46,6 @@ public class IdempotencyRuntime {
     private final Optional<BeanContainer> container;
     private volatile @Nullable Bootstrap started;
     private volatile @Nullable ContainerTransactions transactions;
-    private volatile @Nullable PayaraEnlistment enlistment;
     private volatile Optional<Components> components = Optional.empty();
     private volatile boolean isUnused;
     private volatile boolean awaitsServlets;
@@ -133,15 +131,6 @@ public class IdempotencyRuntime {
     /** See {@link InterceptedObservers}. Public, since Weld's client proxy does what is needed for public methods only. */
     public void deliver(Runnable notification) {
         notification.run();
-    }
-
-    PayaraEnlistment enlistment() {
-        PayaraEnlistment known = enlistment;
-        if (known == null) {
-            known = PayaraEnlistment.of(new CdiLookup(beans.orElseThrow(), container.orElseThrow()));
-            enlistment = known;
-        }
-        return known;
     }
 
     /** Only for operations that want a transaction of ours. */

@@ -16,6 +16,7 @@ import io.idempotent.internal.call.CallDriver.Caller;
 import io.idempotent.internal.call.LateResponse;
 import io.idempotent.internal.call.Operation;
 import io.idempotent.internal.platform.Mutiny;
+import io.idempotent.internal.platform.PayaraEnlistment;
 import io.idempotent.internal.platform.Unis;
 import io.idempotent.internal.settings.Problem;
 import org.jspecify.annotations.Nullable;
@@ -101,7 +102,8 @@ final class InvocationState {
             return invocation.proceed();
         }
         try {
-            return toClaim.isPresent() ? claimed(toClaim.get(), invocation) : commitPoint(invocation);
+            return PayaraEnlistment.<@Nullable Object>around(
+                    () -> toClaim.isPresent() ? claimed(toClaim.get(), invocation) : commitPoint(invocation));
         } finally {
             isInside.set(false);
         }

@@ -8,6 +8,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import jakarta.transaction.Transactional.TxType;
 
+import io.idempotent.internal.platform.PayaraEnlistment;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,7 +30,7 @@ public class ContainerTransactions {
      */
     @Transactional(value = TxType.REQUIRES_NEW, rollbackOn = Exception.class)
     public <T> T call(Callable<T> work) throws Exception {
-        return work.call();
+        return PayaraEnlistment.around(work);
     }
 
     /**
@@ -55,7 +56,7 @@ public class ContainerTransactions {
      */
     @Transactional(TxType.REQUIRED)
     public @Nullable Object required(Callable<@Nullable Object> task) throws Exception {
-        return task.call();
+        return PayaraEnlistment.<@Nullable Object>around(task);
     }
 
     /**
@@ -67,6 +68,6 @@ public class ContainerTransactions {
      */
     @Transactional(TxType.REQUIRES_NEW)
     public @Nullable Object requiresNew(Callable<@Nullable Object> task) throws Exception {
-        return task.call();
+        return PayaraEnlistment.<@Nullable Object>around(task);
     }
 }

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -193,6 +194,33 @@ class EnterpriseIT {
 
         assertThat(get("state/" + key)).isEmpty();
         assertThat(post("purchases/" + key)).endsWith("stored");
+    }
+
+    /** A way in capitals is a boundary of the programmatic API. */
+    @ParameterizedTest
+    @CsvSource({
+        "not-supported, required, 6",
+        "not-supported, reserved, 6",
+        "not-supported, new, 6",
+        "not-supported, joined, 6",
+        "not-supported, REQUIRED, 6",
+        "not-supported, REQUIRES_NEW, 6",
+        "rolling-back, new, 0",
+        "rolling-back, REQUIRES_NEW, 0"
+    })
+    void transactionBelowEjb_rollsBack_andItsRetryBooksOnce(String caller, String way, String callersBookings) {
+        String key = UUID.randomUUID().toString();
+        String path = "below-ejb/" + caller + "/" + way + "/" + key;
+
+        assertThat(post(path + "?fails=true")).isEqualTo("declined");
+        assertThat(get("count/" + key)).as("after the rollback").isEqualTo("0");
+        settled(key);
+        assertThat(post(path)).isEqualTo("booked");
+        assertThat(post(path)).isEqualTo("booked");
+
+        assertThat(get("count/" + key)).isEqualTo("1");
+        assertThat(get("count/jpa-" + key)).isEqualTo("1");
+        assertThat(get("count/caller-" + key)).isEqualTo(callersBookings);
     }
 
     @Test
