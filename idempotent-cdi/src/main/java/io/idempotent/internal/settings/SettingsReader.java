@@ -61,8 +61,13 @@ public final class SettingsReader {
     private final Function<String, Optional<String>> source;
     private final List<Problem> problems = new ArrayList<>();
 
+    /** Whether {@code idempotent.defaults} selects the safer defaults of 1.1. Only this class knows the level. */
+    private final boolean hasSaferDefaults;
+
     private SettingsReader(Function<String, Optional<String>> source) {
         this.source = source;
+        this.hasSaferDefaults =
+                choice("idempotent.defaults", List.of("1.0", "1.1")).equals("1.1");
     }
 
     /** Reads from MicroProfile Config. An empty value counts as none: some servers reject it when it is injected. */
@@ -116,7 +121,7 @@ public final class SettingsReader {
                 duration("idempotent.lease", "PT30S", SHORTEST_LEASE, LONGEST_LEASE),
                 maxResult,
                 flag("idempotent.rollback-on-infrastructure-failure", true),
-                flag("idempotent.rollback-on-error-status"),
+                flag("idempotent.rollback-on-error-status", hasSaferDefaults),
                 redis(),
                 duration("idempotent.sql.retention", "P7D", SHORTEST_LEASE, LONGEST),
                 number("idempotent.sql.max-nested", 8, 1, 10_000),

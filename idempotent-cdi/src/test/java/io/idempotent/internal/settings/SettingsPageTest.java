@@ -135,6 +135,22 @@ class SettingsPageTest {
     }
 
     @Test
+    void saferDefaults_changeExactlyTheDocumentedSettings() {
+        Map<String, String> safer = new HashMap<>();
+        Map<String, String> undone = new HashMap<>(Map.of("idempotent.defaults", "1.1"));
+        SETTINGS.forEach((name, row) -> {
+            String[] values = row.byDefault().split(", or | with defaults 1\\.1", -1);
+            if (values.length == 3) {
+                undone.put(name, values[0]);
+                safer.put(name, values[1]);
+            }
+        });
+
+        assertThat(read(Map.of("idempotent.defaults", "1.1"))).isEqualTo(read(safer));
+        assertThat(read(undone)).isEqualTo(read(Map.of()));
+    }
+
+    @Test
     void documentedDefaults_areDefaultsOfThatSetting_notOfNone() {
         for (Map.Entry<String, Row> setting : SETTINGS.entrySet()) {
             assertThat(read(Map.of(setting.getKey(), another(setting.getValue()))))
@@ -151,7 +167,8 @@ class SettingsPageTest {
         if (row.byDefault().startsWith("P")) {
             return row.allowed().startsWith("the lease") ? "PT31S" : "PT1.5S";
         }
-        return switch (row.byDefault()) {
+        return switch (row.byDefault().replaceAll(",.*", "")) {
+            case "1.0" -> "1.1";
             case "auto" -> "memory";
             case "create" -> "none";
             case "false" -> "true";
