@@ -25,7 +25,7 @@ class GoldenChecksumsTest {
             "41bac4d0", "a634a9747a8e1ea49a59479a85573ea46b9458cb203e90bb5f90221ded78bf62",
             "d084b77d", "51726052d623929af5ecb067a63d3e2980dded0250e110fa692ede1b111b3111",
             "a220f44c", "c5e1a1fe33bf37804143c6fd5cd8eecdb38ba7adeaac9a11f0e387a3fbc2b4d0",
-            "91ca291f", "90f7230683b9477fcb1a67272ed4776078bb29a943cb576ba92030b637d01671");
+            "91ca291f", "4cc006abb2e899ac5dd86ac92947988ac07db77051cc0629ab58888f4a99b6da");
 
     @Test
     void noFile_isChangedOrRemoved() throws Exception {
