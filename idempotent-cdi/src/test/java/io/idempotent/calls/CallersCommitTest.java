@@ -133,6 +133,35 @@ class CallersCommitTest {
     }
 
     @Test
+    void poolThatGivesNoConnectionDuringTheCommit_letsItPass() throws Exception {
+        caller.fire(() -> {
+            book("book");
+            CONNECTIONS.set(() -> {
+                throw new SQLException("The transaction is completing", "25000");
+            });
+        });
+        CONNECTIONS.set(pool::getConnection);
+
+        assertThat(ledger.rows(order)).isOne();
+    }
+
+    @Test
+    void checkThatFails_failsTheCommit() throws Exception {
+        assertThatThrownBy(() -> caller.fire(() -> {
+                    book("book");
+                    CONNECTIONS.set(() -> {
+                        Connection broken = pool.getConnection();
+                        broken.close();
+                        return broken;
+                    });
+                }))
+                .hasStackTraceContaining("reported an error before the commit");
+        CONNECTIONS.set(pool::getConnection);
+
+        assertThat(ledger.rows(order)).isZero();
+    }
+
+    @Test
     void callThatASavepointUndoes_failsTheCommit_unlessThatCheckIsSuppressed() throws Exception {
         assertThatThrownBy(() -> bookAndUndo("book")).hasStackTraceContaining("rolled the call back");
         bookAndUndo("unchecked");

@@ -22,6 +22,8 @@ final class GuardedTransaction {
     private static final String LOST =
             "the database rolled the call back after it had returned, as it does after a deadlock, so the rest of the caller's"
                     + " transaction is rolled back, too. If you catch such an SQLException, call setRollbackOnly()";
+    private static final String CHECK_FAILED =
+            "the database reported an error before the commit, so the transaction is rolled back. Retry it.";
 
     private final Transaction transaction;
     private final TransactionGuard guard;
@@ -94,14 +96,22 @@ final class GuardedTransaction {
     void completed(Attempt attempt) {
         if (lastCompleted.getAndSet(attempt.hold()) == null
                 && !attempt.warnings().isSuppressed("346")) {
-            transaction.beforeCommit(() -> {
-                if (Stream.of(attempt.hold(), Objects.requireNonNull(lastCompleted.get()))
-                        .distinct()
-                        .anyMatch(guard::hasLost)) {
-                    attempt.warnings().each("346", LOST);
-                    throw new TransactionLostException(attempt.operationName(), LOST + ".", null);
-                }
-            });
+            transaction.beforeCommit(() -> requireIntact(attempt));
+        }
+    }
+
+    private void requireIntact(Attempt first) {
+        boolean isLost;
+        try {
+            isLost = Stream.of(first.hold(), Objects.requireNonNull(lastCompleted.get()))
+                    .distinct()
+                    .anyMatch(hold -> guard.hasLost(hold).orElse(false));
+        } catch (IllegalStateException failure) {
+            throw new TransactionLostException(first.operationName(), CHECK_FAILED, failure);
+        }
+        if (isLost) {
+            first.warnings().each("346", LOST);
+            throw new TransactionLostException(first.operationName(), LOST + ".", null);
         }
     }
 }

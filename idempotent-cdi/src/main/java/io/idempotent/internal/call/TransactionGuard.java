@@ -22,8 +22,13 @@ public interface TransactionGuard {
     /** If it does not: fails the commit of the calling thread's transaction, should an error abort that. */
     void preventSilentRollback();
 
-    /** Whether the calling thread's transaction is known to have lost the completion that it wrote. */
-    boolean hasLost(Hold hold);
+    /**
+     * Returns whether the calling thread's transaction has lost the completion that it wrote.
+     *
+     * @return empty if the pool gives no connection of the transaction, as some do during a commit
+     * @throws IllegalStateException if the check fails; the transaction must not commit then
+     */
+    Optional<Boolean> hasLost(Hold hold);
 
     /**
      * Releases each {@link ProvisionalClaim} that has outlived its transaction.

@@ -7,15 +7,17 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 import io.idempotent.internal.call.MisconfiguredStoreException;
 import io.idempotent.internal.call.ProvisionalClaim;
 import io.idempotent.internal.call.TransactionGuard;
+import io.idempotent.internal.sql.Session.SqlFunction;
 import io.idempotent.spi.Hold;
 import io.idempotent.spi.Transition;
 
-/** Asks the driver or the rows whether the database has ended a transaction by itself. A check that fails proves nothing. */
+/** Asks the driver or the rows whether the database has ended a transaction by itself. */
 record SqlTransactionGuard(SqlDatabase database) implements TransactionGuard {
     /** Longer than a batch, so that no purge waits for its marker. */
     private static final Duration MARKER_RETENTION = Duration.ofDays(1);
@@ -27,27 +29,48 @@ record SqlTransactionGuard(SqlDatabase database) implements TransactionGuard {
 
     @Override
     public void preventSilentRollback() {
-        Optional<AbortWatch> watch;
-        try {
-            watch = database.inCallers(Session::watchForAbort);
-        } catch (MisconfiguredStoreException secondDatasource) {
-            throw secondDatasource;
-        } catch (SQLException | RuntimeException failure) {
-            log(failure);
-            return;
-        }
-        watch.ifPresent(AbortWatch::preventSilentRollback);
+        ask(database::inCallers, Session::watchForAbort)
+                .flatMap(watch -> watch)
+                .ifPresent(AbortWatch::preventSilentRollback);
     }
 
     @Override
-    public boolean hasLost(Hold hold) {
+    public Optional<Boolean> hasLost(Hold hold) {
+        return askAtCommit(session ->
+                completed(session, hold).filter(row -> !isProvisional(row)).isEmpty());
+    }
+
+    private <T> Optional<T> askAtCommit(SqlFunction<Session, T> question) {
         try {
-            return database.checkAtCommit(session ->
-                    completed(session, hold).filter(row -> !isProvisional(row)).isEmpty());
-        } catch (SQLException | RuntimeException failure) {
-            log(failure);
-            return false;
+            return ask(database::checkAtCommit, question);
+        } catch (MisconfiguredStoreException notEnlisted) {
+            return Optional.empty();
         }
+    }
+
+    /**
+     * Returns empty if the pool gives no connection of the transaction. Nothing is sent then, so the commit still gets
+     * any error that the database has for it. Every other failure is thrown: Galera reports an abort only once.
+     */
+    private <T> Optional<T> ask(
+            SqlFunction<SqlFunction<Session, Boolean>, Boolean> inTransaction, SqlFunction<Session, T> question) {
+        AtomicBoolean isAsked = new AtomicBoolean();
+        List<T> answers = new ArrayList<>();
+        try {
+            inTransaction.apply(session -> {
+                isAsked.set(true);
+                return answers.add(question.apply(session));
+            });
+        } catch (MisconfiguredStoreException secondDatasource) {
+            throw secondDatasource;
+        } catch (SQLException | RuntimeException failure) {
+            if (isAsked.get() || failure instanceof SQLException) {
+                throw new IllegalStateException(
+                        "The database failed a check of the transaction", database.reported(failure));
+            }
+            log(failure);
+        }
+        return answers.stream().findFirst();
     }
 
     @Override
