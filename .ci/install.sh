@@ -26,6 +26,11 @@ need_node() {
   command -v node >/dev/null || from_debian nodejs
 }
 
+# These packages start no service.
+need_galera() {
+  [[ -x /usr/sbin/mariadbd && -f /usr/lib/galera/libgalera_smm.so ]] || from_debian galera-4 mariadb-server-core
+}
+
 # For Helidon and the servers of Jakarta EE 11. The tests find it through the variable.
 need_new_jdk() {
   local home installed=$tools/openjdk/lib/jvm
