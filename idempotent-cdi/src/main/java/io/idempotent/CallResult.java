@@ -24,7 +24,7 @@ public record CallResult<V extends @Nullable Object>(Status status, V value, Opt
         REPLAYED,
         /** It was skipped, because its key is in progress elsewhere. That call can still fail, so do not acknowledge a message. */
         IN_PROGRESS,
-        /** The item failed, and left no writes and no record. A single call throws instead. */
+        /** The item failed, and its transaction has rolled back. A single call throws instead. */
         FAILED
     }
 }

@@ -71,7 +71,8 @@ public interface IdempotentOperation<T> {
      *
      * <p>An item fails if its key is unusable or reused, if the key function or the callback throws an exception, or if its
      * transaction cannot commit, for example after {@link IdempotencyContext#markNotDone()}. Later items still run, also those
-     * with the same key.
+     * with the same key. But a key does not run again if a timeout rolled the transaction back during its callback:
+     * some pools commit what is written then.
      *
      * <p>A failure that is no item's fault ends the batch with an exception, as does an {@link Error} or an interrupt. Some items may
      * have committed by then. Retry the whole batch: they are duplicates, unless they have no key.

@@ -94,6 +94,9 @@ class ArchitectureTest {
      * the lock or the single thread that guards the field.
      */
     private static final Map<String, String> MUTABLE_BY_DESIGN = Map.ofEntries(
+            Map.entry(CDI + ".Batch.hasMetHeldKey", "only the batch's thread uses it"),
+            Map.entry(CDI + ".BatchDeadline.limit", "only the batch's thread uses it"),
+            Map.entry(CDI + ".BatchDeadline.slowest", "only the batch's thread uses it"),
             Map.entry("io.idempotent.internal.key.DigestEncoder.content", "one thread writes one text"),
             Map.entry("io.idempotent.internal.key.DigestEncoder.length", "one thread writes one text"),
             Map.entry("io.idempotent.internal.result.Comparison.metNull", "one thread compares one result"),

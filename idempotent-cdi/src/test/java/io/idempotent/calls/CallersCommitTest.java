@@ -162,7 +162,7 @@ class CallersCommitTest {
     }
 
     @Test
-    void callThatASavepointUndoes_failsTheCommit_unlessThatCheckIsSuppressed() throws Exception {
+    void callThatTheDatabaseUndoes_failsTheCommit_unlessThatCheckIsSuppressed() throws Exception {
         assertThatThrownBy(() -> bookAndUndo("book")).hasStackTraceContaining("rolled the call back");
         bookAndUndo("unchecked");
 
@@ -171,10 +171,9 @@ class CallersCommitTest {
 
     private void bookAndUndo(String operation) throws Exception {
         caller.fire(() -> {
-            ledger.add(order);
-            application.execute("SAVEPOINT item");
             book(operation);
-            application.execute("ROLLBACK TO SAVEPOINT item");
+            application.execute("ROLLBACK");
+            ledger.add(order);
         });
     }
 

@@ -15,7 +15,10 @@ import jakarta.inject.Inject;
 import jakarta.transaction.Synchronization;
 
 import io.agroal.api.AgroalDataSource;
+import io.idempotent.CallResult;
+import io.idempotent.Idempotency;
 import io.idempotent.KeyedCall;
+import io.idempotent.calls.CallsThatSkipTest.Timer;
 import io.idempotent.calls.JoinedCallsTest.Facade;
 import io.idempotent.testing.Application;
 import io.idempotent.testing.JtaServer;
@@ -138,22 +141,73 @@ class SilentRollbackTest {
     }
 
     @Test
-    void stageThatWritesToAnotherDatasource_turnsItsGuardOff() throws Exception {
-        CallersCommitTest.Stages stages = application.bean(CallersCommitTest.Stages.class);
-        assertThat(catchThrowable(() -> stages.start("caught", audit::failInSilence)
-                        .toCompletableFuture()
-                        .join()))
-                .hasStackTraceContaining("its SQLException was caught");
+    void stageThatWritesToAnotherDatasource_commits_andStaysChecked() throws Exception {
         try (AgroalDataSource elsewhere = JtaServer.pool(TestDatabase.H2.newUrl(), 2);
                 LogBook log = LogBook.open()) {
-            KeyedCall.Action write = () -> elsewhere.getConnection().close();
-            assertThat(catchThrowable(() ->
-                            stages.start(order, write).toCompletableFuture().join()))
-                    .hasStackTraceContaining("enlist");
+            assertThat(stage(application, () -> elsewhere.getConnection().close()))
+                    .isEqualTo("done");
+            assertThat(log.warnings()).isEmpty();
 
-            assertThat(stages.start(order, write)).isCompletedWithValue("done");
+            assertThat(catchThrowable(() -> stage(application, audit::failInSilence)))
+                    .hasStackTraceContaining("its SQLException was caught");
+            assertThat(stage(application, () -> elsewhere.getConnection().close()))
+                    .isEqualTo("done");
+        }
+    }
+
+    @Test
+    void serverThatHidesItsSessions_leavesTheCheckOfStagesToTheDriver() throws Exception {
+        String url = TestDatabase.POSTGRESQL.newUrl() + "&options=-c%20track_activities=off";
+        try (LogBook log = LogBook.open();
+                Application hidden = startOn(url);
+                AgroalDataSource elsewhere = JtaServer.pool(TestDatabase.H2.newUrl(), 2)) {
+            for (int i = 0; i < 2; i++) {
+                assertThat(catchThrowable(() -> stage(hidden, hidden.bean(Audit.class)::failInSilence)))
+                        .hasStackTraceContaining("its SQLException was caught");
+                assertThat(stage(hidden, () -> {})).isEqualTo("done");
+            }
+
+            KeyedCall.Action write = () -> elsewhere.getConnection().close();
+            assertThat(catchThrowable(() -> stage(hidden, write))).hasStackTraceContaining("enlist");
+            assertThat(stage(hidden, write)).isEqualTo("done");
             assertThat(log.warnings()).anyMatch(warning -> warning.startsWith("IDEMPOTENT-349"));
         }
+    }
+
+    @Test
+    void wrappingDriver_hidesNoAbort() throws Exception {
+        String url = TestDatabase.POSTGRESQL.newUrl().replace("jdbc:", "jdbc:aws-wrapper:")
+                + "&wrapperPlugins=&wrapperDialect=pg";
+        try (LogBook log = LogBook.open();
+                Application wrapped = startOn(url)) {
+            assertThat(log.warnings()).noneMatch(warning -> warning.startsWith("IDEMPOTENT-388"));
+            KeyedCall<Void> call =
+                    wrapped.bean(Idempotency.class).operation("wrapped").build().key(order);
+
+            assertThat(catchThrowable(() -> wrapped.bean(Timer.class).fire(() -> {
+                        call.run(() -> {});
+                        wrapped.bean(Audit.class).failInSilence();
+                    })))
+                    .hasStackTraceContaining("its SQLException was caught");
+            assertThat(call.runWithStatus(() -> {})).isEqualTo(CallResult.Status.RAN);
+        }
+    }
+
+    private static Application startOn(String url) {
+        return Application.startNode(
+                TestDatabase.POSTGRESQL,
+                JtaServer.pool(url, 10),
+                redis,
+                Audit.class,
+                Timer.class,
+                CallersCommitTest.Stages.class);
+    }
+
+    private static String stage(Application node, KeyedCall.Action work) throws Exception {
+        return node.bean(CallersCommitTest.Stages.class)
+                .start(UUID.randomUUID().toString(), work)
+                .toCompletableFuture()
+                .join();
     }
 
     private void assertFailsWithReason(Steps.Step inTheMethod) throws Exception {

@@ -21,6 +21,7 @@ import java.util.function.Supplier;
 import io.idempotent.AlreadySucceededException;
 import io.idempotent.IdempotencyException;
 import io.idempotent.KeyedCall;
+import io.idempotent.OperationInProgressException;
 import io.idempotent.Refusal;
 import io.idempotent.StoreUnavailableException;
 import io.idempotent.TransactionLostException;
@@ -50,6 +51,7 @@ public final class BatchCall {
     private final List<Attempt> attempts = new ArrayList<>();
     private final AtomicReference<Phase> phase = new AtomicReference<>(Phase.CLAIMING);
     private final AtomicReference<OptionalInt> current = new AtomicReference<>(OptionalInt.empty());
+    private final AtomicReference<@Nullable Call> timedOut = new AtomicReference<>();
 
     BatchCall(
             Supplier<Optional<Transaction>> transactions,
@@ -118,6 +120,25 @@ public final class BatchCall {
     /** After a failure: the index of the item that caused it, if one did. */
     public OptionalInt failedItem() {
         return Objects.requireNonNull(current.get());
+    }
+
+    /** After a failure: returns the call whose callback was running when the transaction manager rolled back. */
+    public Optional<Call> timedOutCall() {
+        return Optional.ofNullable(timedOut.get());
+    }
+
+    /** Returns the rejection of a call whose claim would only wait for another transaction. */
+    public Optional<IdempotencyException> rejectionIfHeld(Call call) {
+        return LayeredStore.innermost(call.operation().store()) instanceof BatchStore store
+                        && store.claimWouldWait(call.digest())
+                ? Optional.of(new OperationInProgressException(
+                        call.operation().name(), call.definition().retryAfter()))
+                : Optional.empty();
+    }
+
+    /** Fires the event of a call that does not run. */
+    public void reject(Call call, IdempotencyException rejection) {
+        events.rejected(call, rejection, begin);
     }
 
     /** After a failure: whether the transaction manager has reported a rollback, which at the commit can be a guess. */
@@ -256,6 +277,10 @@ public final class BatchCall {
         } catch (Throwable failure) {
             rollBack();
             throw failure;
+        } finally {
+            if (transactions.get().filter(Transaction::isRolledBack).isPresent()) {
+                timedOut.set(attempt.call());
+            }
         }
         if (attempt.state().method().runs().isNotDone()) {
             throw new TransactionLostException(

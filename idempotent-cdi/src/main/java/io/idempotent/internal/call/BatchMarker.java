@@ -18,7 +18,7 @@ record BatchMarker(String operation, TransactionGuard guard, Hold hold) {
 
     /** Marks the calling thread's transaction, if the store needs that. The digest of a call without a key is random. */
     static Optional<BatchMarker> write(Call withoutKey) {
-        return TransactionGuard.of(withoutKey.configuredStore())
+        return TransactionGuard.open(withoutKey.configuredStore())
                 .filter(TransactionGuard::mayRestart)
                 .map(guard -> {
                     Hold hold = new Hold(

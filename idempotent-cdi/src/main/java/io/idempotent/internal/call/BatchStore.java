@@ -6,6 +6,7 @@ import java.util.List;
 
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Completion;
+import io.idempotent.spi.Digest;
 import io.idempotent.spi.IdempotencyStore;
 import io.idempotent.spi.Reservation;
 
@@ -19,4 +20,9 @@ public interface BatchStore extends IdempotencyStore {
      *     claimed all the same, so the transaction must then roll back
      */
     List<Acquisition> claimAll(List<Reservation> reservations, Completion presumed);
+
+    /** Returns true if another transaction is known to hold the key, and a claim would wait before it reports that. */
+    default boolean claimWouldWait(Digest digest) {
+        return false;
+    }
 }

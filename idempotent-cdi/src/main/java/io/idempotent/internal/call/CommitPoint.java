@@ -255,7 +255,7 @@ final class CommitPoint {
         }
     }
 
-    private static void orRollBack(Transaction transaction, Runnable step) {
+    static void orRollBack(Transaction transaction, Runnable step) {
         try {
             step.run();
         } catch (RuntimeException | Error unrecorded) {

@@ -215,6 +215,7 @@ final class Gate {
                         .filter(written -> written.outcome().isEmpty())
                         .isPresent();
         if (held.isPresent() && !isReleased) {
+            GuardedTransaction.requireNotUndone(transaction.orElseThrow(), held.get());
             return fromOwnTransaction(
                     call, held.get(), joins || call.operation().isStaged());
         }

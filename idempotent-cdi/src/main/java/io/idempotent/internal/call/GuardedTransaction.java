@@ -9,9 +9,11 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import io.idempotent.TransactionLostException;
+import io.idempotent.internal.call.TransactionGuard.Written;
 import io.idempotent.internal.settings.Warnings;
 import io.idempotent.spi.Hold;
 import io.idempotent.spi.Transition;
@@ -21,9 +23,13 @@ import org.jspecify.annotations.Nullable;
 final class GuardedTransaction {
     private static final String LOST =
             "the database rolled the call back after it had returned, as it does after a deadlock, so the rest of the caller's"
-                    + " transaction is rolled back, too. If you catch such an SQLException, call setRollbackOnly()";
+                    + " transaction is rolled back, too. If you catch such an SQLException, call setRollbackOnly()."
+                    + " If a savepoint undid the call, the database offers no proof of that: suppress this check";
     private static final String CHECK_FAILED =
             "the database reported an error before the commit, so the transaction is rolled back. Retry it.";
+    private static final String UNDONE =
+            "a savepoint or a deadlock has undone an earlier call with this key in the same transaction, which is"
+                    + " rolled back. Retry the call in a new transaction.";
 
     private final Transaction transaction;
     private final TransactionGuard guard;
@@ -96,22 +102,51 @@ final class GuardedTransaction {
     void completed(Attempt attempt) {
         if (lastCompleted.getAndSet(attempt.hold()) == null
                 && !attempt.warnings().isSuppressed("346")) {
-            transaction.beforeCommit(() -> requireIntact(attempt));
+            Optional<String> id = checked(attempt, guard::transactionId);
+            transaction.beforeCommit(() -> {
+                if (checked(attempt, () -> mayHaveRestarted(attempt.hold(), id))) {
+                    attempt.warnings().each("346", LOST);
+                    throw new TransactionLostException(attempt.operationName(), LOST + ".", null);
+                }
+            });
         }
     }
 
-    private void requireIntact(Attempt first) {
-        boolean isLost;
-        try {
-            isLost = Stream.of(first.hold(), Objects.requireNonNull(lastCompleted.get()))
-                    .distinct()
-                    .anyMatch(hold -> guard.hasLost(hold).orElse(false));
-        } catch (IllegalStateException failure) {
-            throw new TransactionLostException(first.operationName(), CHECK_FAILED, failure);
+    /**
+     * A missing completion is the work of a savepoint if the database is still in the same transaction. Either its id
+     * proves that, or an earlier completion that is neither rolled back nor committed.
+     */
+    private boolean mayHaveRestarted(Hold first, Optional<String> id) {
+        Hold last = Objects.requireNonNull(lastCompleted.get());
+        List<Written> found = Stream.of(first, last).distinct().map(guard::find).toList();
+        if (found.contains(Written.PROVISIONAL)) {
+            return true;
         }
-        if (isLost) {
-            first.warnings().each("346", LOST);
-            throw new TransactionLostException(first.operationName(), LOST + ".", null);
+        return found.contains(Written.ABSENT)
+                && id.filter(guard::isStillIn).isEmpty()
+                && !(found.get(0) == Written.PRESENT && guard.isUncommitted(first));
+    }
+
+    /** Rolls back instead of replaying a call of the same transaction that has been undone, on any database. */
+    static void requireNotUndone(Transaction transaction, Attempt held) {
+        if (held.state().key() != AttemptState.Ownership.CLAIMED
+                || held.completion().isEmpty()) {
+            return;
+        }
+        CommitPoint.orRollBack(
+                transaction,
+                () -> TransactionGuard.of(held.call()).ifPresent(guard -> {
+                    if (checked(held, () -> guard.find(held.hold())) == Written.ABSENT) {
+                        throw new TransactionLostException(held.operationName(), UNDONE, null);
+                    }
+                }));
+    }
+
+    private static <T> T checked(Attempt attempt, Supplier<T> check) {
+        try {
+            return check.get();
+        } catch (IllegalStateException failure) {
+            throw new TransactionLostException(attempt.operationName(), CHECK_FAILED, failure);
         }
     }
 }

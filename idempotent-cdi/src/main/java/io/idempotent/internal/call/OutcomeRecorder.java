@@ -31,11 +31,12 @@ final class OutcomeRecorder {
     private final PendingEnds ends;
     private final EventPublisher events;
     private final UnreleasedKeys unreleased;
-    private final StageGuard stages = new StageGuard();
+    private final StageGuard stages;
 
     OutcomeRecorder(Renewals renewals, Executor background, EventPublisher events, UnreleasedKeys unreleased) {
         this.renewals = renewals;
         this.ends = new PendingEnds(background);
+        this.stages = new StageGuard(background);
         this.events = events;
         this.unreleased = unreleased;
     }

@@ -2,40 +2,111 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.call;
 
+import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
 
+import io.idempotent.TransactionLostException;
 import io.idempotent.internal.platform.ServerNames;
 
 /**
- * Keeps the transaction of an asynchronous method from rolling back silently. That enlists the library's datasource, which fails if the
- * method uses another one without XA. No API tells beforehand, so the first such failure turns the guard off. Thread-safe.
+ * Keeps the transaction of an asynchronous method from rolling back silently. Asking the driver enlists the library's
+ * datasource, which fails if the method uses another one without XA. So the server is asked first, on another
+ * connection, whether any transaction is aborted. Thread-safe.
  */
 final class StageGuard {
     private static final String OFF = "349";
 
-    private final Map<String, Boolean> isOn = new ConcurrentHashMap<>();
+    /** The transactions that wait for an answer may hold all connections of the pool. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
+
+    /** An operation moves on to a later mode if one does not work for it. */
+    private enum Mode {
+        ASKS_SERVER,
+        ASKS_DRIVER,
+        UNCHECKED
+    }
+
+    private final Map<String, Mode> modes = new ConcurrentHashMap<>();
+    private final Executor background;
+
+    StageGuard(Executor background) {
+        this.background = background;
+    }
 
     void starts(Attempt attempt, Transaction transaction) {
         TransactionGuard.of(attempt.call().configuredStore())
-                .filter(guard -> !guard.mayRestart()
-                        && isOn.computeIfAbsent(
-                                attempt.operationName(),
-                                any -> !attempt.warnings().isSuppressed(OFF)))
-                .ifPresent(guard -> {
-                    try {
-                        guard.preventSilentRollback();
-                    } catch (MisconfiguredStoreException secondDatasource) {
-                        turnOff(attempt);
-                        if (!transaction.isActive()) {
-                            throw CommitPoint.lost(attempt.operationName());
-                        }
-                    }
-                });
+                .filter(guard -> !guard.mayRestart())
+                .ifPresent(guard -> watch(attempt, transaction, guard));
+    }
+
+    private void watch(Attempt attempt, Transaction transaction, TransactionGuard guard) {
+        String operation = attempt.operationName();
+        modes.computeIfAbsent(
+                operation, any -> attempt.warnings().isSuppressed(OFF) ? Mode.UNCHECKED : Mode.ASKS_SERVER);
+        if (!guard.hasFixedRoute()) {
+            preferDriver(attempt);
+        }
+        Mode mode = modes.get(operation);
+        Object watched = List.of(this, guard);
+        if (mode == Mode.ASKS_DRIVER) {
+            enlisting(attempt, transaction, guard::preventSilentRollback);
+        } else if (mode == Mode.ASKS_SERVER && transaction.get(watched).isEmpty()) {
+            transaction.put(watched, true);
+            transaction.beforeCommit(() -> {
+                if (transaction.isActive() && !serverRulesOutAbort(guard)) {
+                    enlisting(attempt, transaction, () -> askDriverAtCommit(attempt, guard));
+                }
+            });
+        }
+    }
+
+    private boolean serverRulesOutAbort(TransactionGuard guard) {
+        try {
+            return CompletableFuture.supplyAsync(guard::hasNoAbortedTransaction, background)
+                    .completeOnTimeout(false, TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                    .join();
+        } catch (RejectedExecutionException stopping) {
+            return guard.hasNoAbortedTransaction();
+        }
+    }
+
+    private void askDriverAtCommit(Attempt attempt, TransactionGuard guard) {
+        boolean hasAnswered = guard.requireNotAborted();
+        preferDriver(attempt);
+        if (!hasAnswered) {
+            throw new TransactionLostException(
+                    attempt.operationName(),
+                    "an SQL error may have aborted its transaction, which is rolled back. Retry the call.",
+                    null);
+        }
+    }
+
+    private void preferDriver(Attempt attempt) {
+        modes.replace(attempt.operationName(), Mode.ASKS_SERVER, Mode.ASKS_DRIVER);
+    }
+
+    private void enlisting(Attempt attempt, Transaction transaction, Runnable check) {
+        try {
+            check.run();
+        } catch (MisconfiguredStoreException secondDatasource) {
+            turnOff(attempt);
+            if (!transaction.isActive()) {
+                throw new TransactionLostException(
+                        attempt.operationName(),
+                        "the check for caught SQL errors has rolled its transaction back. Retry the call.",
+                        null);
+            }
+        }
     }
 
     void finished(Attempt attempt) {
-        if (isOn.getOrDefault(attempt.operationName(), false)
+        if (modes.get(attempt.operationName()) == Mode.ASKS_DRIVER
                 && attempt.state().call() instanceof CallState.Threw threw
                 && ServerNames.needsXa(threw.failure())) {
             turnOff(attempt);
@@ -43,11 +114,13 @@ final class StageGuard {
     }
 
     private void turnOff(Attempt attempt) {
-        isOn.put(attempt.operationName(), false);
+        modes.put(attempt.operationName(), Mode.UNCHECKED);
         attempt.warnings()
                 .once(
                         OFF,
-                        "its transaction seems to use another datasource without XA, so the check for caught SQL errors failed a call."
-                                + " That check is off until a restart. Suppress this warning to turn it off from the start");
+                        "its transaction seems to use another datasource without XA, and the database did not rule"
+                                + " out a caught SQL error. That check may have failed a call, and is off until a"
+                                + " restart. End the sessions that are 'idle in transaction (aborted)', or suppress"
+                                + " this warning to turn the check off from the start");
     }
 }

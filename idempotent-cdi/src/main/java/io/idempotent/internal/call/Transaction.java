@@ -13,6 +13,11 @@ public interface Transaction {
     /** Whether the calling thread is in this transaction, and it may commit. */
     boolean isActive();
 
+    /** Returns whether the calling thread is still in it, although its rollback has begun, as after a timeout. */
+    default boolean isRolledBack() {
+        return false;
+    }
+
     /** Makes the calling thread's transaction unable to commit; does nothing if it has ended already. */
     void setRollbackOnly();
 

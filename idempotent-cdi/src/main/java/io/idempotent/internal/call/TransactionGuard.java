@@ -14,6 +14,8 @@ import io.idempotent.spi.Transition;
 /**
  * Detects that a database has ended a transaction without the transaction manager: rolled it back after a deadlock or an error, or
  * committed it before DDL. Guards of the same database are equal.
+ *
+ * <p>A check that fails inside the transaction throws {@link IllegalStateException}, and the transaction must not commit.
  */
 public interface TransactionGuard {
     /** Whether the database may go on in a new transaction, so that only the records show what has happened. */
@@ -22,13 +24,39 @@ public interface TransactionGuard {
     /** If it does not: fails the commit of the calling thread's transaction, should an error abort that. */
     void preventSilentRollback();
 
+    /** Throws if an error has aborted the calling thread's transaction. Returns false if it gets no connection. */
+    boolean requireNotAborted();
+
+    /** Returns whether other threads reach the same database as the calling one. */
+    boolean hasFixedRoute();
+
     /**
-     * Returns whether the calling thread's transaction has lost the completion that it wrote.
-     *
-     * @return empty if the pool gives no connection of the transaction, as some do during a commit
-     * @throws IllegalStateException if the check fails; the transaction must not commit then
+     * Returns true only if no transaction of the datasource is aborted, apart from those that end meanwhile. It asks on
+     * another connection, so it enlists nothing.
      */
-    Optional<Boolean> hasLost(Hold hold);
+    boolean hasNoAbortedTransaction();
+
+    /** What a transaction sees of a completion that it wrote. */
+    enum Written {
+        PRESENT,
+        /** Only the claim is left. */
+        PROVISIONAL,
+        ABSENT,
+        /** The pool gives no connection of the transaction, as some do during a commit. */
+        UNREACHABLE
+    }
+
+    /** Looks for a completion in the calling thread's transaction. */
+    Written find(Hold hold);
+
+    /** Returns true only if another connection does not see the completion. */
+    boolean isUncommitted(Hold hold);
+
+    /** Returns the database's id of the calling thread's transaction, if it exposes one. */
+    Optional<String> transactionId();
+
+    /** Returns true only if the calling thread's transaction still has that id. */
+    boolean isStillIn(String transactionId);
 
     /**
      * Releases each {@link ProvisionalClaim} that has outlived its transaction.
@@ -60,11 +88,14 @@ public interface TransactionGuard {
         return of(call.operation().store());
     }
 
+    /** Throws {@link StoreUnavailableException} if the database cannot be opened. */
+    static Optional<TransactionGuard> open(IdempotencyStore store) {
+        return LayeredStore.innermost(store) instanceof Source source ? Optional.of(source.guard()) : Optional.empty();
+    }
+
     static Optional<TransactionGuard> of(IdempotencyStore store) {
         try {
-            return LayeredStore.innermost(store) instanceof Source source
-                    ? Optional.of(source.guard())
-                    : Optional.empty();
+            return open(store);
         } catch (StoreUnavailableException notOpen) {
             return Optional.empty();
         }

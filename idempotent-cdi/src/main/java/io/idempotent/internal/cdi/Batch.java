@@ -3,8 +3,10 @@
 package io.idempotent.internal.cdi;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
@@ -22,6 +24,7 @@ import io.idempotent.IdempotencyException;
 import io.idempotent.IdempotentOperation.ItemAction;
 import io.idempotent.KeyInvalidException;
 import io.idempotent.KeyedCall;
+import io.idempotent.OperationInProgressException;
 import io.idempotent.Refusal;
 import io.idempotent.TransactionBoundary;
 import io.idempotent.internal.call.BatchCall;
@@ -29,6 +32,8 @@ import io.idempotent.internal.call.BatchCall.Boundary;
 import io.idempotent.internal.call.BatchCall.Item;
 import io.idempotent.internal.call.Call;
 import io.idempotent.internal.call.Operation;
+import io.idempotent.internal.platform.TransactionTimeout;
+import io.idempotent.spi.Digest;
 
 /** Turns an application's list into calls, and runs them as a whole or with a result for each. Used once, by one thread. */
 final class Batch<E> {
@@ -42,6 +47,11 @@ final class Batch<E> {
     private final List<Item> items = new ArrayList<>();
     private final Set<String> tenants = new HashSet<>();
     private final SortedMap<Integer, CallResult<E>> results = new TreeMap<>();
+
+    /** These keys do not run again, since a pool may have committed what their callback wrote after the rollback. */
+    private final Map<Digest, IdempotencyException> timedOut = new HashMap<>();
+
+    private boolean hasMetHeldKey;
 
     Batch(
             IdempotencyRuntime runtime,
@@ -124,14 +134,20 @@ final class Batch<E> {
             canRollBack.set(runtime.drivers().sync().isInTransaction());
             return canRollBack.get() ? all.call() : null;
         });
+        BatchDeadline deadline = new BatchDeadline(System::nanoTime, TransactionTimeout::current);
+        List<Item> timed = items.stream()
+                .map(item -> new Item(item.index(), item.call(), () -> deadline.run(item.work())))
+                .toList();
         try {
-            Set<Integer> ran = batch.run(items, onlyInTransaction, false, events::add);
+            Set<Integer> ran = batch.run(timed, onlyInTransaction, false, events::add);
             if (canRollBack.get()) {
                 reportDone(items, ran);
             }
             return canRollBack.get();
         } catch (Exception failure) {
             failures.requireRepeatable(batch, failure);
+            noteTimeout(batch, failure);
+            hasMetHeldKey = failure instanceof OperationInProgressException;
             events.clear();
             return false;
         } finally {
@@ -144,11 +160,31 @@ final class Batch<E> {
             throw new InterruptedException("Operation '" + operation.name() + "': the batch was interrupted");
         }
         BatchCall batch = runtime.drivers().newBatch();
+        Optional<IdempotencyException> rejection = Optional.ofNullable(
+                        timedOut.get(item.call().digest()))
+                .or(() -> hasMetHeldKey ? batch.rejectionIfHeld(item.call()) : Optional.empty());
+        if (rejection.isPresent()) {
+            batch.reject(item.call(), rejection.get());
+            Status status =
+                    rejection.get() instanceof OperationInProgressException ? Status.IN_PROGRESS : Status.FAILED;
+            report(item.index(), status, Optional.of(rejection.get()));
+            return;
+        }
         try {
             reportDone(List.of(item), batch.run(List.of(item), boundary, false, Runnable::run));
         } catch (Exception failure) {
-            report(item.index(), failures.statusOfOnlyItem(batch, failure), Optional.of(failure));
+            Status status = noteTimeout(batch, failure) ? Status.FAILED : failures.statusOfOnlyItem(batch, failure);
+            hasMetHeldKey |= status == Status.IN_PROGRESS;
+            report(item.index(), status, Optional.of(failure));
         }
+    }
+
+    private boolean noteTimeout(BatchCall batch, Exception failure) throws Exception {
+        Optional<Call> call = batch.timedOutCall();
+        if (call.isPresent()) {
+            timedOut.put(call.get().digest(), failures.ofTimedOutItem(batch, failure));
+        }
+        return call.isPresent();
     }
 
     private void reportDone(List<Item> done, Set<Integer> ran) {

@@ -26,6 +26,21 @@ record BatchFailures(Operation operation) {
     private static final Set<Refusal> OF_NO_ITEM =
             Set.of(Refusal.UNAVAILABLE, Refusal.INVALID_OPERATION, Refusal.LEASE_LOST);
 
+    private static final String TIMED_OUT =
+            "the transaction timed out while an item of runEach() was running, so that item has failed. Some pools"
+                    + " commit what is written after a timeout: check its data before you retry it, and raise the"
+                    + " transaction timeout";
+
+    /** Warns, and returns the item's failure. A timeout may close the connection, which then proves no outage. */
+    IdempotencyException ofTimedOutItem(BatchCall batch, Exception failure) throws Exception {
+        operation.warnings().each("470", TIMED_OUT);
+        requireNoInterrupt(failure);
+        if (batch.isStoreUnavailable()) {
+            throw unavailable(failure);
+        }
+        return new TransactionLostException(operation.name(), TIMED_OUT + ".", failure);
+    }
+
     /** Returns if the items of a failed batch may run again. */
     void requireRepeatable(BatchCall batch, Exception failure) throws Exception {
         requireNoInterrupt(failure);

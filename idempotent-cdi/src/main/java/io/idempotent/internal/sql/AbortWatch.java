@@ -31,10 +31,13 @@ final class AbortWatch {
             // Not logged: the method may just have thrown that exception.
             throw new IllegalStateException(ABORTED);
         }
-        new JtaTransaction(registry, registry.getTransactionKey()).beforeCommit(() -> {
-            if (isAborted.getAsBoolean()) {
-                throw SqlDatabase.logged(ABORTED);
-            }
-        });
+        new JtaTransaction(registry, registry.getTransactionKey()).beforeCommit(this::requireNotAborted);
+    }
+
+    /** Fails a commit that has begun, if the transaction is aborted. */
+    void requireNotAborted() {
+        if (isAborted.getAsBoolean()) {
+            throw SqlDatabase.logged(ABORTED);
+        }
     }
 }

@@ -6,6 +6,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.SQLFeatureNotSupportedException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
@@ -182,6 +183,24 @@ public interface Dialect {
      * until the transaction ends.
      */
     Optional<BooleanSupplier> watchForAbort(Connection connection) throws SQLException;
+
+    /** Names the aborted transactions of all sessions of this user. Throws if the server does not show them. */
+    default List<String> abortedTransactions(Session session) throws SQLException {
+        throw new SQLFeatureNotSupportedException();
+    }
+
+    /**
+     * Returns a value that changes with each commit and rollback, but not with a rollback to a savepoint. It may be
+     * empty while the transaction has no writes.
+     */
+    default Optional<String> transactionId(Session session) throws SQLException {
+        return Optional.empty();
+    }
+
+    /** Returns true if a claim of this key would wait for a lock, and the database can report that at once. */
+    default boolean claimWouldWait(Session session, Digest digest) throws SQLException {
+        return false;
+    }
 
     // Startup
 

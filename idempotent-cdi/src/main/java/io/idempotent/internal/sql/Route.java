@@ -49,5 +49,5 @@ public interface Route {
     }
 
     /** Sees each connection before the first statement. */
-    default void arrivedAt(Connection connection) {}
+    default void arrivedAt(Connection connection) throws SQLException {}
 }

@@ -64,6 +64,7 @@ public final class SqlDatabase {
     private volatile DataSource sourceOfCallers;
     private volatile boolean rejectsAutoCommit;
     private volatile boolean detectsAborts;
+    private volatile boolean mayReadTransactionIds;
     private volatile TextEncoding encoding = TextEncoding.UNICODE;
     private volatile TextEncoding encodingOfTables = TextEncoding.UNICODE;
     private volatile Optional<PayaraPool> payaraPool = Optional.empty();
@@ -375,6 +376,24 @@ public final class SqlDatabase {
                                     + " SQLException."),
                     RedactedSqlError.redact(other));
         }
+    }
+
+    /** Tries the dialect's query for the id of a transaction, for which the database user may lack a privilege. */
+    public void findTransactionIds() {
+        try {
+            read(dialect::transactionId);
+            mayReadTransactionIds = true;
+        } catch (Exception denied) {
+            RedactedSqlError.log(System.Logger.Level.DEBUG, "The database does not identify transactions", denied);
+        }
+    }
+
+    boolean mayReadTransactionIds() {
+        return mayReadTransactionIds;
+    }
+
+    boolean hasFixedRoute() {
+        return route.isFixed();
     }
 
     boolean detectsAborts() {

@@ -137,6 +137,16 @@ public final class SqlStore implements HintedStore, AsyncCommit.Store, BatchStor
         }
     }
 
+    @Override
+    public boolean claimWouldWait(Digest digest) {
+        try {
+            return database.read(session -> database.dialect().claimWouldWait(session, digest));
+        } catch (Exception failure) {
+            RedactedSqlError.log(System.Logger.Level.DEBUG, "The lock of a key could not be tested", failure);
+            return false; // the claim decides
+        }
+    }
+
     /**
      * Reads on the caller's connection, so that a duplicate needs no second one. The caller's snapshot can be older than the
      * completion; only then is the row read again outside the transaction.

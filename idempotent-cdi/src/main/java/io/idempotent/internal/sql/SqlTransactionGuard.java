@@ -5,22 +5,36 @@ package io.idempotent.internal.sql;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
 import io.idempotent.internal.call.MisconfiguredStoreException;
 import io.idempotent.internal.call.ProvisionalClaim;
 import io.idempotent.internal.call.TransactionGuard;
 import io.idempotent.internal.sql.Session.SqlFunction;
+import io.idempotent.spi.Bytes;
+import io.idempotent.spi.Digest;
+import io.idempotent.spi.Fingerprint;
 import io.idempotent.spi.Hold;
+import io.idempotent.spi.Owner;
 import io.idempotent.spi.Transition;
 
 /** Asks the driver or the rows whether the database has ended a transaction by itself. */
 record SqlTransactionGuard(SqlDatabase database) implements TransactionGuard {
     /** Longer than a batch, so that no purge waits for its marker. */
     private static final Duration MARKER_RETENTION = Duration.ofDays(1);
+
+    /** Other threads get this long to roll back after an SQL error. */
+    private static final Duration ROLLBACK_WAIT = Duration.ofSeconds(1);
+
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
     @Override
     public boolean mayRestart() {
@@ -35,9 +49,77 @@ record SqlTransactionGuard(SqlDatabase database) implements TransactionGuard {
     }
 
     @Override
-    public Optional<Boolean> hasLost(Hold hold) {
-        return askAtCommit(session ->
-                completed(session, hold).filter(row -> !isProvisional(row)).isEmpty());
+    public boolean requireNotAborted() {
+        Optional<AbortWatch> watch =
+                ask(database::checkAtCommit, Session::watchForAbort).flatMap(found -> found);
+        watch.ifPresent(AbortWatch::requireNotAborted);
+        return watch.isPresent();
+    }
+
+    @Override
+    public boolean hasFixedRoute() {
+        return database.hasFixedRoute();
+    }
+
+    /** The caller's transaction waits for this check, so an aborted one that ends meanwhile is not the caller's. */
+    @Override
+    public boolean hasNoAbortedTransaction() {
+        try {
+            Set<String> aborted = new HashSet<>(abortedTransactions());
+            long begin = System.nanoTime();
+            while (!aborted.isEmpty() && System.nanoTime() - begin < ROLLBACK_WAIT.toNanos()) {
+                LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+                aborted.retainAll(abortedTransactions());
+            }
+            return aborted.isEmpty();
+        } catch (Exception failure) {
+            log(failure);
+            return false;
+        }
+    }
+
+    private List<String> abortedTransactions() throws Exception {
+        return database.read(database.dialect()::abortedTransactions);
+    }
+
+    @Override
+    public Written find(Hold hold) {
+        return askAtCommit(session -> completed(session, hold)
+                        .map(row -> isProvisional(row) ? Written.PROVISIONAL : Written.PRESENT)
+                        .orElse(Written.ABSENT))
+                .orElse(Written.UNREACHABLE);
+    }
+
+    @Override
+    public boolean isUncommitted(Hold hold) {
+        try {
+            return database.read(session -> completed(session, hold)).isEmpty();
+        } catch (Exception failure) {
+            log(failure);
+            return false;
+        }
+    }
+
+    @Override
+    public Optional<String> transactionId() {
+        return database.mayReadTransactionIds()
+                ? askAtCommit(database.dialect()::transactionId).flatMap(id -> id)
+                : Optional.empty();
+    }
+
+    @Override
+    public boolean isStillIn(String transactionId) {
+        return askAtCommit(this::idAfterWrite).flatMap(id -> id).equals(Optional.of(transactionId));
+    }
+
+    /** Some databases hide the id of a transaction without writes, so this inserts a marker and deletes it again. */
+    private Optional<String> idAfterWrite(Session session) throws SQLException {
+        byte[] digest = new byte[Digest.LENGTH];
+        ThreadLocalRandom.current().nextBytes(digest);
+        Hold marker = new Hold(new Digest(Bytes.of(digest)), Fingerprint.NONE, Owner.fresh(), OptionalLong.empty());
+        session.update(SqlStatement.INSERT_MARKER, markerRow(marker));
+        session.update(SqlStatement.DELETE_MARKER, Row.parameters(marker));
+        return database.dialect().transactionId(session);
     }
 
     private <T> Optional<T> askAtCommit(SqlFunction<Session, T> question) {
@@ -98,9 +180,11 @@ record SqlTransactionGuard(SqlDatabase database) implements TransactionGuard {
 
     @Override
     public Transition mark(Hold marker) {
-        return changeRow(
-                SqlStatement.INSERT_MARKER,
-                Row.parameters(marker).and("fingerprint", marker.fingerprint()).and("retention", MARKER_RETENTION));
+        return changeRow(SqlStatement.INSERT_MARKER, markerRow(marker));
+    }
+
+    private static Parameters markerRow(Hold marker) {
+        return Row.parameters(marker).and("fingerprint", marker.fingerprint()).and("retention", MARKER_RETENTION);
     }
 
     @Override

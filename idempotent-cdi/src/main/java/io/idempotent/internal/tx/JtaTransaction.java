@@ -45,6 +45,12 @@ public record JtaTransaction(TransactionSynchronizationRegistry registry, Object
         return isPresent() && registry.getTransactionStatus() == Status.STATUS_ACTIVE;
     }
 
+    @Override
+    public boolean isRolledBack() {
+        int status = registry.getTransactionStatus();
+        return isPresent() && (status == Status.STATUS_ROLLING_BACK || status == Status.STATUS_ROLLEDBACK);
+    }
+
     /** Whether the calling thread is in it; it may be one that can only roll back, or has. */
     private boolean isPresent() {
         return key.equals(registry.getTransactionKey())

@@ -92,6 +92,11 @@ final class H2Dialect extends StandardDialect {
     }
 
     @Override
+    public Optional<String> transactionId(Session session) throws SQLException {
+        return Optional.ofNullable(query(session.connection(), "SELECT TRANSACTION_ID()"));
+    }
+
+    @Override
     public Fault fault(SQLException error) {
         return switch (String.valueOf(error.getSQLState())) {
             case "23505" -> Fault.DUPLICATE;

@@ -77,7 +77,7 @@ abstract class InnoDbDialect extends StandardDialect {
     private static final int STATEMENT_BYTES = 8192;
 
     private final String idleTimeout;
-    private final Sql lockRow;
+    final Sql lockRow;
 
     /**
      * A dialect of one of the two.

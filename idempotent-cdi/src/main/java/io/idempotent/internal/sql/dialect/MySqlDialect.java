@@ -9,9 +9,11 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 import io.idempotent.internal.sql.Claim;
+import io.idempotent.internal.sql.Parameters;
 import io.idempotent.internal.sql.Session;
 import io.idempotent.internal.sql.Sql;
 import io.idempotent.internal.sql.Undo;
+import io.idempotent.spi.Digest;
 
 /**
  * MySQL 8 and later. Its driver reports MariaDB as MySQL, too, so both must understand these statements.
@@ -33,6 +35,20 @@ final class MySqlDialect extends InnoDbDialect {
     @Override
     Undo disableLockWaits(Connection connection) throws SQLException {
         return set(connection, Map.of("innodb_lock_wait_timeout", 1L));
+    }
+
+    /** Duplicates lock the row of a completed call, too, which holds up no claim. */
+    @Override
+    public boolean claimWouldWait(Session session, Digest digest) throws SQLException {
+        try {
+            session.first(lockRow, row -> true, Parameters.of("digest", digest));
+            return false;
+        } catch (SQLException failure) {
+            if (fault(failure) != Fault.LOCKED) {
+                throw failure;
+            }
+            return read(session, digest).filter(row -> !row.absent()).isEmpty();
+        }
     }
 
     @Override

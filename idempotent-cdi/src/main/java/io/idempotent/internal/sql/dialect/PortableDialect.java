@@ -71,6 +71,16 @@ final class PortableDialect extends StandardDialect {
     }
 
     @Override
+    public Optional<String> transactionId(Session session) throws SQLException {
+        Optional<String> id = vendor.syntax().transactionId();
+        if (id.isEmpty()) {
+            return Optional.empty();
+        }
+        String select = "SELECT " + id.get() + " " + vendor.syntax().oneRow();
+        return Optional.ofNullable(query(session.connection(), select));
+    }
+
+    @Override
     public String name() {
         return vendor.folder();
     }

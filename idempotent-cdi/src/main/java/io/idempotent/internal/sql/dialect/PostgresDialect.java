@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.sql.dialect;
 
-import java.lang.reflect.Method;
 import java.sql.Array;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -14,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
@@ -56,7 +54,7 @@ final class PostgresDialect extends StandardDialect {
 
     private final PostgresCompletion completions = new PostgresCompletion();
     private final PostgresLockBudget locks = new PostgresLockBudget();
-    private final Map<Class<?>, Method> stateGetters = new ConcurrentHashMap<>();
+    private final PostgresAborts aborts = new PostgresAborts();
 
     @Override
     public String name() {
@@ -268,37 +266,14 @@ final class PostgresDialect extends StandardDialect {
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, (first, second) -> second));
     }
 
-    /**
-     * A pool's handle is closed before the commit, and not every pool unwraps it. An array knows the driver's own connection.
-     * Tested with pgJDBC 42.7; startup warns if a driver does not expose it.
-     */
     @Override
     public Optional<BooleanSupplier> watchForAbort(Connection connection) throws SQLException {
-        try (ResultSet none = connection.createArrayOf("int8", new Long[0]).getResultSet()) {
-            Connection own = none.getStatement().getConnection();
-            Method state = stateGetters.computeIfAbsent(own.getClass(), PostgresDialect::stateGetter);
-            return Optional.of(() -> transactionState(state, own).equals("FAILED"));
-        }
+        return Optional.of(aborts.watch(connection));
     }
 
-    private static Method stateGetter(Class<?> connection) {
-        try {
-            return connection.getMethod("getTransactionState");
-        } catch (NoSuchMethodException other) {
-            throw hidesState(connection, other);
-        }
-    }
-
-    private static String transactionState(Method getter, Connection own) {
-        try {
-            return getter.invoke(own).toString();
-        } catch (ReflectiveOperationException other) {
-            throw hidesState(own.getClass(), other);
-        }
-    }
-
-    private static IllegalStateException hidesState(Class<?> connection, Exception cause) {
-        return new IllegalStateException(connection.getName() + " does not expose the state of its transaction", cause);
+    @Override
+    public List<String> abortedTransactions(Session session) throws SQLException {
+        return PostgresAborts.list(session);
     }
 
     @Override

@@ -48,6 +48,7 @@ record Vendor(
      * @param outcomeKind binary data that ends with the second byte of {@code r.result}
      * @param lacksOutcomeKind whether that byte differs from a parameter; always true if the database cannot compare it
      * @param withoutLocks ends a query that must not wait for writers and may see uncommitted rows; empty if queries never wait
+     * @param transactionId identifies the present transaction
      */
     record Syntax(
             String clock,
@@ -55,11 +56,16 @@ record Vendor(
             String bigint,
             String outcomeKind,
             String lacksOutcomeKind,
-            String withoutLocks) {
+            String withoutLocks,
+            Optional<String> transactionId) {
 
         /** For a database whose readers see old versions of rows, and that can compare a part of a result. */
         Syntax(String clock, String oneRow, String bigint, String outcomeKind) {
-            this(clock, oneRow, bigint, outcomeKind, outcomeKind + " <> :outcome_kind", "");
+            this(clock, oneRow, bigint, outcomeKind, outcomeKind + " <> :outcome_kind", "", Optional.empty());
+        }
+
+        Syntax withTransactionId(String id) {
+            return new Syntax(clock, oneRow, bigint, outcomeKind, lacksOutcomeKind, withoutLocks, Optional.of(id));
         }
     }
 

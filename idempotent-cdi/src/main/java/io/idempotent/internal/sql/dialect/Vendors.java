@@ -24,7 +24,8 @@ final class Vendors {
             "oracle",
             new OldestVersion("Oracle", 19, 0),
             false,
-            new Syntax("SYS_EXTRACT_UTC(SYSTIMESTAMP)", "FROM DUAL", "NUMBER(19)", "DBMS_LOB.SUBSTR(r.result, 1, 2)"),
+            new Syntax("SYS_EXTRACT_UTC(SYSTIMESTAMP)", "FROM DUAL", "NUMBER(19)", "DBMS_LOB.SUBSTR(r.result, 1, 2)")
+                    .withTransactionId("DBMS_TRANSACTION.LOCAL_TRANSACTION_ID"),
             List.of(
                     Code.numbers(DUPLICATE, 1),
                     Code.numbers(LOCKED, 54, 1013, 2049, 30006),
@@ -48,7 +49,8 @@ final class Vendors {
             "sqlserver",
             new OldestVersion("SQL Server", 15, 0),
             false,
-            new Syntax("SYSUTCDATETIME()", "", "BIGINT", "SUBSTRING(r.result, 2, 1)"),
+            new Syntax("SYSUTCDATETIME()", "", "BIGINT", "SUBSTRING(r.result, 2, 1)")
+                    .withTransactionId("CURRENT_TRANSACTION_ID()"),
             List.of(Code.numbers(DUPLICATE, 2601, 2627), Code.numbers(LOCKED, 1222), Code.numbers(TRANSIENT, 1205)),
             new LockWait.OfSession("SELECT @@LOCK_TIMEOUT", "SET LOCK_TIMEOUT ", Duration.ofMillis(1)),
             TextEncoding.UNICODE,
@@ -104,7 +106,8 @@ final class Vendors {
                     "BIGINT",
                     "CAST(r.result AS BLOB(2))",
                     "CAST(:outcome_kind AS CHAR(1) FOR BIT DATA) IS NOT NULL",
-                    "WITH UR"),
+                    "WITH UR",
+                    Optional.empty()),
             List.of(
                     Code.states(DUPLICATE, "23505"),
                     Code.states(ROLLED_BACK, "40XL1", "40XL2"),
@@ -121,7 +124,8 @@ final class Vendors {
             "hsqldb",
             new OldestVersion("HSQLDB", 2, 7),
             true,
-            new Syntax("UNIX_MILLIS()", "FROM (VALUES (0))", "BIGINT", "SUBSTRING(r.result FROM 2 FOR 1)"),
+            new Syntax("UNIX_MILLIS()", "FROM (VALUES (0))", "BIGINT", "SUBSTRING(r.result FROM 2 FOR 1)")
+                    .withTransactionId("TRANSACTION_ID()"),
             List.of(Code.states(DUPLICATE, "23505"), Code.states(LOCKED, "40502"), Code.states(TRANSIENT, "40001")),
             LockWait.Cancellation.BY_TIMER,
             TextEncoding.UNICODE,

@@ -11,6 +11,7 @@ import java.util.function.Consumer;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.sql.Route;
 import io.idempotent.internal.sql.SqlDatabase;
+import io.idempotent.internal.sql.SqlFailures;
 import io.idempotent.internal.sql.TableNames;
 
 /**
@@ -38,7 +39,8 @@ final class SingleDatabase implements Route {
     private record Address(String url, String catalog) {}
 
     private SingleDatabase(
-            SqlDatabase database, boolean isSchemaConfigured, Consumer<Problem> warnings, Connection connection) {
+            SqlDatabase database, boolean isSchemaConfigured, Consumer<Problem> warnings, Connection connection)
+            throws SQLException {
         this.database = database;
         this.isSchemaConfigured = isSchemaConfigured;
         this.warnings = warnings;
@@ -59,7 +61,7 @@ final class SingleDatabase implements Route {
     }
 
     @Override
-    public void arrivedAt(Connection connection) {
+    public void arrivedAt(Connection connection) throws SQLException {
         if (hasWarned.get() || first.isEmpty()) {
             return;
         }
@@ -75,7 +77,7 @@ final class SingleDatabase implements Route {
     }
 
     /** Some databases call a schema a catalog, so the catalog may change if the setting names the schema. */
-    private Optional<Address> address(Connection connection) {
+    private Optional<Address> address(Connection connection) throws SQLException {
         try {
             String url = String.valueOf(connection.getMetaData().getURL());
             int end = 0;
@@ -85,6 +87,10 @@ final class SingleDatabase implements Route {
             return Optional.of(new Address(
                     url.substring(0, end), isSchemaConfigured ? "" : String.valueOf(connection.getCatalog())));
         } catch (SQLException broken) {
+            // A driver may ask the server for the catalog, which reports a rollback or a failover only once.
+            if (SqlFailures.isLockConflict(broken) || SqlFailures.isOutage(broken)) {
+                throw broken;
+            }
             return Optional.empty(); // the statement that follows reports it
         }
     }

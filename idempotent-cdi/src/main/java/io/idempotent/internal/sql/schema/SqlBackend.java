@@ -181,6 +181,7 @@ public final class SqlBackend {
                 database.findPayaraPool();
             }
             database.findAborts();
+            database.findTransactionIds();
         }
         return problems;
     }

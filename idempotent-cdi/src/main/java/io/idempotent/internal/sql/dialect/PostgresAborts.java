@@ -1,0 +1,85 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.internal.sql.dialect;
+
+import java.lang.reflect.Method;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+
+import io.idempotent.internal.sql.Parameters;
+import io.idempotent.internal.sql.Session;
+import io.idempotent.internal.sql.Sql;
+import io.idempotent.internal.sql.Sql.Locks;
+
+/**
+ * Finds the transactions that an error has aborted. It is tested with pgJDBC 42.7, also behind the AWS wrapper 4.3.
+ * Startup warns if a driver does not expose the state. Thread-safe.
+ */
+final class PostgresAborts {
+    private static final String DRIVERS_CONNECTION = "org.postgresql.core.BaseConnection";
+    private static final String STATE_GETTER = "getTransactionState";
+
+    /** The session's own row proves that the view is complete. A replica or a YugabyteDB node shows only its own. */
+    private static final Sql ABORTED = Sql.of(Locks.NONE, """
+            SELECT CASE WHEN state = 'active' THEN 'own' ELSE concat(pid, '/', EXTRACT(EPOCH FROM state_change)) END
+            FROM pg_stat_activity
+            WHERE usename = session_user AND datname = current_database()
+              AND (state IN ('idle in transaction (aborted)', 'disabled') OR pid = pg_backend_pid())
+              AND NOT pg_is_in_recovery() AND version() NOT LIKE '%-YB-%'""");
+
+    private final Map<Class<?>, Method> stateGetters = new ConcurrentHashMap<>();
+
+    /** Asks the server about the other sessions of this user. */
+    static List<String> list(Session session) throws SQLException {
+        List<String> found = new ArrayList<>(session.find(ABORTED, row -> row.getString(1), Parameters.NONE));
+        if (!found.remove("own")) {
+            throw new SQLException("pg_stat_activity does not show the state of all sessions");
+        }
+        return found;
+    }
+
+    /**
+     * Asks the driver about one connection. A pool's handle is closed before the commit, and not every pool unwraps it.
+     * An array knows the connection behind the handle, which is pgJDBC's or that of a wrapping driver.
+     */
+    BooleanSupplier watch(Connection handle) throws SQLException {
+        try (ResultSet none = handle.createArrayOf("int8", new Long[0]).getResultSet()) {
+            Connection pooled = none.getStatement().getConnection();
+            Method getter = stateGetters.computeIfAbsent(pooled.getClass(), PostgresAborts::stateGetter);
+            Object own = pooled.unwrap(getter.getDeclaringClass());
+            return () -> state(getter, own).equals("FAILED");
+        }
+    }
+
+    private static Method stateGetter(Class<?> connection) {
+        try {
+            return connection.getMethod(STATE_GETTER);
+        } catch (NoSuchMethodException wrapper) {
+            try {
+                // A server may hide its drivers from the application, but not from their wrapper.
+                return Class.forName(DRIVERS_CONNECTION, false, connection.getClassLoader())
+                        .getMethod(STATE_GETTER);
+            } catch (ReflectiveOperationException other) {
+                throw hidesState(connection, other);
+            }
+        }
+    }
+
+    private static String state(Method getter, Object connection) {
+        try {
+            return getter.invoke(connection).toString();
+        } catch (ReflectiveOperationException other) {
+            throw hidesState(connection.getClass(), other);
+        }
+    }
+
+    private static IllegalStateException hidesState(Class<?> connection, Exception cause) {
+        return new IllegalStateException(connection.getName() + " does not expose the state of its transaction", cause);
+    }
+}
