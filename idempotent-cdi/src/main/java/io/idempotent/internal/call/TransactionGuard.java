@@ -24,7 +24,7 @@ public interface TransactionGuard {
     /** If it does not: fails the commit of the calling thread's transaction, should an error abort that. */
     void preventSilentRollback();
 
-    /** Throws if an error has aborted the calling thread's transaction. Returns false if it gets no connection. */
+    /** Throws if an error has aborted the calling thread's transaction. Returns false if that stays unknown. */
     boolean requireNotAborted();
 
     /** Returns whether other threads reach the same database as the calling one. */

@@ -53,7 +53,8 @@ record SqlTransactionGuard(SqlDatabase database) implements TransactionGuard {
         Optional<AbortWatch> watch =
                 ask(database::checkAtCommit, Session::watchForAbort).flatMap(found -> found);
         watch.ifPresent(AbortWatch::requireNotAborted);
-        return watch.isPresent();
+        // During a commit, a connection in auto-commit may be another one than the transaction has used.
+        return watch.isPresent() && !askAtCommit(Session::isAutoCommit).orElse(true);
     }
 
     @Override
