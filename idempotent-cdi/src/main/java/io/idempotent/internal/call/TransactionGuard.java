@@ -15,7 +15,7 @@ import io.idempotent.spi.Transition;
  * Detects that a database has ended a transaction without the transaction manager: rolled it back after a deadlock or an error, or
  * committed it before DDL. Guards of the same database are equal.
  *
- * <p>A check that fails inside the transaction throws {@link IllegalStateException}, and the transaction must not commit.
+ * <p>A check that fails inside the transaction throws {@link IllegalStateException}, which must fail the commit.
  */
 public interface TransactionGuard {
     /** Whether the database may go on in a new transaction, so that only the records show what has happened. */
