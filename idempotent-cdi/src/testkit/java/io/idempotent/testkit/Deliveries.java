@@ -21,7 +21,9 @@ import jakarta.enterprise.inject.spi.CDI;
 import io.idempotent.IdempotencyException;
 import io.idempotent.InDoubtException;
 import io.idempotent.OperationInProgressException;
+import io.idempotent.TransactionBoundary;
 import io.idempotent.internal.tx.ContainerTransactions;
+import io.idempotent.internal.tx.OwnTransactions;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.function.ThrowingSupplier;
@@ -138,7 +140,7 @@ public final class Deliveries {
         ContainerTransactions transaction =
                 CDI.current().select(ContainerTransactions.class).get();
         try {
-            transaction.requiresNew(() -> {
+            new OwnTransactions(transaction).within(TransactionBoundary.REQUIRES_NEW, () -> {
                 run(supplier(call));
                 throw new Crash();
             });

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -32,7 +33,6 @@ import io.idempotent.internal.monitoring.ActivityLog;
 import io.idempotent.internal.monitoring.NodeMonitoring;
 import io.idempotent.internal.monitoring.StoreStatus;
 import io.idempotent.internal.monitoring.Telemetry;
-import io.idempotent.internal.platform.PayaraEnlistment;
 import io.idempotent.internal.platform.Quarkus;
 import io.idempotent.internal.reconcile.ReconciliationJob;
 import io.idempotent.internal.settings.Findings;
@@ -41,6 +41,7 @@ import io.idempotent.internal.settings.ServerLookup;
 import io.idempotent.internal.settings.Settings;
 import io.idempotent.internal.settings.SettingsReader;
 import io.idempotent.internal.settings.Warnings;
+import io.idempotent.internal.tx.CallingComponent;
 import io.idempotent.internal.tx.ServerTransactions;
 import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Monitoring;
@@ -53,6 +54,7 @@ import org.eclipse.microprofile.config.ConfigProvider;
  *
  * @param drivers run calls
  * @param operations the idempotent operations
+ * @param isAfterCommit whether the calling thread is in a transaction that has committed
  * @param secrets what the nodes of the application share
  * @param stores the stores
  * @param numbers document numbers, if there is a database
@@ -63,6 +65,7 @@ import org.eclipse.microprofile.config.ConfigProvider;
 record Bootstrap(
         Drivers drivers,
         Operations operations,
+        BooleanSupplier isAfterCommit,
         Secrets secrets,
         Stores stores,
         Optional<DocumentNumbers> numbers,
@@ -160,7 +163,7 @@ record Bootstrap(
                 : Background.of(server);
         resources.add(0, background);
         StartupReport report = new StartupReport(application, settings, stores, operations);
-        PayaraEnlistment.warning().ifPresent(findings::warn);
+        CallingComponent.warning().ifPresent(findings::warn);
         report.logWhenReady(findings);
         NodeMonitoring monitoring = new NodeMonitoring(
                 settings.isInMemory() ? "memory" : "database",
@@ -201,6 +204,7 @@ record Bootstrap(
         return Optional.of(new Bootstrap(
                 drivers,
                 operations,
+                ServerTransactions.afterCommit(application.server()),
                 new Secrets(stores.secrets(), Bootstrap::pause),
                 stores,
                 databases.map(all -> series -> next(all, series)),

@@ -23,8 +23,7 @@ import io.idempotent.internal.call.CallDriver.Invocation;
 import io.idempotent.internal.call.Operation;
 import io.idempotent.internal.call.SyncCall;
 import io.idempotent.internal.key.KeyTemplate;
-import io.idempotent.internal.platform.PayaraEnlistment;
-import io.idempotent.internal.tx.ContainerTransactions;
+import io.idempotent.internal.tx.OwnTransactions;
 import org.jspecify.annotations.Nullable;
 
 /** An operation that a program defined. Thread-safe. */
@@ -82,10 +81,12 @@ final class DefinedOperation<T> implements IdempotentOperation<T> {
         public CallResult<@Nullable T> callWithStatus(Callable<? extends @Nullable T> work) throws Exception {
             AtomicBoolean ran = new AtomicBoolean();
             AtomicReference<@Nullable Exception> skipped = new AtomicReference<>();
-            T value = (T) PayaraEnlistment.<@Nullable Object>around(() -> runOnce(identified(), skipped::set, () -> {
-                ran.set(true);
-                return work.call();
-            }));
+            T value = (T) runtime.<@Nullable Object>separated(
+                    operation.transaction(),
+                    () -> runOnce(identified(), skipped::set, () -> {
+                        ran.set(true);
+                        return work.call();
+                    }));
             Optional<Exception> inProgress = Optional.ofNullable(skipped.get());
             Status duplicate = inProgress.isPresent() ? Status.IN_PROGRESS : Status.REPLAYED;
             return new CallResult<@Nullable T>(ran.get() ? Status.RAN : duplicate, value, inProgress);
@@ -169,7 +170,10 @@ final class DefinedOperation<T> implements IdempotentOperation<T> {
         requireNoResult("runBatch()");
         boolean joins = operation.transaction() != TransactionBoundary.REQUIRES_NEW;
         TransactionBoundary boundary = joins ? TransactionBoundary.REQUIRED : TransactionBoundary.REQUIRES_NEW;
-        return new Batch<E>(runtime, operation, items, key, work).runAll(batch -> within(boundary, batch), joins);
+        return runtime.separated(
+                boundary,
+                () -> new Batch<E>(runtime, operation, items, key, work)
+                        .runAll(batch -> within(boundary, batch), joins));
     }
 
     @Override
@@ -177,8 +181,10 @@ final class DefinedOperation<T> implements IdempotentOperation<T> {
             List<? extends E> items, Function<? super E, KeyedCall<T>> key, ItemAction<? super E> work)
             throws Exception {
         requireNoResult("runEach()");
-        return new Batch<E>(runtime, operation, items, key, work)
-                .runEach(batch -> within(TransactionBoundary.REQUIRED, batch));
+        return runtime.separated(
+                TransactionBoundary.REQUIRED,
+                () -> new Batch<E>(runtime, operation, items, key, work)
+                        .runEach(batch -> within(TransactionBoundary.REQUIRED, batch)));
     }
 
     /** The container never sees an exception that {@code dontRollbackOn} lists, so it commits. */
@@ -203,17 +209,10 @@ final class DefinedOperation<T> implements IdempotentOperation<T> {
 
     private @Nullable Object inContainer(TransactionBoundary boundary, Callable<@Nullable Object> work)
             throws Exception {
-        return switch (boundary) {
-            case REQUIRED -> transactions().required(work);
-            case REQUIRES_NEW ->
-                transactions().<@Nullable Object>suspending(() -> transactions().requiresNew(work));
-            case NOT_SUPPORTED -> transactions().<@Nullable Object>suspending(work);
-            case CALLERS -> work.call();
-        };
-    }
-
-    private ContainerTransactions transactions() {
-        return runtime.transactions();
+        // A runtime without transactions has no such bean.
+        return boundary == TransactionBoundary.CALLERS
+                ? work.call()
+                : new OwnTransactions(runtime.transactions()).within(boundary, work);
     }
 
     private TenantCheck tenantCheck() {

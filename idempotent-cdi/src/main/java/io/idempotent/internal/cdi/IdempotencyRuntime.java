@@ -6,6 +6,7 @@ import java.lang.reflect.Type;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 
 import jakarta.annotation.PreDestroy;
@@ -27,6 +28,7 @@ import io.idempotent.Idempotency;
 import io.idempotent.IdempotencyContext;
 import io.idempotent.IdempotencyRecords;
 import io.idempotent.OperationBuilder;
+import io.idempotent.TransactionBoundary;
 import io.idempotent.internal.call.Attempt;
 import io.idempotent.internal.call.Drivers;
 import io.idempotent.internal.deployment.Components;
@@ -35,7 +37,9 @@ import io.idempotent.internal.memory.MemoryStore;
 import io.idempotent.internal.platform.GlassFish;
 import io.idempotent.internal.platform.Quarkus;
 import io.idempotent.internal.settings.ServerLookup;
+import io.idempotent.internal.tx.CallingComponent;
 import io.idempotent.internal.tx.ContainerTransactions;
+import io.idempotent.internal.tx.OwnTransactions;
 import io.idempotent.spi.Monitoring;
 import org.jspecify.annotations.Nullable;
 
@@ -141,6 +145,19 @@ public class IdempotencyRuntime {
             transactions = known;
         }
         return known;
+    }
+
+    /**
+     * Runs a call apart from what its caller has left on the thread. Narayana would let {@code REQUIRED} join a transaction
+     * that has committed, so the call of an {@code AFTER_SUCCESS} observer would run without one.
+     */
+    <T extends @Nullable Object> T separated(TransactionBoundary boundary, Callable<T> call) throws Exception {
+        return CallingComponent.around(
+                boundary,
+                () -> boundary == TransactionBoundary.REQUIRED
+                                && started().isAfterCommit().getAsBoolean()
+                        ? new OwnTransactions(transactions()).suspending(call)
+                        : call.call());
     }
 
     Callers callers() {

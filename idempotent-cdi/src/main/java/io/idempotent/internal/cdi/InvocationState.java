@@ -16,9 +16,9 @@ import io.idempotent.internal.call.CallDriver.Caller;
 import io.idempotent.internal.call.LateResponse;
 import io.idempotent.internal.call.Operation;
 import io.idempotent.internal.platform.Mutiny;
-import io.idempotent.internal.platform.PayaraEnlistment;
 import io.idempotent.internal.platform.Unis;
 import io.idempotent.internal.settings.Problem;
+import io.idempotent.internal.tx.CallingComponent;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -102,7 +102,7 @@ final class InvocationState {
             return invocation.proceed();
         }
         try {
-            return PayaraEnlistment.<@Nullable Object>around(
+            return CallingComponent.<@Nullable Object>joined(
                     () -> toClaim.isPresent() ? claimed(toClaim.get(), invocation) : commitPoint(invocation));
         } finally {
             isInside.set(false);

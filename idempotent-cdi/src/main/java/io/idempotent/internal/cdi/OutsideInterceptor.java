@@ -27,7 +27,6 @@ import io.idempotent.internal.call.RequestAttempt;
 import io.idempotent.internal.deployment.BeanMethod;
 import io.idempotent.internal.deployment.DeploymentChecks;
 import io.idempotent.internal.platform.Mutiny;
-import io.idempotent.internal.platform.PayaraEnlistment;
 import io.idempotent.internal.platform.ReactiveTransactions;
 import io.idempotent.internal.platform.Unis;
 import io.idempotent.internal.result.ResponseResults;
@@ -85,7 +84,8 @@ public class OutsideInterceptor implements Serializable {
         Operation operation =
                 library.operations().of(method, target == null ? method.getDeclaringClass() : target.getClass());
         try {
-            return PayaraEnlistment.<@Nullable Object>around(() -> call(library, operation, invocation));
+            return runtime.<@Nullable Object>separated(
+                    operation.transaction(), () -> call(library, operation, invocation));
         } catch (IdempotencyException rejection) {
             if (Mutiny.returnsUni(method)) {
                 return Unis.failed(rejection);

@@ -25,6 +25,7 @@ import io.idempotent.internal.sql.schema.DatabaseLocation;
 import io.idempotent.internal.sql.schema.SqlBackend;
 import io.idempotent.internal.tiered.CircuitBreaker;
 import io.idempotent.internal.tx.ContainerTransactions;
+import io.idempotent.internal.tx.OwnTransactions;
 import io.idempotent.internal.tx.ServerTransactions;
 import io.idempotent.spi.IdempotencyStore;
 import io.idempotent.spi.Monitoring;
@@ -59,6 +60,7 @@ record StartupReport(DeployedApplication application, Settings settings, Stores 
                 // The first call may open the database, and its transaction must not enlist these connections.
                 database = (transaction.get().isPresent()
                                 ? server.bean(ContainerTransactions.class)
+                                        .map(OwnTransactions::new)
                                         .orElseThrow()
                                         .suspending(examine)
                                 : examine.call())

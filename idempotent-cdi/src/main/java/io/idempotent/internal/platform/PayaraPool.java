@@ -7,7 +7,6 @@ import java.sql.Connection;
 import java.util.Optional;
 import javax.sql.DataSource;
 
-import io.idempotent.internal.settings.ServerLookup;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,15 +23,6 @@ public record PayaraPool(Object identity) {
 
     public static boolean isBehind(DataSource source) {
         return source.getClass().getName().startsWith("com.sun.gjc.");
-    }
-
-    /**
-     * Once a commit has begun, Payara enlists only connections from the view of a pool that it gives to JPA. The library
-     * writes then, too: for calls from observers. Only pools of the server have that view.
-     */
-    public static Optional<DataSource> viewOfJpa(ServerLookup server, String datasource) {
-        String name = datasource.equals("java:comp/DefaultDataSource") ? "jdbc/__default" : datasource;
-        return server.jndi(DataSource.class, name + "__pm");
     }
 
     /**

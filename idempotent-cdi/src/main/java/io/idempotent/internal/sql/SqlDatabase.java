@@ -2,6 +2,8 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.sql;
 
+import io.idempotent.internal.tx.CallingComponent;
+import io.idempotent.internal.tx.OwnTransactions;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -48,7 +50,7 @@ public final class SqlDatabase {
 
     private final DataSource source;
     private final TransactionSynchronizationRegistry registry;
-    private final ContainerTransactions transactions;
+    private final OwnTransactions transactions;
     private final Semaphore nested;
     private final Dialect dialect;
     private final Options options;
@@ -61,7 +63,6 @@ public final class SqlDatabase {
     private volatile Statements statements;
     private volatile Route route = Route.DIRECT;
     private volatile Set<String> methods = Set.of();
-    private volatile DataSource sourceOfCallers;
     private volatile boolean rejectsAutoCommit;
     private volatile boolean detectsAborts;
     private volatile boolean mayReadTransactionIds;
@@ -77,8 +78,7 @@ public final class SqlDatabase {
             Options options,
             IntConsumer backoff) {
         this.source = source;
-        this.sourceOfCallers = source;
-        this.transactions = transactions;
+        this.transactions = new OwnTransactions(transactions);
         this.registry = registry;
         this.nested = new Semaphore(options.maxNested());
         this.dialect = dialect;
@@ -230,8 +230,8 @@ public final class SqlDatabase {
     /** Runs work in a transaction of its own that takes its connections itself. */
     public <T> T apart(Callable<T> work) throws Exception {
         return isInTransaction()
-                ? withPermit(() -> transactions.suspending(() -> transactions.call(work)))
-                : transactions.call(work);
+                ? withPermit(() -> transactions.suspending(() -> transactions.inNew(work)))
+                : transactions.inNew(work);
     }
 
     private boolean isInTransaction() {
@@ -301,8 +301,16 @@ public final class SqlDatabase {
         if (enlisted.isPresent()) {
             return inCallers(enlisted.get(), work, ifNotEnlisted);
         }
-        try (Connection connection = connectionOfCallers()) {
-            return inCallers(connection, work, ifNotEnlisted);
+        try {
+            return CallingComponent.joined(() -> {
+                try (Connection connection = connectionOfCallers()) {
+                    return inCallers(connection, work, ifNotEnlisted);
+                }
+            });
+        } catch (SQLException | RuntimeException failure) {
+            throw failure;
+        } catch (Exception ofManager) {
+            throw new IllegalStateException("The transaction manager failed", ofManager);
         }
     }
 
@@ -337,11 +345,6 @@ public final class SqlDatabase {
     static IllegalStateException logged(String mistake) {
         Warnings.log(new Problem("386", "idempotent.datasource", mistake));
         return new IllegalStateException(mistake);
-    }
-
-    /** Work in transactions of callers takes its connections from another view of the same pool. */
-    public void joinBy(DataSource view) {
-        sourceOfCallers = view;
     }
 
     /** From now on work in a caller's transaction uses the connection that the transaction has, if this server exposes it. */
@@ -414,7 +417,7 @@ public final class SqlDatabase {
 
     private Connection connectionOfCallers() {
         try {
-            return sourceOfCallers.getConnection();
+            return source.getConnection();
         } catch (SQLException rejected) {
             // A transaction that has timed out enlists nothing either.
             int status = registry.getTransactionStatus();

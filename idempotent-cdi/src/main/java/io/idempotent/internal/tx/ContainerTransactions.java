@@ -8,12 +8,11 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import jakarta.transaction.Transactional.TxType;
 
-import io.idempotent.internal.platform.PayaraEnlistment;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The container's own transactions, for what no annotated method of the application holds: the task of a programmatic
- * operation, which rolls back as a method's does, and the steps of the store.
+ * operation, which rolls back as a method's does, and the steps of the store. Call it through {@link OwnTransactions}.
  */
 @ApplicationScoped
 public class ContainerTransactions {
@@ -30,7 +29,7 @@ public class ContainerTransactions {
      */
     @Transactional(value = TxType.REQUIRES_NEW, rollbackOn = Exception.class)
     public <T> T call(Callable<T> work) throws Exception {
-        return PayaraEnlistment.around(work);
+        return work.call();
     }
 
     /**
@@ -56,7 +55,7 @@ public class ContainerTransactions {
      */
     @Transactional(TxType.REQUIRED)
     public @Nullable Object required(Callable<@Nullable Object> task) throws Exception {
-        return PayaraEnlistment.<@Nullable Object>around(task);
+        return task.call();
     }
 
     /**
@@ -68,6 +67,6 @@ public class ContainerTransactions {
      */
     @Transactional(TxType.REQUIRES_NEW)
     public @Nullable Object requiresNew(Callable<@Nullable Object> task) throws Exception {
-        return PayaraEnlistment.<@Nullable Object>around(task);
+        return task.call();
     }
 }

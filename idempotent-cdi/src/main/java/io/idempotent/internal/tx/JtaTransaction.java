@@ -5,6 +5,7 @@ package io.idempotent.internal.tx;
 import java.lang.System.Logger.Level;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -30,6 +31,10 @@ public record JtaTransaction(TransactionSynchronizationRegistry registry, Object
         return () -> isNone(registry.getTransactionStatus())
                 ? Optional.empty()
                 : Optional.ofNullable(registry.getTransactionKey()).map(key -> new JtaTransaction(registry, key));
+    }
+
+    static BooleanSupplier afterCommit(TransactionSynchronizationRegistry registry) {
+        return () -> registry.getTransactionStatus() == Status.STATUS_COMMITTED;
     }
 
     /**

@@ -3,6 +3,7 @@
 package io.idempotent.internal.tx;
 
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 import jakarta.transaction.TransactionSynchronizationRegistry;
@@ -28,6 +29,15 @@ public final class ServerTransactions {
             return registry(server).map(JtaTransaction::in).orElse(Optional::empty);
         } catch (NoClassDefFoundError noTransactions) {
             return Optional::empty;
+        }
+    }
+
+    /** Returns a test of whether the calling thread is still in a transaction that has committed, as its observers are. */
+    public static BooleanSupplier afterCommit(ServerLookup server) {
+        try {
+            return registry(server).map(JtaTransaction::afterCommit).orElse(() -> false);
+        } catch (NoClassDefFoundError noTransactions) {
+            return () -> false;
         }
     }
 

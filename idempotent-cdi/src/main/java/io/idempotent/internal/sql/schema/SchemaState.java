@@ -15,6 +15,7 @@ import io.idempotent.internal.sql.Dialect;
 import io.idempotent.internal.sql.Migration;
 import io.idempotent.internal.sql.TableNames;
 import io.idempotent.internal.tx.ContainerTransactions;
+import io.idempotent.internal.tx.OwnTransactions;
 
 /** What the application's migrations may still have to do for the library. Finding it out changes nothing in the database. */
 public enum SchemaState {
@@ -46,15 +47,20 @@ public enum SchemaState {
             return DataSources.mayBeBoundLater(datasource) ? UNBOUND : SETTLED;
         }
         try {
-            return server.bean(ContainerTransactions.class).orElseThrow().suspending(() -> {
-                try (Connection connection = source.get().getConnection()) {
-                    Dialect dialect = dialects.apply(connection.getMetaData().getDatabaseProductName());
-                    TableNames names = settings.schemaName().isPresent()
-                            ? HomeSchema.named(connection, settings.schemaName().get())
-                            : TableNames.UNQUALIFIED;
-                    return of(new Tables(connection, dialect, names), settings.maxResult());
-                }
-            });
+            return server.bean(ContainerTransactions.class)
+                    .map(OwnTransactions::new)
+                    .orElseThrow()
+                    .suspending(() -> {
+                        try (Connection connection = source.get().getConnection()) {
+                            Dialect dialect =
+                                    dialects.apply(connection.getMetaData().getDatabaseProductName());
+                            TableNames names = settings.schemaName().isPresent()
+                                    ? HomeSchema.named(
+                                            connection, settings.schemaName().get())
+                                    : TableNames.UNQUALIFIED;
+                            return of(new Tables(connection, dialect, names), settings.maxResult());
+                        }
+                    });
         } catch (HomeSchema.MissingSchemaException notYet) {
             return MISSING;
         } catch (Exception reportedWhenOpened) {

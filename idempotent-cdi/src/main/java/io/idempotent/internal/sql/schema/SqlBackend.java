@@ -33,6 +33,7 @@ import io.idempotent.internal.sql.SqlStatement;
 import io.idempotent.internal.sql.SqlStore;
 import io.idempotent.internal.sql.admin.AdminStatement;
 import io.idempotent.internal.tx.ContainerTransactions;
+import io.idempotent.internal.tx.OwnTransactions;
 import io.idempotent.internal.tx.ServerTransactions;
 import io.idempotent.spi.Digest;
 import io.idempotent.spi.Reservation;
@@ -71,7 +72,7 @@ public final class SqlBackend {
                 settings,
                 dialects,
                 problems,
-                database -> prepareSingle(database, server, datasource, settings));
+                database -> prepareSingle(database, server, settings));
     }
 
     /**
@@ -90,7 +91,7 @@ public final class SqlBackend {
             Consumer<String> problems) {
         return open(server, datasource, settings, dialects, problems, database -> {
             database.routeBy(route);
-            return prepare(database, server, datasource, settings, warnings);
+            return prepare(database, settings, warnings);
         });
     }
 
@@ -135,7 +136,7 @@ public final class SqlBackend {
             // transaction.
             return registry.get().getTransactionStatus() == Status.STATUS_NO_TRANSACTION
                     ? opening.call()
-                    : transactions.get().suspending(opening);
+                    : new OwnTransactions(transactions.get()).suspending(opening);
         } catch (Exception unusable) {
             problems.accept(
                     "the database behind idempotent.datasource '" + datasource + "' cannot be used: " + unusable);
@@ -144,8 +145,8 @@ public final class SqlBackend {
     }
 
     /** Also finds the schema of the tables. Warns of that only if the database is usable, since a failed try is repeated. */
-    private static List<String> prepareSingle(
-            SqlDatabase database, ServerLookup server, String datasource, Settings settings) throws SQLException {
+    private static List<String> prepareSingle(SqlDatabase database, ServerLookup server, Settings settings)
+            throws SQLException {
         Findings findings = new Findings(settings);
         List<Problem> ofSchemas = new ArrayList<>();
         HomeSchema home = new HomeSchema(
@@ -154,7 +155,7 @@ public final class SqlBackend {
                 server.bean(TenantResolver.class).isPresent(),
                 ofSchemas::add);
         home.applyTo(database);
-        List<String> problems = prepare(database, server, datasource, settings, findings::warn);
+        List<String> problems = prepare(database, settings, findings::warn);
         if (problems.isEmpty()) {
             home.applyTo(database);
             ofSchemas.forEach(findings::warn);
@@ -164,20 +165,11 @@ public final class SqlBackend {
     }
 
     /** Looks at the tables, the pool and the driver, and returns what is wrong. */
-    private static List<String> prepare(
-            SqlDatabase database,
-            ServerLookup server,
-            String datasource,
-            Settings settings,
-            Consumer<Problem> warnings) {
-        boolean isOnPayara = PayaraPool.isBehind(database.source());
-        if (isOnPayara) {
-            PayaraPool.viewOfJpa(server, datasource).ifPresent(database::joinBy);
-        }
+    private static List<String> prepare(SqlDatabase database, Settings settings, Consumer<Problem> warnings) {
         List<String> problems = problems(database, settings.schema(), settings.maxResult(), warnings);
         if (problems.isEmpty()) {
             // After the probes, which must ask the pool itself.
-            if (isOnPayara) {
+            if (PayaraPool.isBehind(database.source())) {
                 database.findPayaraPool();
             }
             database.findAborts();

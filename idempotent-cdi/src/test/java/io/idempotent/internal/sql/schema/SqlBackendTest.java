@@ -5,6 +5,7 @@ package io.idempotent.internal.sql.schema;
 import java.lang.reflect.Proxy;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import javax.sql.DataSource;
 
 import io.idempotent.internal.sql.Session;
@@ -97,11 +98,15 @@ class SqlBackendTest {
     void aConnectionOutsideOfAnActiveTransaction_isNotUsed() throws Exception {
         JdbcDataSource plain = new JdbcDataSource();
         plain.setURL(fixture.server().url());
-        SqlDatabase probed = over(fixture.server().dataSource());
-        SqlDatabase unprobed = over(fixture.server().dataSource());
+        AtomicReference<DataSource> pool =
+                new AtomicReference<>(fixture.server().dataSource());
+        SqlDatabase probed = over((DataSource) Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {DataSource.class},
+                (self, method, arguments) -> method.invoke(pool.get(), arguments)));
+        SqlDatabase unprobed = over(plain);
         assertThat(SqlBackend.enlistmentProblem(probed)).isEmpty();
-        probed.joinBy(plain);
-        unprobed.joinBy(plain);
+        pool.set(plain);
 
         assertThatThrownBy(() -> probed.apart(() -> probed.inCallers(Session::isAutoCommit)))
                 .hasMessageContaining("outside of the transaction");

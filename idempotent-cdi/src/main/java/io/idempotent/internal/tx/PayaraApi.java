@@ -1,0 +1,105 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.internal.tx;
+
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.util.List;
+import java.util.Objects;
+
+import jakarta.transaction.TransactionManager;
+
+import org.jspecify.annotations.Nullable;
+
+/** The public methods of Payara and GlassFish that {@link PayaraComponents} calls. The constructor finds them all. */
+final class PayaraApi {
+    /** Unlike the one in JNDI, this manager leaves the component alone when it suspends or resumes. */
+    final TransactionManager manager;
+
+    /** The transaction in which the component's connections are enlisted. */
+    final Property transaction;
+
+    /** The object that decides whether the component may use {@code UserTransaction}. */
+    final Property permission;
+
+    /** The object that has the list of the component's open connections. */
+    final Property handler;
+
+    private final Object invocations;
+    private final Method current;
+    private final Method kind;
+    private final Method instance;
+    private final Method connections;
+    private final Method enlist;
+
+    PayaraApi(ClassLoader server) throws ReflectiveOperationException {
+        Method service = server.loadClass("org.glassfish.internal.api.Globals").getMethod("get", Class.class);
+        Class<?> ofInvocations = server.loadClass("org.glassfish.api.invocation.InvocationManager");
+        Class<?> ofManager = server.loadClass("com.sun.enterprise.transaction.api.JavaEETransactionManager");
+        invocations = Objects.requireNonNull(service.invoke(null, ofInvocations));
+        manager = (TransactionManager) Objects.requireNonNull(service.invoke(null, ofManager));
+        current = ofInvocations.getMethod("getCurrentInvocation");
+        Class<?> component = current.getReturnType();
+        transaction = Property.of(component, "Transaction");
+        permission = Property.of(component, "TransactionOperationsManager");
+        handler = Property.of(component, "ResourceHandler");
+        kind = component.getMethod("getInvocationType");
+        instance = component.getMethod("getInstance");
+        connections = ofManager.getMethod("getResourceList", Object.class, component);
+        enlist = ofManager.getMethod("enlistComponentResources");
+    }
+
+    /** A getter and setter of the server's {@code ComponentInvocation}. */
+    record Property(Method getter, Method setter) {
+        static Property of(Class<?> type, String name) throws NoSuchMethodException {
+            Method getter = type.getMethod("get" + name);
+            return new Property(getter, type.getMethod("set" + name, getter.getReturnType()));
+        }
+
+        @Nullable
+        Object get(Object component) {
+            return call(getter, component);
+        }
+
+        void set(Object component, @Nullable Object value) {
+            call(setter, component, value);
+        }
+    }
+
+    @Nullable
+    Object currentComponent() {
+        return call(current, invocations);
+    }
+
+    boolean isServlet(Object component) {
+        return "SERVLET_INVOCATION".equals(String.valueOf(call(kind, component)));
+    }
+
+    /** Gives the current component the thread's transaction, and enlists its open connections there. */
+    void enlistCurrentComponent() {
+        call(enlist, manager);
+    }
+
+    @SuppressWarnings("unchecked") // The elements are only moved between such lists.
+    List<Object> connections(Object component) {
+        return (List<Object>) Objects.requireNonNull(call(connections, manager, call(instance, component), component));
+    }
+
+    /** Returns a value for {@link #handler}. */
+    Object handlerOf(List<Object> open) {
+        Class<?> type = handler.getter().getReturnType();
+        return Proxy.newProxyInstance(
+                type.getClassLoader(),
+                new Class<?>[] {type},
+                (proxy, method, arguments) ->
+                        method.getDeclaringClass() == Object.class ? method.invoke(this, arguments) : open);
+    }
+
+    private static @Nullable Object call(Method method, Object target, @Nullable Object... arguments) {
+        try {
+            return method.invoke(target, arguments);
+        } catch (ReflectiveOperationException failure) {
+            throw new IllegalStateException("The server's " + method.getName() + "() failed", failure);
+        }
+    }
+}

@@ -1,0 +1,159 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.internal.tx;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
+
+import jakarta.transaction.RollbackException;
+import jakarta.transaction.Status;
+import jakarta.transaction.Synchronization;
+import jakarta.transaction.SystemException;
+import jakarta.transaction.Transaction;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Payara stores three things with the current servlet or EJB instead of the thread: a transaction, the open connections,
+ * and the permission to use {@code UserTransaction}. Its {@code @Transactional} gets each of them wrong:
+ *
+ * <ul>
+ *   <li>It sets the transaction only for a servlet, and clears it before the commit. Statements then commit by themselves.
+ *   <li>It moves open connections into each new transaction, which then ends the caller's writes.
+ *   <li>It saves the permission in a field that all threads share.
+ * </ul>
+ *
+ * <p>This class sets the three for a piece of work, and restores them afterwards.
+ *
+ * <p>Products: Payara 6.2025 and 7.2026, GlassFish 7.0. Test: {@code ServerGuaranteeIT}.
+ */
+final class PayaraComponents implements CallingComponent.Server {
+    private final PayaraApi api;
+    private final Map<Transaction, Completion> completions = new ConcurrentHashMap<>();
+
+    PayaraComponents(PayaraApi api) {
+        this.api = api;
+    }
+
+    @Override
+    public boolean isInTransaction() throws SystemException {
+        return ofThread() != null;
+    }
+
+    @Override
+    public <T extends @Nullable Object> T joined(Callable<T> work) throws Exception {
+        leaveEndedTransaction();
+        Object component = api.currentComponent();
+        if (component == null) {
+            return work.call();
+        }
+        Object permission = api.permission.get(component);
+        try {
+            return hasOrGetsTransaction(component) ? work.call() : apart(work);
+        } finally {
+            api.permission.set(component, permission);
+        }
+    }
+
+    @Override
+    public <T extends @Nullable Object> T apart(Callable<T> work) throws Exception {
+        Object component = api.currentComponent();
+        if (component == null) {
+            return work.call();
+        }
+        Transaction present = ofThread();
+        PayaraScope scope = new PayaraScope(api, component, present);
+        try {
+            return work.call();
+        } finally {
+            scope.close();
+            // REQUIRES_NEW does not resume the caller's transaction if its own commit fails.
+            if (ifOpen(present) != null && api.manager.getTransaction() == null) {
+                api.manager.resume(present);
+            }
+        }
+    }
+
+    /**
+     * The observers of an XA transaction are still in it after its end, and it cannot be resumed. A timeout never leads
+     * here: it only marks the transaction.
+     */
+    private void leaveEndedTransaction() throws SystemException {
+        int status = api.manager.getStatus();
+        if (status == Status.STATUS_COMMITTED || status == Status.STATUS_ROLLEDBACK) {
+            api.manager.suspend();
+        }
+    }
+
+    /** Returns false during a commit that has left its component, and for a transaction that cannot report its end. */
+    private boolean hasOrGetsTransaction(Object component) throws SystemException {
+        Transaction own = ifOpen(api.transaction.get(component));
+        Transaction present = ofThread();
+        Completion completion = present == null ? null : completionOf(present);
+        api.transaction.set(component, own);
+        if (Objects.equals(own, present)) {
+            return true;
+        }
+        if (own != null || completion == null || api.isServlet(component)) {
+            return false;
+        }
+        completion.undo.push(() -> api.transaction.set(component, null));
+        api.enlistCurrentComponent();
+        return true;
+    }
+
+    private @Nullable Completion completionOf(Transaction transaction) throws SystemException {
+        if (!completions.containsKey(transaction) && transaction.getStatus() == Status.STATUS_ACTIVE) {
+            Completion completion = new Completion(transaction);
+            try {
+                transaction.registerSynchronization(completion);
+            } catch (RollbackException | IllegalStateException timedOut) {
+                return null;
+            }
+            completions.put(transaction, completion);
+        }
+        return completions.get(transaction);
+    }
+
+    private @Nullable Transaction ofThread() throws SystemException {
+        return ifOpen(api.manager.getTransaction());
+    }
+
+    /** A component retains a transaction that was resumed in it, even after its end. */
+    private static @Nullable Transaction ifOpen(@Nullable Object candidate) throws SystemException {
+        return candidate instanceof Transaction transaction
+                        && (transaction.getStatus() == Status.STATUS_ACTIVE
+                                || transaction.getStatus() == Status.STATUS_MARKED_ROLLBACK)
+                ? transaction
+                : null;
+    }
+
+    /** Enlists what JPA and observers write during the commit, and takes the transaction from its components afterwards. */
+    private final class Completion implements Synchronization {
+        private final Transaction transaction;
+        private final Deque<Runnable> undo = new ArrayDeque<>();
+
+        Completion(Transaction transaction) {
+            this.transaction = transaction;
+        }
+
+        @Override
+        public void beforeCompletion() {
+            Object component = api.currentComponent();
+            if (component != null && !transaction.equals(api.transaction.get(component))) {
+                undo.push(new PayaraScope(api, component, transaction)::close);
+            }
+        }
+
+        @Override
+        public void afterCompletion(int status) {
+            if (completions.remove(transaction) != null) {
+                undo.forEach(Runnable::run);
+            }
+        }
+    }
+}

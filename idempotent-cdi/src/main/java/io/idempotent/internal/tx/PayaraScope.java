@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.internal.tx;
+
+import java.util.ArrayList;
+import java.util.List;
+
+import jakarta.transaction.Transaction;
+
+import org.jspecify.annotations.Nullable;
+
+/** Gives a component of Payara another transaction, and hides its open connections, until {@link #close}. */
+final class PayaraScope {
+    private final PayaraApi api;
+    private final Object component;
+    private final @Nullable Object transaction;
+    private final @Nullable Object handler;
+    private final List<Object> ofCaller;
+
+    /** The work may also close a connection that its caller has opened. */
+    private final List<Object> opened = new ArrayList<>() {
+        @Override
+        public boolean remove(@Nullable Object closed) {
+            return super.remove(closed) || ofCaller.remove(closed);
+        }
+    };
+
+    PayaraScope(PayaraApi api, Object component, @Nullable Transaction present) {
+        this.api = api;
+        this.component = component;
+        this.transaction = api.transaction.get(component);
+        this.handler = api.handler.get(component);
+        this.ofCaller = api.connections(component);
+        api.handler.set(component, api.handlerOf(opened));
+        api.transaction.set(component, present);
+    }
+
+    /** Restores the component, which gets the connections that are still open. */
+    void close() {
+        opened.forEach(ofCaller::add);
+        api.handler.set(component, handler);
+        api.transaction.set(component, transaction);
+    }
+}

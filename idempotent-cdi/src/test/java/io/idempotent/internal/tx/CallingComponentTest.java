@@ -1,0 +1,18 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.internal.tx;
+
+import io.idempotent.internal.settings.Problem;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** {@code ServerGuaranteeIT} runs the separation on real servers. */
+class CallingComponentTest {
+    @Test
+    void onlyAnUnknownVersion_getsAWarning() {
+        assertThat(CallingComponent.warning(CallingComponent.of(this)).map(Problem::id))
+                .contains("450");
+        assertThat(CallingComponent.warning()).isEmpty();
+    }
+}
