@@ -118,7 +118,7 @@ public interface Dialect {
     /** Inserts a reservation with the parameters of {@link SqlStatement#RESERVE}, in a transaction of the library. */
     Insertion reserve(Session session, Parameters values) throws SQLException;
 
-    /** Runs work that writes with one statement, such as {@link #reserve}, and commits it apart from the caller's transaction. */
+    /** Commits one statement, such as {@link #reserve}, in auto-commit mode if its timeouts work there. */
     default <T> T writeApart(SqlDatabase database, Session.SqlFunction<Session, T> work) throws Exception {
         return database.inNew(work);
     }

@@ -12,7 +12,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 
 import io.idempotent.Refusal;
@@ -24,7 +23,7 @@ import io.idempotent.spi.Hold;
 import io.idempotent.spi.Reservation;
 
 /**
- * One call of acquire: insert if absent, else read, both on one connection; else take over, in a transaction. An affected row
+ * One call of acquire: insert if absent, else read, else take over, each in its own transaction. An affected row
  * decides, never what was read. A call that finds the record changed meanwhile begins anew.
  */
 final class SqlAcquisition {
@@ -81,24 +80,16 @@ final class SqlAcquisition {
         return new Acquisition.InProgress(Duration.ZERO); // other calls keep changing the row
     }
 
+    /** On InnoDB a rejected insert blocks other keys until its transaction ends, so the read comes after that. */
     private Optional<Acquisition> insertOrRead() throws Exception {
-        AtomicLong inserted = new AtomicLong();
-        Optional<Row> present = database.dialect().writeApart(database, session -> {
-            inserted.set(0);
-            Insertion insertion = isUsable(session) ? insertOrNoteFailure(session) : new Insertion.Skipped();
-            if (insertion instanceof Insertion.Inserted row) {
-                wrote.set(true);
-                inserted.set(row.id());
-                return Optional.<Row>empty();
-            }
-            Optional<Row> row = read(session);
-            if (row.isEmpty() && insertion instanceof Insertion.Rejected rejected) {
-                unexplained.add(rejected.error());
-            }
-            return row;
-        });
-        if (inserted.get() > 0) {
-            return Optional.of(acquired(FencingToken.first(inserted.get()), false));
+        Insertion insertion =
+                database.reserving(session -> isUsable(session) ? insertAndNote(session) : new Insertion.Skipped());
+        if (insertion instanceof Insertion.Inserted row) {
+            return Optional.of(acquired(FencingToken.first(row.id()), false));
+        }
+        Optional<Row> present = database.read(this::read);
+        if (present.isEmpty() && insertion instanceof Insertion.Rejected rejected) {
+            unexplained.add(rejected.error());
         }
         return present.isPresent() ? found(present.get()) : expired();
     }
@@ -129,10 +120,12 @@ final class SqlAcquisition {
         return !isExpired.get();
     }
 
-    private Insertion insertOrNoteFailure(Session session) throws SQLException {
+    private Insertion insertAndNote(Session session) throws SQLException {
         boolean commits = session.isAutoCommit();
         try {
-            return insert(session);
+            Insertion insertion = insert(session);
+            wrote.compareAndSet(false, insertion instanceof Insertion.Inserted);
+            return insertion;
         } catch (SQLException failure) {
             wrote.compareAndSet(false, commits && mayHaveCommitted(failure));
             throw failure;
@@ -245,10 +238,7 @@ final class SqlAcquisition {
     /** The commit failed after the row was written: a row that has committed all the same would block the key. */
     private void retract(Exception failure) {
         try {
-            database.dialect()
-                    .writeApart(
-                            database,
-                            session -> session.update(SqlStatement.RETRACT, Row.parameters(reservation.hold())));
+            database.reserving(session -> session.update(SqlStatement.RETRACT, Row.parameters(reservation.hold())));
         } catch (Exception second) {
             failure.addSuppressed(second);
         }

@@ -2,8 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.sql;
 
-import io.idempotent.internal.tx.CallingComponent;
-import io.idempotent.internal.tx.OwnTransactions;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -37,16 +35,18 @@ import io.idempotent.internal.settings.Settings;
 import io.idempotent.internal.settings.Warnings;
 import io.idempotent.internal.sql.Dialect.Fault;
 import io.idempotent.internal.sql.Session.SqlFunction;
+import io.idempotent.internal.tx.CallingComponent;
 import io.idempotent.internal.tx.ContainerTransactions;
+import io.idempotent.internal.tx.OwnTransactions;
 
 /** The application's database, and in which transaction work is done there. Thread-safe. */
 public final class SqlDatabase {
     private static final int TRIES = 5;
     private static final String CONNECTION_EXCEPTION = "08";
     private static final String NOT_ENLISTED =
-            "idempotent.datasource gave a connection outside of the transaction, as Payara does during a commit."
-                    + " Name a JDBC resource of the server there; or flush() before an idempotent method returns an entity,"
-                    + " and call no idempotent method from a BEFORE_COMPLETION observer.";
+            "idempotent.datasource gave a connection outside of the transaction, as some pools do during a commit."
+                    + " Call flush() before an idempotent method returns an entity, and call no idempotent method from"
+                    + " a BEFORE_COMPLETION observer.";
 
     private final DataSource source;
     private final TransactionSynchronizationRegistry registry;
@@ -96,13 +96,24 @@ public final class SqlDatabase {
      * @param statementTimeout when a statement is cancelled
      * @param maxNested how many threads may ask for a second connection inside a transaction at once, at least one
      * @param nestedWait how long the others wait for a permit
+     * @param reservesInAutoCommit whether the application prefers an auto-commit reservation to {@code REQUIRES_NEW}
      */
-    public record Options(Duration lockWait, Duration statementTimeout, int maxNested, Duration nestedWait) {
+    public record Options(
+            Duration lockWait,
+            Duration statementTimeout,
+            int maxNested,
+            Duration nestedWait,
+            boolean reservesInAutoCommit) {
         /** A caller that waits longer had better get "in progress" and retry. */
         private static final Duration LOCK_WAIT = Duration.ofSeconds(1);
 
         /** Each statement finds one row by its key, and one that takes longer means that the database is unavailable. */
         private static final Duration STATEMENT_TIMEOUT = Duration.ofSeconds(5);
+
+        /** Creates options that reserve in {@code REQUIRES_NEW}. */
+        public Options(Duration lockWait, Duration statementTimeout, int maxNested, Duration nestedWait) {
+            this(lockWait, statementTimeout, maxNested, nestedWait, false);
+        }
 
         /** The options that the application has configured. */
         public static Options of(Settings settings) {
@@ -111,7 +122,8 @@ public final class SqlDatabase {
                     bounds.lockWait().orElse(LOCK_WAIT),
                     bounds.statementTimeout().orElse(STATEMENT_TIMEOUT),
                     settings.maxNested(),
-                    bounds.nestedWait().orElse(LOCK_WAIT));
+                    bounds.nestedWait().orElse(LOCK_WAIT),
+                    settings.reservesInAutoCommit());
         }
 
         /** The options of an application that may nest so many reservations. */
@@ -180,6 +192,11 @@ public final class SqlDatabase {
     /** In a transaction of its own, and again in another one when the database asks for it. */
     public <T> T inNew(SqlFunction<Session, T> work) throws Exception {
         return retrying(() -> apart(() -> onConnection(work)));
+    }
+
+    /** Commits the one statement of a reservation. */
+    <T> T reserving(SqlFunction<Session, T> statement) throws Exception {
+        return options.reservesInAutoCommit() ? dialect.writeApart(this, statement) : inNew(statement);
     }
 
     /** Plain reads that see what is committed now, whatever the caller's transaction has written or can see. */

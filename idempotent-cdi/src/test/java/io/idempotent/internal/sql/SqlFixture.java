@@ -38,6 +38,15 @@ public final class SqlFixture implements AutoCloseable {
         this.server = server;
     }
 
+    static Options reserving(Options timeouts, boolean inAutoCommit) {
+        return new Options(
+                timeouts.lockWait(),
+                timeouts.statementTimeout(),
+                timeouts.maxNested(),
+                timeouts.nestedWait(),
+                inAutoCommit);
+    }
+
     public static SqlFixture start() {
         return start(TestDatabase.H2);
     }

@@ -50,10 +50,10 @@ class StatementConditionsTest extends OnDatabase {
         fixture.clear();
     }
 
-    /** A call that has read the row in its first transaction when something happens. */
+    /** A call that has tried its insert and read the row when something happens. */
     private Acquisition overtakenBy(Digest digest, Runnable meanwhile) {
         StagedTransactions staged = new StagedTransactions(server());
-        staged.before(2, meanwhile);
+        staged.before(3, meanwhile);
         return new SqlStore(fixture.database(staged)).acquire(reservation(digest), KeyHint.NEW);
     }
 

@@ -31,7 +31,7 @@ import io.idempotent.testing.TestDatabase;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -42,22 +42,24 @@ class TripsTest extends Samples {
     private static final int WARM = 8;
 
     @ParameterizedTest
-    @EnumSource(names = {"POSTGRESQL", "MARIADB"})
-    void eachStep_takesTheExpectedRoundTrips(TestDatabase database) throws Exception {
+    @CsvSource({"POSTGRESQL, false", "POSTGRESQL, true", "MARIADB, false", "MARIADB, true"})
+    void eachStep_takesTheExpectedRoundTrips(TestDatabase database, boolean inAutoCommit) throws Exception {
         boolean postgres = database == TestDatabase.POSTGRESQL;
         // MySQL has a lock timeout only for the session: it is set and restored.
         int bounds = database.isMySql() ? 2 : 0;
+        int transaction = postgres ? 1 : 3;
+        int insert = 1 + bounds + (inAutoCommit ? 0 : transaction);
         Map<String, Integer> expected = new TreeMap<>(Map.of(
                 "reservation",
-                1 + bounds,
+                insert,
                 "reservation, read first",
-                2 + bounds,
+                insert + 1,
                 "commit point",
                 1,
                 "completion apart",
                 postgres ? 2 : 4 + bounds,
                 "duplicate",
-                2 + bounds,
+                insert + 1,
                 "duplicate, read first",
                 1,
                 "confirmation",
@@ -71,18 +73,18 @@ class TripsTest extends Samples {
                 (database.isMySql() ? 2 : 1) + bounds));
         expected.putAll(Map.of(
                 "alone: first call",
-                1 + bounds,
+                insert,
                 "alone: duplicate of this node's key",
                 1,
                 "alone: duplicate of another node's key",
-                2 + bounds,
+                insert + 1,
                 "alone: the next such duplicate",
                 1));
         try (SqlFixture fixture = SqlFixture.start(database);
                 TripCounter proxy = new TripCounter(fixture.server().url());
                 AgroalDataSource pool = JtaServer.isolatedPool(proxy.url(), 1, TransactionIsolation.UNDEFINED)) {
             JtaServer server = fixture.server();
-            SqlDatabase counted = fixture.database(pool, SqlFixture.LONG_TIMEOUTS);
+            SqlDatabase counted = fixture.database(pool, SqlFixture.reserving(SqlFixture.LONG_TIMEOUTS, inAutoCommit));
             counted.findAborts();
             SqlStore store = new SqlStore(counted);
             Map<String, Integer> found = new TreeMap<>();
@@ -121,8 +123,8 @@ class TripsTest extends Samples {
             int plain = proxy.fewest(() -> joined(caller, work));
 
             assertThat(proxy.fewest(() -> book.key(UUID.randomUUID()).run(work)) - plain)
-                    .as("reservation and completion")
-                    .isEqualTo(1 + bounds + 1);
+                    .as("a transaction with the reservation, and the completion")
+                    .isEqualTo(3 + 1 + bounds + 1);
             assertThat(proxy.fewest(() -> claimed.key(UUID.randomUUID()).run(work)) - plain)
                     .as("claim and completion")
                     .isEqualTo(claim + 1);

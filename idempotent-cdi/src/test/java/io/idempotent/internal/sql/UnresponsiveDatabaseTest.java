@@ -138,8 +138,9 @@ class UnresponsiveDatabaseTest extends Samples {
 
     /** In auto-commit mode the row is there, and would lock its key for the whole lease. The pool validates no connection. */
     @ParameterizedTest
-    @EnumSource(names = {"POSTGRESQL", "MARIADB"})
-    void reservationWhoseReplyIsLost_leavesItsKeyAvailable(TestDatabase database) throws Exception {
+    @CsvSource({"POSTGRESQL, false", "POSTGRESQL, true", "MARIADB, false", "MARIADB, true"})
+    void reservationWhoseReplyIsLost_leavesItsKeyAvailable(TestDatabase database, boolean inAutoCommit)
+            throws Exception {
         try (SqlFixture fixture = SqlFixture.start(database);
                 FaultProxy proxy = FaultProxy.before(fixture.server().url(), CutAfterInsert::new);
                 AgroalDataSource pool =
@@ -147,7 +148,8 @@ class UnresponsiveDatabaseTest extends Samples {
             pool.getConnection().close();
             Reservation lost = reservation();
 
-            assertThat(new SqlStore(fixture.database(pool, SHORT)).acquire(lost, KeyHint.NEW))
+            assertThat(new SqlStore(fixture.database(pool, SqlFixture.reserving(SHORT, inAutoCommit)))
+                            .acquire(lost, KeyHint.NEW))
                     .matches(Acquisition::isUnavailable);
 
             assertThat(new SqlStore(fixture.database(SqlFixture.LONG_TIMEOUTS))
