@@ -71,13 +71,13 @@
       </exclusions>
     </dependency>
 
-    <!-- Only the order of the build, too. -->
+    <!-- The tests name the routes of this application. -->
     <dependency>
       <groupId>io.idempotent</groupId>
       <artifactId>scenarios</artifactId>
       <version>${project.version}</version>
-      <type>pom</type>
-      <scope>provided</scope>
+      <classifier>callers</classifier>
+      <scope>test</scope>
       <exclusions>
         <exclusion>
           <groupId>*</groupId>
@@ -97,6 +97,18 @@
       <groupId>io.idempotent</groupId>
       <artifactId>testing</artifactId>
       <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.smallrye.reactive</groupId>
+      <artifactId>mutiny</artifactId>
+      <version>${mutiny.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>io.smallrye.common</groupId>
+          <artifactId>smallrye-common-annotation</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <!-- For the application of enterprise beans, which its test packs. -->
     <dependency>
@@ -223,6 +235,24 @@
 
   <build>
     <plugins>
+      <!-- The generated test of the guarantee runs on Weld, and in real servers. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>guarantee-sources</id>
+            <goals>
+              <goal>add-test-source</goal>
+            </goals>
+            <configuration>
+              <sources>
+                <source>${maven.multiModuleProjectDirectory}/src-it/guarantee/java</source>
+              </sources>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <!-- Also for the modules that have another parent, or none. -->
       <plugin>
         <groupId>com.diffplug.spotless</groupId>
@@ -231,6 +261,7 @@
           <java>
             <includes combine.children="append">
               <include>quarkus*/src/main/java/**/*.java</include>
+              <include>guarantee/java/**/*.java</include>
               <include>helidon/src/main/java/**/*.java</include>
             </includes>
           </java>

@@ -55,6 +55,12 @@
 
   <dependencyManagement>
     <dependencies>
+      <!-- The embedded PostgreSQL cannot be unpacked with the older version that the HTTP tests would get. -->
+      <dependency>
+        <groupId>commons-io</groupId>
+        <artifactId>commons-io</artifactId>
+        <version>2.21.0</version>
+      </dependency>
       <dependency>
         <groupId>org.junit</groupId>
         <artifactId>junit-bom</artifactId>

@@ -39,6 +39,12 @@
       <version>${project.version}</version>
     </dependency>
     <dependency>
+      <groupId>io.idempotent</groupId>
+      <artifactId>scenarios</artifactId>
+      <version>${project.version}</version>
+      <classifier>callers</classifier>
+    </dependency>
+    <dependency>
       <groupId>io.quarkus</groupId>
       <artifactId>quarkus-agroal</artifactId>
     </dependency>

@@ -75,6 +75,11 @@
       <scope>provided</scope>
     </dependency>
     <dependency>
+      <groupId>jakarta.persistence</groupId>
+      <artifactId>jakarta.persistence-api</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
       <groupId>jakarta.transaction</groupId>
       <artifactId>jakarta.transaction-api</artifactId>
       <scope>provided</scope>
@@ -111,11 +116,26 @@
             <id>default-jar</id>
             <configuration>
               <excludes>
+                <exclude>io/idempotent/it/scenarios/callers/**</exclude>
                 <exclude>io/idempotent/it/scenarios/ee/**</exclude>
                 <exclude>io/idempotent/it/scenarios/jms/**</exclude>
                 <exclude>io/idempotent/it/scenarios/jobs/**</exclude>
                 <exclude>io/idempotent/it/scenarios/wrong/**</exclude>
               </excludes>
+            </configuration>
+          </execution>
+          <execution>
+            <id>callers</id>
+            <phase>package</phase>
+            <goals>
+              <goal>jar</goal>
+            </goals>
+            <configuration>
+              <classifier>callers</classifier>
+              <includes>
+                <include>META-INF/beans.xml</include>
+                <include>io/idempotent/it/scenarios/callers/*</include>
+              </includes>
             </configuration>
           </execution>
           <execution>

@@ -5,7 +5,6 @@ package io.idempotent.jaxrs.guarantee;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -15,11 +14,15 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import com.arjuna.ats.internal.jta.transaction.arjunacore.TransactionSynchronizationRegistryImple;
+import com.arjuna.ats.jta.UserTransaction;
+import io.agroal.api.AgroalDataSource;
+import io.idempotent.jaxrs.Database;
 import io.idempotent.jaxrs.GoldenServer;
-import io.idempotent.jaxrs.guarantee.Combination.Rules;
 import io.idempotent.jaxrs.guarantee.Combination.Store;
 import io.idempotent.jaxrs.guarantee.Combination.Tenants;
 import io.idempotent.testing.LogBook;
+import io.idempotent.testing.RedisProcess;
 import io.idempotent.testing.TestDatabase;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -73,7 +76,7 @@ class GuaranteeTest {
     @MethodSource("tunedDatabases")
     @Tag("databases")
     void everyPair(TestDatabase database) throws Exception {
-        check(database, Combinations.pairwise());
+        check(database, Combinations.pairwise(any -> true));
     }
 
     static Stream<TestDatabase> tunedDatabases() {
@@ -88,10 +91,12 @@ class GuaranteeTest {
                         it -> it.has(Store.REDIS) ? Store.DATABASE_AND_REDIS : it.store(),
                         TreeMap::new,
                         Collectors.toList()));
-        try (Backend backend = new Backend(database)) {
+        try (AgroalDataSource pool = Database.pool(database.newUrl());
+                RedisProcess redis = RedisProcess.started()) {
+            Backend backend = new Backend(pool, redis.port());
             for (Store store : deployments.keySet()) {
                 try (LogBook log = LogBook.open();
-                        GoldenServer server = deploy(backend, store, deployments.get(store))) {
+                        GoldenServer server = deploy(backend, redis.address(), store, deployments.get(store))) {
                     for (Combination combination : deployments.get(store)) {
                         check(combination, server, log);
                     }
@@ -106,43 +111,22 @@ class GuaranteeTest {
     }
 
     private void check(Combination combination, GoldenServer server, LogBook log) {
-        Event event = Event.of(combination, server);
-        Oracle.check(event)
-                .ifPresent(breach -> Exemption.all()
-                        .filter(exemption -> exemption.breach() == breach
-                                && exemption.covers().test(combination))
-                        .filter(exemption -> hasWarned(log, exemption.warning(), combination))
-                        .findFirst()
-                        .ifPresentOrElse(used::add, () -> breaches.add(breach + " " + combination)));
-        if (!event.hadItsEnding()) {
-            breaches.add("never ran " + combination);
-        }
-        if (!combination.has(Tenants.NONE)) {
-            Oracle.check(event.ofOtherTenant(server))
-                    .ifPresent(breach -> breaches.add(breach + " for the other tenant " + combination));
+        Host host = new Host(
+                server.request("").build().uri(),
+                UserTransaction.userTransaction(),
+                new TransactionSynchronizationRegistryImple());
+        for (String finding : Event.check(combination, host)) {
+            Exemption.of(finding, combination, log.warnings())
+                    .ifPresentOrElse(used::add, () -> breaches.add(finding + " " + combination));
         }
     }
 
-    /** Most warnings are logged once for each operation. */
-    private static boolean hasWarned(LogBook log, String number, Combination combination) {
-        return number.isEmpty()
-                || log.warnings().stream()
-                        .anyMatch(warning -> warning.contains("IDEMPOTENT-" + number)
-                                && warning.contains("'" + combination.operation()));
-    }
-
-    private GoldenServer deploy(Backend backend, Store store, List<Combination> combinations) throws Exception {
+    private GoldenServer deploy(Backend backend, String redis, Store store, List<Combination> combinations)
+            throws Exception {
         Path sources = Files.createDirectory(directory.resolve(store.name()));
-        Files.writeString(sources.resolve("Shop.java"), ShopSource.of(combinations));
+        Files.writeString(sources.resolve("Shop.java"), ShopSource.of(combinations, Event.class));
         GoldenServer.compile(List.of(sources), sources.resolve("classes"));
-        Map<String, String> settings = new HashMap<>(backend.settings(store));
-        settings.put("idempotent.http.allow-anonymous", "true");
-        settings.put("idempotent.http.token.per-minute", "1000000");
-        combinations.stream()
-                .filter(it -> it.returnsResponse() && it.has(Rules.RECOMMENDED))
-                .forEach(it -> settings.put(
-                        "shop.Shop$Resource/" + it.operation() + "/Idempotent/onErrorStatus", "ROLL_BACK"));
         Event.use(backend);
-        return new GoldenServer(sources.resolve("classes"), settings);
+        return new GoldenServer(sources.resolve("classes"), ShopSource.settings(combinations, store, redis));
     }
 }

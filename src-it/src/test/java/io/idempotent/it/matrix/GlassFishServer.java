@@ -36,6 +36,9 @@ final class GlassFishServer extends DroppingServer {
         Files.createDirectories(domain().getParent());
         Installed.copy(home.resolve("domains/domain1"), domain());
         Files.copy(Installed.file("h2.jar"), domain().resolve("lib/h2.jar")); // for datasources of applications
+        for (Path driver : drivers()) {
+            Files.copy(driver, domain().resolve("lib").resolve(driver.getFileName()));
+        }
         // By default a duplicate of a claim waits a minute. Derby reads this file in the server's working directory.
         Files.writeString(
                 domain().resolve("config/derby.properties"),

@@ -7,6 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import io.idempotent.it.matrix.shop.MigratingListener;
 
@@ -22,7 +24,7 @@ final class OpenLibertyServer extends DroppingServer {
               <httpEndpoint id="defaultHttpEndpoint" host="127.0.0.1" httpPort="%d" httpsPort="-1"/>
               <applicationMonitor pollingRate="500ms"/>
               <library id="global">
-                <file name="%s"/>
+                %s
               </library>
               <dataSource id="DefaultDataSource" isolationLevel="TRANSACTION_READ_COMMITTED">
                 <jdbcDriver libraryRef="global" javax.sql.XADataSource="org.h2.jdbcx.JdbcDataSource"/>
@@ -38,7 +40,7 @@ final class OpenLibertyServer extends DroppingServer {
     @Override
     ProcessBuilder program(List<Deployment> deployments) throws IOException {
         Files.createDirectories(drop());
-        Files.writeString(server().resolve("server.xml"), SERVER_XML.formatted(port(), Installed.file("h2.jar")));
+        Files.writeString(server().resolve("server.xml"), SERVER_XML.formatted(port(), libraries()));
         dropAll(deployments);
         ProcessBuilder program =
                 new ProcessBuilder(Installed.file("wlp/bin/server").toString(), "run", "matrix");
@@ -58,6 +60,12 @@ final class OpenLibertyServer extends DroppingServer {
     @Override
     Path drop() {
         return server().resolve("dropins");
+    }
+
+    private String libraries() {
+        return Stream.concat(Stream.of(Installed.file("h2.jar")), drivers().stream())
+                .map(jar -> "<file name=\"" + jar + "\"/>")
+                .collect(Collectors.joining());
     }
 
     private Path server() {

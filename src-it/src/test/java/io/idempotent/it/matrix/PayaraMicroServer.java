@@ -2,10 +2,12 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.it.matrix;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 import io.idempotent.it.PayaraMicro;
 
@@ -19,10 +21,27 @@ final class PayaraMicroServer extends ServerProcess {
     }
 
     @Override
-    ProcessBuilder program(List<Deployment> deployments) {
-        List<String> deploys = deployments.stream()
-                .flatMap(one -> Stream.of("--deploy", one.war().toString()))
-                .toList();
-        return new ProcessBuilder(PayaraMicro.command(jdk().home(), jar, directory(), port(), deploys));
+    ProcessBuilder program(List<Deployment> deployments) throws IOException {
+        List<String> switches = new ArrayList<>();
+        drivers().forEach(driver -> switches.addAll(List.of("--addlibs", driver.toString())));
+        Path commands = Files.write(
+                directory().resolve("postboot.txt"),
+                ownPools().stream().map(this::definition).toList());
+        switches.addAll(List.of("--postbootcommandfile", commands.toString()));
+        deployments.forEach(one -> switches.addAll(List.of("--deploy", one.war().toString())));
+        return new ProcessBuilder(PayaraMicro.command(jdk().home(), jar, directory(), port(), switches));
+    }
+
+    private String definition(Pool pool) {
+        return """
+                create-jdbc-connection-pool --datasourceclassname %2$s --restype javax.sql.%3$s --steadypoolsize 0 \
+                --property user=%4$s:password=test:url=%5$s %1$s
+                create-jdbc-resource --connectionpoolid %1$s %6$s""".formatted(
+                        pool.name(),
+                        pool.dataSource().getName(),
+                        pool.isXa() ? "XADataSource" : "DataSource",
+                        pool.user(),
+                        pool.url().replace(":", "\\:").replace("=", "\\="),
+                        jndiName(pool));
     }
 }

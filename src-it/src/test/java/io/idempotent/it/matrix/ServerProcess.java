@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -38,6 +39,7 @@ abstract class ServerProcess implements ServerUnderTest {
     private final Path directory;
     private final HttpClient client =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final List<Pool> pools = new ArrayList<>();
     private Optional<ChildProcess> process = Optional.empty();
 
     ServerProcess(String name, String version, Optional<Jdk> jdk) {
@@ -64,6 +66,24 @@ abstract class ServerProcess implements ServerUnderTest {
     /** Files of the server's own in which it logs, beside what it prints. */
     List<Path> logs() {
         return List.of();
+    }
+
+    /** Installs a pool's driver at the start, and defines the pool if it is the server's. Returns its JNDI name. */
+    final String provide(Pool pool) {
+        pools.add(pool);
+        return pool.isOfServer() ? jndiName(pool) : "java:app/jdbc/shop";
+    }
+
+    String jndiName(Pool pool) {
+        return "jdbc/" + pool.name();
+    }
+
+    final List<Pool> ownPools() {
+        return pools.stream().filter(Pool::isOfServer).toList();
+    }
+
+    final List<Path> drivers() {
+        return pools.stream().map(Pool::driver).distinct().toList();
     }
 
     final Path directory() {

@@ -28,6 +28,9 @@ final class WildFlyServer extends DroppingServer {
         Path home = Installed.file(distribution + '-' + Installed.version("wildfly"));
         Installed.copy(home.resolve("standalone"), base());
         configure(base().resolve("configuration").resolve(CONFIGURATION));
+        for (Path driver : drivers()) {
+            Files.copy(driver, drop().resolve(driver.getFileName()));
+        }
         dropAll(deployments);
         ProcessBuilder program = new ProcessBuilder(
                 home.resolve("bin/standalone.sh").toString(),
@@ -58,12 +61,39 @@ final class WildFlyServer extends DroppingServer {
         return Files.exists(Path.of(file(deployment) + ".undeployed"));
     }
 
+    @Override
+    String jndiName(Pool pool) {
+        return "java:/jdbc/" + pool.name();
+    }
+
+    private String definition(Pool pool) {
+        String template = pool.isXa() ? """
+                <xa-datasource jndi-name="%s" pool-name="%s">
+                  <xa-datasource-property name="Url">%s</xa-datasource-property>
+                  <driver>%s</driver>
+                  <xa-datasource-class>%s</xa-datasource-class>
+                </xa-datasource>""" : """
+                <datasource jndi-name="%s" pool-name="%s">
+                  <connection-url>%s</connection-url>
+                  <driver>%s</driver>
+                </datasource>""";
+        return template.formatted(
+                jndiName(pool),
+                pool.name(),
+                pool.urlInXml(),
+                pool.driver().getFileName(),
+                pool.dataSource().getName());
+    }
+
     private Path base() {
         return directory().resolve("standalone");
     }
 
-    /** Scans for deployments twice a second instead of every five, and adds MicroProfile OpenAPI. */
-    private static void configure(Path configuration) throws IOException {
+    /** Scans for deployments twice a second instead of every five, and adds the pools and MicroProfile OpenAPI. */
+    private void configure(Path configuration) throws IOException {
+        for (Pool pool : ownPools()) {
+            replace(configuration, "<drivers>", definition(pool) + "<drivers>");
+        }
         replace(configuration, "scan-interval=\"5000\"", "scan-interval=\"500\"");
         replace(
                 configuration,

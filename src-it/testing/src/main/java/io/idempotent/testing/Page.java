@@ -124,7 +124,8 @@ public final class Page {
         return new Application(new URLClassLoader(new URL[] {folder.toUri().toURL()}, tests), names);
     }
 
-    private static void compile(Path folder, List<Path> sources) {
+    /** Compiles sources against the class path of the tests. */
+    public static void compile(Path folder, List<Path> sources) {
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         StringWriter complaints = new StringWriter();
         List<String> options = List.of(

@@ -29,6 +29,7 @@ final class Postgres {
                     .setDataDirectory(data)
                     .setPGStartupWait(PATIENCE)
                     .setServerConfig("max_connections", "400")
+                    .setServerConfig("max_prepared_transactions", "100")
                     .setServerConfig("fsync", "off")
                     .setServerConfig("synchronous_commit", "on")
                     .start();

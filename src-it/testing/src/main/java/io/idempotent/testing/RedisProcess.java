@@ -2,14 +2,9 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.testing;
 
-import java.io.BufferedInputStream;
 import java.io.File;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -173,15 +168,7 @@ public final class RedisProcess implements AutoCloseable {
 
     /** Runs a command by a connection of its own and gives its answer as text, one element a part, none for a null. */
     public List<String> command(String... words) {
-        try (Socket socket = new Socket()) {
-            socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), PATIENCE_MILLIS);
-            socket.setSoTimeout(PATIENCE_MILLIS);
-            socket.getOutputStream().write(Resp.command(words));
-            InputStream in = new BufferedInputStream(socket.getInputStream());
-            return Resp.strings(Resp.frame(in));
-        } catch (IOException failure) {
-            throw new UncheckedIOException(failure);
-        }
+        return Resp.send(port, words);
     }
 
     /** How often Redis was asked to run a script. */

@@ -2,19 +2,39 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.testing;
 
+import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Redis' wire format, as far as tests need it. Text is one character a byte. */
-final class Resp {
+public final class Resp {
+
+    private static final int PATIENCE_MILLIS = 10_000;
 
     private Resp() {}
+
+    /** Runs a command on the Redis at a loopback port. */
+    public static List<String> send(int port, String... words) {
+        try (Socket socket = new Socket()) {
+            socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), PATIENCE_MILLIS);
+            socket.setSoTimeout(PATIENCE_MILLIS);
+            socket.getOutputStream().write(command(words));
+            InputStream in = new BufferedInputStream(socket.getInputStream());
+            return strings(frame(in));
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
+    }
 
     /** The bytes of the next whole frame. */
     static byte[] frame(InputStream in) throws IOException {

@@ -46,6 +46,11 @@ public class Database {
         }
     }
 
+    /** Returns a connection that the caller closes. */
+    public Connection connection() throws SQLException {
+        return dataSource.getConnection();
+    }
+
     /**
      * Changes rows in the caller's transaction.
      *
@@ -62,7 +67,7 @@ public class Database {
     }
 
     /** Creates a table unless it exists. Not every database has IF NOT EXISTS. */
-    void create(String table, String columns) {
+    public void create(String table, String columns) {
         try {
             update("CREATE TABLE " + table + " (" + columns + ")");
         } catch (IllegalStateException failed) {

@@ -3,6 +3,8 @@
 package io.idempotent.jaxrs.guarantee;
 
 import java.lang.reflect.InvocationTargetException;
+import java.net.URI;
+import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
@@ -29,13 +31,12 @@ import io.idempotent.OperationInProgressException;
 import io.idempotent.Recovery;
 import io.idempotent.Refusal;
 import io.idempotent.TransactionBoundary;
-import io.idempotent.jaxrs.GoldenServer;
 import io.idempotent.jaxrs.guarantee.Combination.Duplicates;
 import io.idempotent.jaxrs.guarantee.Combination.Entry;
 import io.idempotent.jaxrs.guarantee.Combination.Nesting;
 import io.idempotent.jaxrs.guarantee.Combination.Rules;
 import io.idempotent.jaxrs.guarantee.Combination.Store;
-import io.idempotent.jaxrs.guarantee.Oracle.Reply;
+import io.idempotent.testing.guarantee.Oracle.Reply;
 import io.smallrye.mutiny.Uni;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
@@ -43,13 +44,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /** Delivers an event through its entry, and reads the reply as the manual tells a sender to. */
 final class Sender {
+    private static final HttpClient CLIENT =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+
     private final Combination combination;
-    private final GoldenServer server;
+    private final URI server;
     private final Event event;
     private final String id;
     private String key;
 
-    Sender(Combination combination, GoldenServer server, Event event, String id) {
+    Sender(Combination combination, URI server, Event event, String id) {
         this.combination = combination;
         this.server = server;
         this.event = event;
@@ -60,7 +64,7 @@ final class Sender {
     /** Fetches the token, once. */
     void prepare() {
         if (combination.has(Entry.TOKEN) && key.equals(id)) {
-            key = field(post(server.request("idempotent/token").header("X-Requested-With", "test"), ""), "token");
+            key = field(post(request("idempotent/token").header("X-Requested-With", "test"), ""), "token");
         }
     }
 
@@ -87,9 +91,7 @@ final class Sender {
 
     private Reply overHttp() {
         HttpResponse<byte[]> response = post(
-                server.request("shop/" + combination.operation())
-                        .header("X-Event", id)
-                        .header("Idempotency-Key", key),
+                request("shop/" + combination.operation()).header("X-Event", id).header("Idempotency-Key", key),
                 combination.lacksKey() ? "" : id);
         return response.headers().allValues("Content-Type").contains("application/problem+json")
                 ? ofRejection(Refusal.valueOf(
@@ -97,9 +99,16 @@ final class Sender {
                 : ofStatus(response.statusCode());
     }
 
+    private HttpRequest.Builder request(String path) {
+        return HttpRequest.newBuilder(server.resolve(path)).timeout(Duration.ofMinutes(2));
+    }
+
     private HttpResponse<byte[]> post(HttpRequest.Builder request, String body) {
-        return assertDoesNotThrow(() -> server.send(
-                request.header("Content-Type", "text/plain").POST(HttpRequest.BodyPublishers.ofString(body))));
+        return assertDoesNotThrow(() -> CLIENT.send(
+                request.header("Content-Type", "text/plain")
+                        .POST(HttpRequest.BodyPublishers.ofString(body))
+                        .build(),
+                HttpResponse.BodyHandlers.ofByteArray()));
     }
 
     private static String field(HttpResponse<byte[]> response, String name) {

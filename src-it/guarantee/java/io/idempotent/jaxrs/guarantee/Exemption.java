@@ -3,6 +3,7 @@
 package io.idempotent.jaxrs.guarantee;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -11,7 +12,7 @@ import io.idempotent.jaxrs.guarantee.Combination.Ending;
 import io.idempotent.jaxrs.guarantee.Combination.Entry;
 import io.idempotent.jaxrs.guarantee.Combination.Nesting;
 import io.idempotent.jaxrs.guarantee.Combination.Rules;
-import io.idempotent.jaxrs.guarantee.Oracle.Breach;
+import io.idempotent.testing.guarantee.Oracle.Breach;
 
 /**
  * The only combinations that may break the guarantee.
@@ -60,6 +61,16 @@ record Exemption(String reason, Breach breach, String warning, Predicate<Combina
 
     static Stream<Exemption> all() {
         return Stream.concat(DEFAULTS.stream(), LIMITS.stream());
+    }
+
+    /** Finds the exemption for a finding of {@link Event#check}. Most warnings are logged once for each operation. */
+    static Optional<Exemption> of(String finding, Combination combination, List<String> warnings) {
+        return all().filter(it -> it.breach.name().equals(finding) && it.covers.test(combination))
+                .filter(it -> it.warning.isEmpty()
+                        || warnings.stream()
+                                .anyMatch(line -> line.contains("IDEMPOTENT-" + it.warning)
+                                        && line.contains("'" + combination.operation())))
+                .findFirst();
     }
 
     private static boolean commitsException(Combination it) {

@@ -132,6 +132,8 @@ record Combination(
 
     enum Store {
         DATABASE,
+        /** The reservation is an auto-commit statement instead of {@code REQUIRES_NEW}. */
+        DATABASE_WITH_AUTO_COMMIT,
         DATABASE_AND_REDIS,
         REDIS,
         MEMORY
@@ -181,7 +183,7 @@ record Combination(
     }
 
     boolean isDurable() {
-        return store == Store.DATABASE || store == Store.DATABASE_AND_REDIS;
+        return store != Store.REDIS && store != Store.MEMORY;
     }
 
     boolean hasCaller() {

@@ -76,8 +76,8 @@ final class Combinations {
     }
 
     /** Few that together have every possible pair of values. Those that add many pairs are taken first. */
-    static List<Combination> pairwise() {
-        List<Combination> all = all();
+    static List<Combination> pairwise(Predicate<Combination> among) {
+        List<Combination> all = all().stream().filter(among).toList();
         List<Combination> chosen = new ArrayList<>();
         BitSet covered = new BitSet();
         for (int least : new int[] {12, 7, 4, 2, 1}) {

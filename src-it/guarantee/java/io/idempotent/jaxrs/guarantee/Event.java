@@ -4,6 +4,7 @@ package io.idempotent.jaxrs.guarantee;
 
 import java.io.IOException;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -19,17 +20,15 @@ import jakarta.transaction.RollbackException;
 import jakarta.transaction.Status;
 import jakarta.transaction.Synchronization;
 
-import com.arjuna.ats.internal.jta.transaction.arjunacore.TransactionSynchronizationRegistryImple;
-import com.arjuna.ats.jta.TransactionManager;
 import io.idempotent.IdempotencyContext;
 import io.idempotent.KeyedCall;
-import io.idempotent.jaxrs.GoldenServer;
 import io.idempotent.jaxrs.guarantee.Combination.Boundary;
 import io.idempotent.jaxrs.guarantee.Combination.Ending;
 import io.idempotent.jaxrs.guarantee.Combination.Entry;
 import io.idempotent.jaxrs.guarantee.Combination.Nesting;
 import io.idempotent.jaxrs.guarantee.Combination.Tenants;
-import io.idempotent.jaxrs.guarantee.Oracle.Reply;
+import io.idempotent.testing.guarantee.Oracle;
+import io.idempotent.testing.guarantee.Oracle.Reply;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
@@ -47,6 +46,7 @@ public final class Event implements Oracle.Subject {
     private static volatile Optional<String> presentTenant = Optional.empty();
 
     private final Combination combination;
+    private final Host host;
     private final Sender sender;
     private final String id;
     private final Optional<String> tenant;
@@ -55,9 +55,10 @@ public final class Event implements Oracle.Subject {
     private final AtomicBoolean beginsAsOtherTenant;
     private final AtomicBoolean isAcknowledged = new AtomicBoolean();
 
-    private Event(Combination combination, GoldenServer server, String id, Optional<String> tenant, boolean hasFaults) {
+    private Event(Combination combination, Host host, String id, Optional<String> tenant, boolean hasFaults) {
         this.combination = combination;
-        this.sender = new Sender(combination, server, this, id);
+        this.host = host;
+        this.sender = new Sender(combination, host.address(), this, id);
         this.id = id;
         this.tenant = tenant;
         this.ending = new AtomicReference<>(hasFaults ? combination.ending() : Ending.RESULT);
@@ -65,18 +66,32 @@ public final class Event implements Oracle.Subject {
         this.beginsAsOtherTenant = new AtomicBoolean(hasFaults && combination.has(Tenants.SWITCHED));
     }
 
-    static Event of(Combination combination, GoldenServer server) {
+    /** Applies the oracle to a combination, and returns what has gone wrong. */
+    static List<String> check(Combination combination, Host host) {
+        List<String> findings = new ArrayList<>();
+        Event event = of(combination, host);
+        Oracle.check(event).ifPresent(breach -> findings.add(breach.name()));
+        if (!event.hadItsEnding()) {
+            findings.add("never ran");
+        }
+        if (!combination.has(Tenants.NONE)) {
+            Oracle.check(event.ofOtherTenant()).ifPresent(breach -> findings.add(breach + " for the other tenant"));
+        }
+        return findings;
+    }
+
+    private static Event of(Combination combination, Host host) {
         return new Event(
                 combination,
-                server,
+                host,
                 UUID.randomUUID().toString(),
                 combination.has(Tenants.NONE) ? Optional.empty() : Optional.of("acme"),
                 true);
     }
 
     /** An event without faults, with the same key. */
-    Event ofOtherTenant(GoldenServer server) {
-        return new Event(combination, server, id, Optional.of(OTHER_TENANT), false);
+    private Event ofOtherTenant() {
+        return new Event(combination, host, id, Optional.of(OTHER_TENANT), false);
     }
 
     static void use(Backend started) {
@@ -145,7 +160,7 @@ public final class Event implements Oracle.Subject {
                 .toList();
     }
 
-    boolean hadItsEnding() {
+    private boolean hadItsEnding() {
         return ending.get() == Ending.RESULT;
     }
 
@@ -199,7 +214,7 @@ public final class Event implements Oracle.Subject {
             case ERROR -> throw new LinkageError("staged");
             case NOT_DONE ->
                 CDI.current().select(IdempotencyContext.class).get().markNotDone();
-            case ROLLBACK_ONLY -> TransactionManager.transactionManager().setRollbackOnly();
+            case ROLLBACK_ONLY -> host.registry().setRollbackOnly();
             case CAUGHT_SQL_ERROR -> backend.catchError();
             case CAUGHT_DEADLOCK -> backend.catchDeadlock();
             case DDL_AND_RESULT -> {
@@ -225,7 +240,7 @@ public final class Event implements Oracle.Subject {
         Boundary fault = callersFault.getAndSet(Boundary.CALLER_COMMITS);
         FutureTask<Reply> duplicate = new FutureTask<>(sender::send);
         new Thread(duplicate).start();
-        duplicate.get();
+        assertDoesNotThrow(() -> duplicate.get());
         callersFault.set(fault);
     }
 
@@ -238,7 +253,7 @@ public final class Event implements Oracle.Subject {
     }
 
     private void failStoreAfterTransaction() {
-        new TransactionSynchronizationRegistryImple().registerInterposedSynchronization(new Synchronization() {
+        host.registry().registerInterposedSynchronization(new Synchronization() {
             @Override
             public void beforeCompletion() {}
 
@@ -253,7 +268,7 @@ public final class Event implements Oracle.Subject {
 
     public void callerBegins() {
         if (combination.hasCaller()) {
-            assertDoesNotThrow(TransactionManager.transactionManager()::begin);
+            assertDoesNotThrow(host.transaction()::begin);
         }
     }
 
@@ -263,7 +278,7 @@ public final class Event implements Oracle.Subject {
     }
 
     private boolean endCallersTransaction() throws Exception {
-        var transactions = TransactionManager.transactionManager();
+        var transactions = host.transaction();
         Boundary fault = callersFault.getAndSet(Boundary.CALLER_COMMITS);
         if (fault == Boundary.CALLER_ROLLS_BACK || transactions.getStatus() != Status.STATUS_ACTIVE) {
             transactions.rollback();

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.jaxrs.guarantee;
+package io.idempotent.testing.guarantee;
 
 import java.time.Duration;
 import java.util.List;
@@ -8,13 +8,13 @@ import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 
 /** The guarantee, as a sender and the business table see it. It knows nothing of the library. */
-final class Oracle {
+public final class Oracle {
     private static final int MOST_FAILURES = 4;
     private static final Duration MOST_BUSY = Duration.ofSeconds(10);
 
     private Oracle() {}
 
-    enum Reply {
+    public enum Reply {
         ACKNOWLEDGED,
         /** Finally. */
         REJECTED,
@@ -23,7 +23,7 @@ final class Oracle {
         BUSY
     }
 
-    enum Breach {
+    public enum Breach {
         /** It has two rows. */
         DOUBLED,
         /** It is acknowledged, and has no row. */
@@ -33,7 +33,7 @@ final class Oracle {
     }
 
     /** An event and its receiver. */
-    interface Subject {
+    public interface Subject {
         Reply deliver();
 
         /** Lets the time pass after which a receiver gives up on what it could not finish. */
@@ -46,7 +46,7 @@ final class Oracle {
     }
 
     /** Retries until the event is acknowledged or rejected, and then sends a prompt and a late duplicate. */
-    static Optional<Breach> check(Subject event) {
+    public static Optional<Breach> check(Subject event) {
         Reply reply = retry(event);
         // A sender stops here, so the duplicates must not be what books the event.
         if (reply == Reply.ACKNOWLEDGED && event.rows().contains(0L)) {

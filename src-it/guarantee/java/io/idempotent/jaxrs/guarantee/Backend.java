@@ -12,34 +12,34 @@ import java.time.Duration;
 import java.util.Map;
 import javax.sql.DataSource;
 
-import io.agroal.api.AgroalDataSource;
 import io.idempotent.jaxrs.guarantee.Combination.Store;
-import io.idempotent.jaxrs.testing.Database;
-import io.idempotent.testing.RedisProcess;
-import io.idempotent.testing.TestDatabase;
+import io.idempotent.testing.Resp;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 /** A database with the business table, and Redis. The library's access to either can be cut off. */
-final class Backend implements AutoCloseable {
+final class Backend {
     private static final Duration LEASE = Duration.ofMinutes(5);
     private static final String EXPIRE_LEASES =
             "for _, key in ipairs(redis.call('KEYS', '*')) do if redis.call('TTL', key) <= " + LEASE.toSeconds()
                     + " then redis.call('DEL', key) end end";
 
-    private final TestDatabase database;
-    private final AgroalDataSource pool;
-    private final RedisProcess redis = RedisProcess.started();
+    private final boolean isPostgres;
+    private final DataSource pool;
+    private final int redisPort;
     private volatile boolean isDatabaseDown;
 
-    Backend(TestDatabase database) throws SQLException {
-        this.database = database;
-        this.pool = Database.pool(database.newUrl());
+    Backend(DataSource pool, int redisPort) throws SQLException {
+        this.pool = pool;
+        this.redisPort = redisPort;
+        try (Connection connection = pool.getConnection()) {
+            this.isPostgres = connection.getMetaData().getDatabaseProductName().equals("PostgreSQL");
+        }
         execute("CREATE TABLE booking(item VARCHAR(60))");
         execute("CREATE INDEX ix_booking ON booking(item)");
     }
 
-    Map<String, String> settings(Store store) {
+    static Map<String, String> settings(Store store, String redis) {
         return Map.of(
                 "idempotent.store",
                 store == Store.MEMORY ? "memory" : "auto",
@@ -50,7 +50,9 @@ final class Backend implements AutoCloseable {
                 "idempotent.reconcile.interval",
                 "PT1H",
                 "idempotent.redis.address",
-                store == Store.DATABASE ? "" : redis.address(),
+                store == Store.DATABASE_AND_REDIS ? redis : "",
+                "idempotent.sql.auto-commit-reservation",
+                String.valueOf(store == Store.DATABASE_WITH_AUTO_COMMIT),
                 "idempotent.redis.timeout",
                 "PT20S");
     }
@@ -82,7 +84,7 @@ final class Backend implements AutoCloseable {
     /** Cuts off, or restores, the store that has the records. */
     void setDown(Store store, boolean isDown) {
         if (store == Store.REDIS) {
-            redis.command("ACL", "SETUSER", "default", isDown ? "resetkeys" : "allkeys");
+            Resp.send(redisPort, "ACL", "SETUSER", "default", isDown ? "resetkeys" : "allkeys");
         } else {
             isDatabaseDown = isDown;
         }
@@ -91,17 +93,16 @@ final class Backend implements AutoCloseable {
     /** In place of waiting for it. */
     void expireLeases() throws SQLException {
         execute("UPDATE idempotency_reservation SET lease_until = 0 WHERE state = 'P'");
-        redis.command("EVAL", EXPIRE_LEASES, "0");
+        Resp.send(redisPort, "EVAL", EXPIRE_LEASES, "0");
     }
 
     void catchError() {
-        assertThatThrownBy(() -> execute("INSERT INTO no_such_table VALUES (1)"))
-                .isInstanceOf(SQLException.class);
+        assertThrows(SQLException.class, () -> execute("INSERT INTO no_such_table VALUES (1)"));
     }
 
     /** Leaves the connection as a deadlock does: aborted on PostgreSQL, and in a new transaction elsewhere. */
     void catchDeadlock() throws SQLException {
-        if (database == TestDatabase.POSTGRESQL) {
+        if (isPostgres) {
             catchError();
         } else {
             execute("ROLLBACK");
@@ -122,11 +123,5 @@ final class Backend implements AutoCloseable {
             count.next();
             return count.getLong(1);
         }
-    }
-
-    @Override
-    public void close() {
-        pool.close();
-        redis.close();
     }
 }

@@ -2,12 +2,15 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.jaxrs.guarantee;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 
 import io.idempotent.jaxrs.guarantee.Combination.Duplicates;
 import io.idempotent.jaxrs.guarantee.Combination.Entry;
 import io.idempotent.jaxrs.guarantee.Combination.Rules;
+import io.idempotent.jaxrs.guarantee.Combination.Store;
 
 /** The source of an application with a method for each operation. All of them leave their work to the current {@link Event}. */
 final class ShopSource {
@@ -31,7 +34,7 @@ final class ShopSource {
                 @ApplicationScoped @Path("shop") @Produces("text/plain") public static class Resource { %s }
 
                 @ApplicationScoped public static class Setup implements io.idempotent.spi.TenantResolver {
-                    @jakarta.enterprise.inject.Produces @ApplicationScoped javax.sql.DataSource source() { return Event.dataSource(); }
+                    @jakarta.enterprise.inject.Produces @ApplicationScoped javax.sql.DataSource source() throws Exception { return %s.dataSource(); }
                     public java.util.Optional<String> tenant() { return Event.presentTenant(); }
                 }
                 @InterceptorBinding @Retention(RetentionPolicy.RUNTIME) public @interface SetsTenant {}
@@ -56,8 +59,20 @@ final class ShopSource {
 
     private ShopSource() {}
 
-    static String of(List<Combination> combinations) {
-        return CLASSES.formatted(methods(combinations, false), methods(combinations, true));
+    /** The second argument has the static method {@code dataSource()}. */
+    static String of(List<Combination> combinations, Class<?> backend) {
+        return CLASSES.formatted(methods(combinations, false), methods(combinations, true), backend.getName());
+    }
+
+    static Map<String, String> settings(List<Combination> combinations, Store store, String redis) {
+        Map<String, String> settings = new HashMap<>(Backend.settings(store, redis));
+        settings.put("idempotent.http.allow-anonymous", "true");
+        settings.put("idempotent.http.token.per-minute", "1000000");
+        combinations.stream()
+                .filter(it -> it.returnsResponse() && it.has(Rules.RECOMMENDED))
+                .forEach(it -> settings.put(
+                        "shop.Shop$Resource/" + it.operation() + "/Idempotent/onErrorStatus", "ROLL_BACK"));
+        return settings;
     }
 
     private static String methods(List<Combination> combinations, boolean ofResource) {

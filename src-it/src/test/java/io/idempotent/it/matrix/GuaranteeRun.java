@@ -1,0 +1,132 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.it.matrix;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+
+import io.idempotent.it.scenarios.callers.Route;
+import io.idempotent.jaxrs.guarantee.GeneratedShop;
+import io.idempotent.testing.RedisProcess;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+/**
+ * Checks the guarantee in several deployments on one server. {@code -Dguarantee.pool} and {@code -Dguarantee.only} take
+ * regular expressions for deployments and cases. {@code -Dguarantee.seed} chooses other samples, orders and faults.
+ */
+final class GuaranteeRun {
+    static final int ALL = Integer.MAX_VALUE;
+
+    private static final Predicate<String> POOL = chosen("guarantee.pool");
+    private static final Predicate<String> ONLY = chosen("guarantee.only");
+    private static final String READY = "api/callers/rows/none";
+
+    /** Different callers run at the same time. */
+    private static final int SENDERS = 4;
+
+    private final ServerProcess server;
+    private final List<ServerLimit> limits;
+    private final Random random = new Random(Long.getLong("guarantee.seed", 1));
+    private final Map<Deployment, Check> checks = new LinkedHashMap<>();
+    private int cases;
+
+    private interface Check {
+        List<String> breaches(Http http) throws Exception;
+    }
+
+    GuaranteeRun(ServerProcess server, ServerLimit... limits) {
+        assumeTrue(server.missing().isEmpty(), server.missing());
+        this.server = server;
+        this.limits = List.of(limits);
+    }
+
+    private static Predicate<String> chosen(String property) {
+        return Pattern.compile(System.getProperty(property, "")).asPredicate();
+    }
+
+    /** Adds a WAR in which at most so many routes are checked. */
+    void addRoutes(Pool pool, boolean inAutoCommit, int most) throws IOException {
+        if (POOL.test(pool.name())) {
+            Deployment war = new GuaranteeWar(server, pool)
+                    .withCallers()
+                    .with(Map.of("idempotent.sql.auto-commit-reservation", String.valueOf(inAutoCommit)))
+                    .write(pool.name(), READY);
+            checks.put(war, http -> routes(http, pool.isXa(), most));
+        }
+    }
+
+    /** Adds the routes of a program that was built with its runtime and its pool. */
+    void addRoutes(int most) {
+        checks.put(Applications.program().scenarios(), http -> routes(http, false, most));
+    }
+
+    void addCombinations(Pool pool, boolean usesRedis, RedisProcess redis) throws IOException {
+        if (POOL.test(pool.name())) {
+            GeneratedShop shop = new GeneratedShop(usesRedis);
+            Deployment war = new GuaranteeWar(server, pool).with(shop, redis).write(pool.name(), "api/combinations");
+            checks.put(war, http -> shop.check(http::get, server::log));
+            cases += shop.size();
+        }
+    }
+
+    void assertNoBreach(Map<String, String> environment) throws Exception {
+        long begin = System.nanoTime();
+        List<String> breaches = new ArrayList<>();
+        try (server) {
+            server.start(environment, List.copyOf(checks.keySet()));
+            for (var check : checks.entrySet()) {
+                check.getValue()
+                        .breaches(new Http(server.address(check.getKey())))
+                        .forEach(breach -> breaches.add(check.getKey().name() + " " + breach));
+            }
+        }
+        System.out.println(server.description().name() + ": " + cases + " cases in "
+                + Duration.ofNanos(System.nanoTime() - begin).toSeconds() + " seconds");
+        assertThat(cases).isPositive();
+        assertThat(breaches)
+                .withFailMessage(
+                        () -> breaches.size() + " of " + cases + " cases fail:\n" + String.join("\n", breaches))
+                .isEmpty();
+    }
+
+    private List<String> routes(Http http, boolean isXa, int most) throws Exception {
+        // The first request creates the business table.
+        http.get("callers/rows/none");
+        List<Route> routes = new ArrayList<>(Route.all());
+        routes.removeIf(
+                route -> !ONLY.test(route.toString()) || limits.stream().anyMatch(it -> it.forbids(route, isXa)));
+        Collections.shuffle(routes, random);
+        ExecutorService senders = Executors.newFixedThreadPool(SENDERS);
+        try {
+            Map<Route, Future<List<String>>> results = new LinkedHashMap<>();
+            routes.stream()
+                    .limit(most)
+                    .forEach(route -> results.put(route, senders.submit(new RoutedEvent(http, route, random)::check)));
+            cases += results.size();
+            List<String> breaches = new ArrayList<>();
+            for (Route route : results.keySet()) {
+                List<String> found = new ArrayList<>(results.get(route).get());
+                found.removeIf(breach -> limits.stream().anyMatch(it -> it.explains(route, breach)));
+                if (!found.isEmpty()) {
+                    breaches.add(route + " " + found);
+                }
+            }
+            return breaches;
+        } finally {
+            senders.shutdownNow();
+        }
+    }
+}

@@ -1,0 +1,141 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.it.matrix;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import io.idempotent.it.scenarios.callers.Route;
+import io.idempotent.jaxrs.guarantee.GeneratedShop;
+import io.idempotent.testing.RedisProcess;
+import io.idempotent.testing.Resp;
+import io.idempotent.testing.guarantee.Oracle;
+import io.smallrye.mutiny.Uni;
+import org.junit.jupiter.api.Assertions;
+import org.junit.platform.commons.JUnitException;
+import org.opentest4j.AssertionFailedError;
+
+/** A WAR with the library, on a {@link Pool}. {@code -Dguarantee.release=1.0.0} packs the jars of that release. */
+final class GuaranteeWar {
+    private static final String CLASSES = "WEB-INF/classes/";
+    private static final String LIBRARIES = "WEB-INF/lib/";
+    private static final String DATA_SOURCE = """
+            <web-app xmlns="https://jakarta.ee/xml/ns/jakartaee" version="6.0">
+              <data-source>
+                <name>%s</name>
+                <class-name>%s</class-name>
+                <url>%s</url>
+                <user>%s</user>
+                <password>test</password>
+                <min-pool-size>0</min-pool-size>
+              </data-source>
+            </web-app>
+            """;
+    private static final String UNIT = """
+            <persistence xmlns="https://jakarta.ee/xml/ns/persistence" version="3.0">
+              <persistence-unit name="shop">
+                <jta-data-source>%s</jta-data-source>
+                <properties>
+                  <property name="wildfly.jpa.twophasebootstrap" value="false"/>
+                </properties>
+              </persistence-unit>
+            </persistence>
+            """;
+
+    private final Map<String, byte[]> files = new LinkedHashMap<>();
+    private final Map<String, String> settings = new LinkedHashMap<>();
+    private final String datasource;
+
+    GuaranteeWar(ServerProcess server, Pool pool) {
+        datasource = server.provide(pool);
+        settings.put("idempotent.datasource", datasource);
+        // WildFly shows an application a driver only on request.
+        text(
+                "META-INF/MANIFEST.MF",
+                "Manifest-Version: 1.0\nDependencies: deployment."
+                        + pool.driver().getFileName() + "\n");
+        text("WEB-INF/beans.xml", "");
+        if (!pool.isOfServer()) {
+            text(
+                    "WEB-INF/web.xml",
+                    DATA_SOURCE.formatted(datasource, pool.dataSource().getName(), pool.urlInXml(), pool.user()));
+        }
+    }
+
+    /** Adds the application of the {@link Route}s. */
+    GuaranteeWar withCallers() throws IOException {
+        text(CLASSES + "META-INF/persistence.xml", UNIT.formatted(datasource));
+        return with(
+                Installed.program("scenarios/target/classes"), ".*/scenarios/(callers/.*|(Database|Scenarios).class)");
+    }
+
+    /** Adds a generated application, with the part of the test that runs inside the server. */
+    GuaranteeWar with(GeneratedShop shop, RedisProcess redis) throws IOException {
+        for (Class<?> library :
+                List.of(Uni.class, Assertions.class, AssertionFailedError.class, JUnitException.class)) {
+            Path jar = Installed.jarOf(library);
+            files.put(LIBRARIES + jar.getFileName(), Files.readAllBytes(jar));
+        }
+        files.putAll(Ear.classes(CLASSES, Resp.class));
+        files.putAll(Ear.classes(CLASSES, Oracle.class.getNestMembers()));
+        Path classes = Installed.newDirectory("wars");
+        return with(shop.write(classes, datasource, redis))
+                .with(classes, ".*")
+                .with(Installed.jarOf(GeneratedShop.class), ".*/guarantee/(?!GeneratedShop).*");
+    }
+
+    /** Adds the files of a directory whose paths match. */
+    private GuaranteeWar with(Path classes, String pattern) throws IOException {
+        try (Stream<Path> all = Files.walk(classes)) {
+            for (Path file : all.filter(Files::isRegularFile).toList()) {
+                String name = classes.relativize(file).toString().replace(File.separatorChar, '/');
+                if (name.matches(pattern)) {
+                    files.put(CLASSES + name, Files.readAllBytes(file));
+                }
+            }
+        }
+        return this;
+    }
+
+    GuaranteeWar with(Map<String, String> further) {
+        settings.putAll(further);
+        return this;
+    }
+
+    Deployment write(String name, String readyPath) throws IOException {
+        text(
+                CLASSES + "META-INF/microprofile-config.properties",
+                settings.entrySet().stream().map(Object::toString).collect(Collectors.joining("\n")));
+        addLibraries();
+        Path war = Installed.newDirectory("wars").resolve(name + ".war");
+        return new Deployment(name, Files.write(war, Ear.zip(files)), readyPath);
+    }
+
+    private void addLibraries() throws IOException {
+        String release = System.getProperty("guarantee.release", "");
+        boolean needsRedisson =
+                !settings.getOrDefault("idempotent.redis.address", "").isEmpty();
+        Ear.libraries(LIBRARIES).forEach((path, jar) -> {
+            if (path.startsWith(LIBRARIES + "idempotent-") ? release.isEmpty() : needsRedisson) {
+                files.put(path, jar);
+            }
+        });
+        if (!release.isEmpty()) {
+            for (String jar : List.of("idempotent-cdi.jar", "idempotent-jaxrs-filter.jar")) {
+                files.put(LIBRARIES + jar, Files.readAllBytes(Installed.program("releases/" + release + "/" + jar)));
+            }
+        }
+    }
+
+    private void text(String path, String text) {
+        files.put(path, text.getBytes(StandardCharsets.UTF_8));
+    }
+}

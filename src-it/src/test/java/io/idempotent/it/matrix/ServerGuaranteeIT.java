@@ -1,0 +1,107 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.it.matrix;
+
+import java.util.HashMap;
+import java.util.Map;
+
+import io.idempotent.it.scenarios.callers.Route;
+import io.idempotent.testing.RedisProcess;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+import static io.idempotent.it.matrix.ServerLimit.JDBC_BELOW_EJB;
+import static io.idempotent.it.matrix.ServerLimit.NO_EJBS;
+import static io.idempotent.it.matrix.ServerLimit.NO_EJB_AFTER_XA;
+import static io.idempotent.it.matrix.ServerLimit.NO_JPA;
+import static io.idempotent.it.matrix.ServerLimit.OBSERVER_JOINS_ENDED_TRANSACTION;
+import static io.idempotent.testing.TestDatabase.MARIADB;
+import static io.idempotent.testing.TestDatabase.POSTGRESQL;
+
+/** The generated test of the guarantee inside real servers: in full on Payara 6 and WildFly, and a sample on the others. */
+@Tag("matrix")
+@Execution(ExecutionMode.CONCURRENT)
+class ServerGuaranteeIT {
+    private static final int SAMPLE = 60;
+
+    @Test
+    void payara6() throws Exception {
+        inFull(onPayara(new PayaraMicroServer("Payara Micro 6 guarantee", "payara-micro", Jdk.from(17))));
+    }
+
+    @Test
+    void wildFly() throws Exception {
+        inFull(new GuaranteeRun(
+                new WildFlyServer("WildFly guarantee", "wildfly", Jdk.from(17)), OBSERVER_JOINS_ENDED_TRANSACTION));
+    }
+
+    @Test
+    void payara7() throws Exception {
+        sample(onPayara(new PayaraMicroServer("Payara Micro 7 guarantee", "payara-micro-7", Jdk.from(21))));
+    }
+
+    @Test
+    void glassFish() throws Exception {
+        sample(onPayara(new GlassFishServer("GlassFish guarantee", Jdk.from(17))));
+    }
+
+    @Test
+    void openLiberty() throws Exception {
+        sample(new GuaranteeRun(new OpenLibertyServer("Open Liberty guarantee", Jdk.from(17))));
+    }
+
+    /** Hibernate switches connections to the schema of its tenant, which does not have the business table. */
+    @Test
+    void quarkus() throws Exception {
+        sampleOfProgram(
+                new GuaranteeRun(
+                        new QuarkusServer("Quarkus guarantee", Jdk.from(17)),
+                        NO_EJBS,
+                        OBSERVER_JOINS_ENDED_TRANSACTION),
+                Map.of(
+                        "QUARKUS_DATASOURCE_JDBC_URL",
+                        "jdbc:h2:mem:quarkus;DB_CLOSE_DELAY=-1;SCHEMA_SEARCH_PATH=PUBLIC"));
+    }
+
+    @Test
+    void helidon() throws Exception {
+        HelidonServer server = new HelidonServer("Helidon MP guarantee", Jdk.from(21), Installed.jarOf(Route.class));
+        sampleOfProgram(new GuaranteeRun(server, NO_EJBS, NO_JPA, OBSERVER_JOINS_ENDED_TRANSACTION), Map.of());
+    }
+
+    private static GuaranteeRun onPayara(ServerProcess server) {
+        return new GuaranteeRun(server, NO_EJB_AFTER_XA, JDBC_BELOW_EJB);
+    }
+
+    private static void inFull(GuaranteeRun run) throws Exception {
+        for (Pool pool : Pool.all()) {
+            run.addRoutes(pool, false, GuaranteeRun.ALL);
+        }
+        run.addRoutes(Pool.of(POSTGRESQL, false, true).named("auto-commit"), true, SAMPLE);
+        run.addRoutes(Pool.of(MARIADB, true, false).named("auto-commit"), true, SAMPLE);
+        try (RedisProcess redis = RedisProcess.started()) {
+            run.addCombinations(Pool.of(POSTGRESQL, true, true).named("combinations"), true, redis);
+            run.addCombinations(Pool.of(MARIADB, false, true).named("combinations"), false, redis);
+            run.assertNoBreach(Map.of());
+        }
+    }
+
+    private static void sample(GuaranteeRun run) throws Exception {
+        run.addRoutes(Pool.of(POSTGRESQL, false, false), false, SAMPLE);
+        run.addRoutes(Pool.of(MARIADB, true, false), false, SAMPLE);
+        run.assertNoBreach(Map.of());
+    }
+
+    private static void sampleOfProgram(GuaranteeRun run, Map<String, String> settings) throws Exception {
+        run.addRoutes(2 * SAMPLE);
+        try (RedisProcess redis = RedisProcess.started()) {
+            Map<String, String> environment = new HashMap<>(settings);
+            environment.put("IDEMPOTENT_REDIS_ADDRESS", redis.address());
+            environment.put("IDEMPOTENT_REDIS_TIMEOUT", "PT5S");
+            environment.put("IDEMPOTENT_REDIS_MAX_DURABLE_TIMEOUT", "PT5S");
+            run.assertNoBreach(environment);
+        }
+    }
+}
