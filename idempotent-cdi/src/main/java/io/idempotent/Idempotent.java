@@ -131,7 +131,8 @@ public @interface Idempotent {
 
     /**
      * What must not change under one key, in the syntax of {@link #key()}. A call with a known key and another payload
-     * is rejected with {@link KeyReusedException}, in every state. Default: nothing is compared.
+     * is rejected with {@link KeyReusedException}. After a failure it runs, unless the failed attempt has used a child
+     * key and {@code idempotent.reject-reused-child-keys} is on. Default: nothing is compared.
      *
      * @return the payload's texts, each with an expression
      */

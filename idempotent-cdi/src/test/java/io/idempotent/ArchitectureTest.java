@@ -111,8 +111,14 @@ class ArchitectureTest {
             Map.entry("io.idempotent.internal.sql.Session.timeouts", "of one thread"),
             Map.entry("io.idempotent.internal.background.Background$HandOffs.closed", "guarded by its lock"),
             Map.entry("io.idempotent.internal.background.Background$HandOffs.open", "guarded by its lock"),
-            Map.entry("io.idempotent.internal.deployment.ClassFile.bootstrapMethods", "one thread reads one class"),
-            Map.entry("io.idempotent.internal.deployment.ClassFile.superclass", "one thread reads one class"),
+            Map.entry("io.idempotent.internal.types.ClassFile.bootstrapMethods", "one thread reads one class"),
+            Map.entry("io.idempotent.internal.types.ClassFile.superclass", "one thread reads one class"),
+            Map.entry("io.idempotent.internal.key.PayloadForms.dependsOnRules", "of one thread"),
+            Map.entry("io.idempotent.internal.key.PayloadForms.isGraph", "of one thread"),
+            Map.entry("io.idempotent.internal.key.PayloadForms.objects", "of one thread"),
+            Map.entry("io.idempotent.internal.result.Comparison.metInitializedField", "of one thread"),
+            Map.entry("io.idempotent.internal.result.ResultTypes.objects", "of one thread"),
+            Map.entry("io.idempotent.internal.result.ResultTypes.trees", "of one thread"),
             Map.entry("io.idempotent.internal.deployment.DeploymentChecks.hasRedisBean", "one thread deploys"),
             Map.entry("io.idempotent.internal.deployment.DeploymentChecks.hasHttpModule", "one thread deploys"));
 

@@ -22,7 +22,7 @@ class MessagesPageTest {
     private static final Pattern ROW = Pattern.compile("(?m)^\\| (\\d{3}) \\| (.*?) \\|.*\\|$");
 
     /** As an argument of its own in one module, and within a string in the other. */
-    private static final Pattern NUMBER = Pattern.compile("\"([1-4]\\d{2})\"|IDEMPOTENT-(\\d{3})");
+    private static final Pattern NUMBER = Pattern.compile("\"([1-5]\\d{2})\"|IDEMPOTENT-(\\d{3})");
 
     private static final Pattern JOINED = Pattern.compile("\"\\s*\\+\\s*\"");
 

@@ -11,7 +11,6 @@ import java.util.function.UnaryOperator;
 import io.idempotent.KeyType;
 import io.idempotent.internal.call.AttemptState.Ownership;
 import io.idempotent.internal.call.CallState.FailureType;
-import io.idempotent.internal.key.DigestEncoder;
 import io.idempotent.internal.result.OutcomeFormat;
 import io.idempotent.internal.settings.Warnings;
 import io.idempotent.spi.Completion;
@@ -34,6 +33,7 @@ public final class Attempt {
 
     private final AttemptStore steps;
     private final CompletionPolicy policy;
+    private final ChildKeys childKeys;
     private final InnerCalls innerCalls = new InnerCalls();
 
     /** Replaced under this object's lock. */
@@ -47,6 +47,7 @@ public final class Attempt {
         this.acquiredAt = storeTime();
         this.lease = new Lease(ticker, call.definition().lease(), askedAt);
         this.steps = AttemptStore.of(call.operation());
+        this.childKeys = new ChildKeys(call, hold);
         this.policy = new CompletionPolicy(
                 call.definition().recovery(),
                 steps instanceof AttemptStore.Transactional,
@@ -75,6 +76,10 @@ public final class Attempt {
 
     CompletionPolicy policy() {
         return policy;
+    }
+
+    ChildKeys childKeys() {
+        return childKeys;
     }
 
     InnerCalls innerCalls() {
@@ -200,14 +205,7 @@ public final class Attempt {
 
     /** The key of a downstream call. */
     public String childKey(String name) {
-        if (call.definition().hasPeriod()) {
-            warnings()
-                    .once(
-                            "444",
-                            "childKey returns the same key in every period, so its receiver can drop later runs as duplicates."
-                                    + " Put what identifies the work into the name, and suppress this warning");
-        }
-        return DigestEncoder.childKey(hold.digest(), name);
+        return childKeys.use(name);
     }
 
     // The lease.

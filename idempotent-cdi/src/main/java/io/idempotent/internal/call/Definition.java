@@ -62,6 +62,7 @@ public record Definition(
         Recovery recovery,
         OptionalInt acknowledgeInDoubt,
         List<String> childKeys,
+        boolean rejectsReusedChildKeys,
         Duration lease,
         Duration maximumHold,
         Duration retention,
@@ -94,12 +95,18 @@ public record Definition(
             Function<String, Optional<String>> config,
             Settings settings,
             List<Problem> problems) {
-        String type = Overrides.owner(method, found).getName();
+
         Function<String, Optional<String>> overrides = member -> Overrides.prefixes(method, found).stream()
                 .flatMap(prefix -> config.apply(prefix + member).stream())
                 .findFirst();
         return new Reader(Problem.place(method), overrides, problems)
-                .definition(found.annotation(), type + "#" + method.getName(), found.isOnMethod(), settings);
+                .definition(found.annotation(), nameOf(method, found), found.isOnMethod(), settings);
+    }
+
+    /** The name of a method's operation. */
+    public static String nameOf(Method method, Binding found) {
+        String declared = found.annotation().name();
+        return declared.isEmpty() ? Overrides.owner(method, found).getName() + "#" + method.getName() : declared;
     }
 
     /**
@@ -111,7 +118,7 @@ public record Definition(
     public static Definition ofProgram(
             String place, Map<String, Object> members, Settings settings, List<Problem> problems) {
         return new Reader(place, none -> Optional.empty(), problems)
-                .definition(annotation(members), "", true, settings);
+                .definition(annotation(members), (String) members.getOrDefault("name", ""), true, settings);
     }
 
     /** As the Java platform makes annotations: what is not declared has the member's default. */
@@ -144,7 +151,7 @@ public record Definition(
     /** Reads members, and notes what is wrong with them. */
     private record Reader(String place, Function<String, Optional<String>> overrides, List<Problem> problems) {
 
-        Definition definition(Idempotent declared, String defaultName, boolean isOnMethod, Settings settings) {
+        Definition definition(Idempotent declared, String name, boolean isOnMethod, Settings settings) {
             Durability durability = resolved(choice("durability", declared.durability()), settings);
             Duration defaultRetention = isDurable(durability)
                     ? settings.sqlRetention()
@@ -176,7 +183,7 @@ public record Definition(
                     && declared.whenInProgress() == WhenInProgress.REJECT
                     && whenSucceeded != WhenSucceeded.REJECT;
             return new Definition(
-                    name(declared.name().isEmpty() ? defaultName : declared.name()),
+                    name(name),
                     declared.type(),
                     Optional.of(declared.keyHeader()).filter(header -> !header.isEmpty()),
                     choice("anonymous", declared.anonymous()),
@@ -196,6 +203,7 @@ public record Definition(
                             ? OptionalInt.empty()
                             : OptionalInt.of(declared.acknowledgeInDoubt()),
                     childKeys(declared.childKeys()),
+                    settings.rejectsReusedChildKeys(),
                     lease,
                     maximumHold,
                     retention,

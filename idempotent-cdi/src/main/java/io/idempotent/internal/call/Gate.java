@@ -26,6 +26,7 @@ import io.idempotent.StoreUnavailableException;
 import io.idempotent.TransactionLostException;
 import io.idempotent.WhenInProgress;
 import io.idempotent.WhenSucceeded;
+import io.idempotent.internal.call.Decision.Action;
 import io.idempotent.internal.result.OutcomeKind;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Bytes;
@@ -355,6 +356,14 @@ final class Gate {
         if (isExpired(call)) {
             call.operation().store().release(reply.hold());
             throw expired(call.operation().name());
+        }
+        if (!attempt.childKeys().admit()) {
+            recorder.unreleased()
+                    .replied(
+                            attempt,
+                            Action.RELEASE,
+                            attempt.childKeys().afterRelease(attempt.store().release(reply.hold())));
+            throw new KeyReusedException(call.operation().name());
         }
         if (call.hasKey()) {
             renewals.add(attempt);

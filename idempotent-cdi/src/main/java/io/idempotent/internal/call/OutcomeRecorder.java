@@ -100,7 +100,10 @@ final class OutcomeRecorder {
         };
         boolean needsDatabase = switch (decision.action()) {
             case WAIT, CONFIRM_CLAIM, DISCARD_CLAIM -> false;
-            case CONFIRM -> attempt.state().response().response().content().isPresent();
+            case CONFIRM ->
+                attempt.state().response().response().content().isPresent()
+                        || (releases(attempt, Action.CONFIRM)
+                                && attempt.childKeys().needNote());
             default -> true;
         };
         if (!needsDatabase || !attempt.steps().needsTransactions()) {
@@ -135,7 +138,10 @@ final class OutcomeRecorder {
                 default -> {
                     renewals.remove(attempt);
                     Transition sent = send(attempt, action);
-                    unreleased.replied(attempt, action, sent);
+                    unreleased.replied(
+                            attempt,
+                            action,
+                            releases(attempt, action) ? attempt.childKeys().afterRelease(sent) : sent);
                     StoreState.Reply reply = StoreState.Reply.of(sent);
                     decision = attempt.decide(state -> state.replied(action, reply));
                 }
@@ -152,6 +158,14 @@ final class OutcomeRecorder {
             throw fatal;
         }
         return attempt.decide(state -> state.serialized(serialized));
+    }
+
+    /** A transaction can also commit a release, for example after an error status. */
+    private static boolean releases(Attempt attempt, Action action) {
+        return action == Action.RELEASE
+                || action == Action.REVOKE
+                || (action == Action.CONFIRM
+                        && attempt.completion().filter(Completion.FREE::equals).isPresent());
     }
 
     private static Transition send(Attempt attempt, Action action) {

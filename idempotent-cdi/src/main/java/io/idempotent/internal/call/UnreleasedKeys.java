@@ -64,9 +64,10 @@ final class UnreleasedKeys {
     private static Optional<Supplier<Transition>> unlocking(Attempt attempt, Action action) {
         IdempotencyStore store = attempt.store();
         Hold hold = attempt.hold();
+        ChildKeys childKeys = attempt.childKeys();
         Duration lease = attempt.call().definition().lease();
         return switch (action) {
-            case RELEASE -> Optional.of(() -> store.release(hold));
+            case RELEASE -> Optional.of(() -> childKeys.afterRelease(store.release(hold)));
             case DOUBT -> Optional.of(() -> store.doubt(hold, Doubt.FAILED, Duration.ZERO));
             case DOUBT_AFTER_LEASE -> Optional.of(() -> store.doubt(hold, Doubt.ABANDONED, lease));
             case COMPLETE, CONFIRM ->

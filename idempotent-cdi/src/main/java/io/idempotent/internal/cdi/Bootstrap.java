@@ -131,7 +131,7 @@ record Bootstrap(
         }
         Stores stores = new Stores(server, settings, problems, resources);
         Findings findings = new Findings(settings);
-        problems.addAll(application.problems(findings));
+        problems.addAll(application.problems(methods, settings, findings));
         settings.deprecated().warnings().forEach(findings::warn);
         OverrideCheck.unmatched(ConfigProvider.getConfig().getPropertyNames(), methods)
                 .forEach(findings::warn);

@@ -97,6 +97,7 @@ final class Callers {
     /** A token may be used for any operation, and for one only: so the operation is in its fingerprint. */
     Call call(Operation operation, KeyedRequest request) {
         String name = operation.name();
+        CollisionWarnings.checkRequestKey(request.key(), operation.warnings()::once);
         Optional<String> tenant = tenant(name);
         Digest digest = DigestEncoder.digest(
                 tenant,

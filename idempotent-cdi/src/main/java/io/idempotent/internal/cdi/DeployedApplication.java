@@ -16,6 +16,7 @@ import io.idempotent.internal.deployment.DeploymentChecks;
 import io.idempotent.internal.deployment.IdempotentClasses;
 import io.idempotent.internal.deployment.InterceptionCheck;
 import io.idempotent.internal.deployment.Modules;
+import io.idempotent.internal.deployment.SharedOperations;
 import io.idempotent.internal.settings.Findings;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.settings.Settings;
@@ -40,6 +41,7 @@ record DeployedApplication(CdiLookup server, Optional<IdempotentClasses> checked
                         checkedNames().stream().flatMap(name -> BeanClassCheck.load(name).stream()),
                         discovered.stream().flatMap(all -> all.idempotentClasses().stream()))
                 .distinct()
+                .sorted(SharedOperations.SUPERCLASSES_FIRST)
                 .toList();
     }
 
@@ -90,9 +92,10 @@ record DeployedApplication(CdiLookup server, Optional<IdempotentClasses> checked
     }
 
     /** Reports the warnings, and returns the errors. */
-    List<Problem> problems(Findings findings) {
+    List<Problem> problems(List<BeanMethod> methods, Settings settings, Findings findings) {
         Components components = discovered.orElseGet(() -> Components.visibleIn(server.container()));
         List<Problem> problems = new ArrayList<>(InterceptionCheck.run(components, checkedNames(), findings));
+        problems.addAll(new SharedOperations(components, server.container(), settings).problems(methods, findings));
         // In the lib directory of an EAR the library serves all modules, and sees no beans of a web module.
         DeploymentChecks.PROVIDED.stream()
                 .filter(type -> checked.filter(known -> known.provides(type)).isPresent()

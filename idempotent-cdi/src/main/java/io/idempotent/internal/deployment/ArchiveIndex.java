@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 import io.idempotent.Idempotent;
 import io.idempotent.internal.platform.ArchiveFiles;
 import io.idempotent.internal.settings.Problem;
+import io.idempotent.internal.types.ClassFile;
 
 /** The classes and descriptors of a WAR or an EAR, whether CDI knows them or not. It loads no class. */
 final class ArchiveIndex {
@@ -31,6 +32,7 @@ final class ArchiveIndex {
                     "reactor/core",
                     "net/bytebuddy",
                     "com/fasterxml",
+                    "tools/jackson",
                     "tools/jackson",
                     "com/esotericsoftware",
                     "org/yaml",

@@ -30,6 +30,7 @@ import io.idempotent.internal.call.TransactionRules.Start;
 import io.idempotent.internal.platform.Mutiny;
 import io.idempotent.internal.platform.RestResponses;
 import io.idempotent.internal.platform.ServerNames;
+import io.idempotent.internal.types.ClassFile;
 import io.idempotent.internal.types.DeclaredTypes;
 import io.idempotent.internal.types.PerClass;
 import io.idempotent.spi.Binding;
@@ -110,7 +111,7 @@ public record BeanMethod(Method method, Class<?> beanClass) {
         };
     }
 
-    /** A generated subclass is its bean class. */
+    /** A subclass may be generated, or replace its bean. {@link SharedOperations} reports any other. */
     boolean isSame(BeanMethod other) {
         return method.equals(other.method)
                 && (beanClass.isAssignableFrom(other.beanClass) || other.beanClass.isAssignableFrom(beanClass));

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 import io.idempotent.Durability;
 import io.idempotent.Recovery;
@@ -24,6 +25,8 @@ import io.idempotent.internal.settings.Problem;
 
 /** Checks what an operation says against the application around it, whether a method says it or a program. */
 public final class DefinitionCheck {
+    private static final Pattern EXPRESSION = Pattern.compile("[#$]\\{.*}");
+
     private final String place;
     private final DeploymentContext context;
     private final List<Problem> problems = new ArrayList<>();
@@ -63,7 +66,7 @@ public final class DefinitionCheck {
      * @param notTransactional why the operation is not itself transactional; empty if it is
      */
     public DefinitionCheck all(Definition definition, Type result, Optional<String> notTransactional) {
-        ResultTypes.problem(result, use(definition), context.json())
+        ResultTypes.problem(result, use(definition), context.json(), text -> warnIf(true, "504", text))
                 .ifPresent(text -> rejectIf(true, "111", "the result type " + text));
         if (definition.whenSucceeded() == WhenSucceeded.REPLAY && !definition.isForRequests()) {
             EntityRelations.warning(result).ifPresent(text -> warnIf(true, "324", text));
@@ -73,12 +76,22 @@ public final class DefinitionCheck {
 
     /** The same if the result is an HTTP response, which needs no format. */
     DefinitionCheck allButResult(Definition definition, Type result, Optional<String> notTransactional) {
+        name(definition);
         period(definition);
         skipping(definition, result);
         rejections(definition);
         durability(definition, notTransactional);
         recovery(definition);
         return this;
+    }
+
+    private void name(Definition definition) {
+        warnIf(
+                EXPRESSION.matcher(definition.name()).find(),
+                "500",
+                "the expression in the operation's name is plain text, so calls that differ only there share a key;"
+                        + " move the value into the key, and use a constant name. Existing records are then not found:"
+                        + " if the key already identifies each call, keep the name and suppress this warning");
     }
 
     private ResultTypes.Use use(Definition definition) {

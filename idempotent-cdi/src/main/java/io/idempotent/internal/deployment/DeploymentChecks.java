@@ -240,7 +240,7 @@ public class DeploymentChecks implements BuildCompatibleExtension {
         boolean isArc = Quarkus.isArc(messages);
         UninterceptedCalls calls = new UninterceptedCalls(idempotent, isArc);
         Set<Problem> problems = new LinkedHashSet<>();
-        for (String beanClass : beanClasses) {
+        for (String beanClass : superclassesFirst(beanClasses)) {
             problems.addAll(check.problems(beanClass));
             problems.addAll(BeanClassCheck.load(beanClass).map(calls::problems).orElse(List.of()));
             List<BeanMethod> methods = BeanClassCheck.idempotentMethods(beanClass);
@@ -250,6 +250,14 @@ public class DeploymentChecks implements BuildCompatibleExtension {
             }
         }
         return new LinkedHashSet<>(new Findings(settings).remaining(problems));
+    }
+
+    private static List<String> superclassesFirst(Set<String> classes) {
+        return classes.stream()
+                .flatMap(name -> BeanClassCheck.load(name).stream())
+                .sorted(SharedOperations.SUPERCLASSES_FIRST)
+                .map(Class::getName)
+                .toList();
     }
 
     /** They run after all that have a priority, also after the one that sees whether the method itself has returned. */

@@ -69,8 +69,8 @@ public record DeploymentContext(
      * @return what is wrong if another one has it
      */
     public Optional<Problem> claimName(String name, Object owner) {
-        Object first = names.putIfAbsent(name, owner);
-        return first == null || isSame(first, owner)
+        Object first = names.merge(name, owner, DeploymentContext::holder);
+        return isSame(first, owner)
                 ? Optional.empty()
                 : Optional.of(new Problem(
                         "109",
@@ -82,6 +82,16 @@ public record DeploymentContext(
                                         + " 'name'. It then applies to all their methods"
                                 : "has the operation name '" + name + "' of " + place(name, first) + "; "
                                         + ownNames(name, first, owner)));
+    }
+
+    /** A superclass takes the name over, so that its own generated subclasses are accepted, too. */
+    private static Object holder(Object first, Object second) {
+        return first instanceof BeanMethod one
+                        && second instanceof BeanMethod other
+                        && one.isSame(other)
+                        && other.beanClass().isAssignableFrom(one.beanClass())
+                ? second
+                : first;
     }
 
     private static String ownNames(String name, Object first, Object second) {

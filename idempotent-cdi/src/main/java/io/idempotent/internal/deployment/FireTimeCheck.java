@@ -13,6 +13,7 @@ import io.idempotent.IdempotencyKey;
 import io.idempotent.internal.call.Definition;
 import io.idempotent.internal.key.KeyTemplate;
 import io.idempotent.internal.key.SchedulerArguments;
+import io.idempotent.internal.types.ClassFile;
 
 /**
  * Checks what the key of a job takes from its scheduler. Nodes agree only on the scheduled times of a cron or calendar trigger, and a

@@ -18,6 +18,7 @@ import io.idempotent.internal.platform.GlassFish;
 import io.idempotent.internal.platform.ServerNames;
 import io.idempotent.internal.settings.Findings;
 import io.idempotent.internal.settings.Problem;
+import io.idempotent.internal.types.ClassFile;
 import io.idempotent.internal.types.DeclaredTypes;
 import io.idempotent.spi.AnswerFormat;
 import io.idempotent.spi.Binding;

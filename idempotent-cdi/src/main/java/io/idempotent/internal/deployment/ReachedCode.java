@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
+import io.idempotent.internal.types.ClassFile;
 import io.idempotent.spi.Attempts;
 
 /** Follows calls through the classes of an application: those whose package starts like that of the first one. */

@@ -39,10 +39,11 @@ import jakarta.inject.Qualifier;
 import jakarta.inject.Singleton;
 
 import io.idempotent.Idempotent;
-import io.idempotent.internal.deployment.ClassFile.Code;
-import io.idempotent.internal.deployment.ClassFile.Signature;
 import io.idempotent.internal.platform.Quarkus;
 import io.idempotent.internal.settings.Problem;
+import io.idempotent.internal.types.ClassFile;
+import io.idempotent.internal.types.ClassFile.Code;
+import io.idempotent.internal.types.ClassFile.Signature;
 import io.idempotent.internal.types.DeclaredTypes;
 import io.idempotent.spi.Binding;
 

@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.idempotent.internal.types.DeclaredTypes;
+import io.idempotent.internal.types.JsonTree;
 import io.idempotent.internal.types.UnusableValueException;
 
 /**
@@ -77,7 +78,7 @@ record Advice(Suggestions suggestions) {
     }
 
     private static boolean isJson(Class<?> type) {
-        return DataFormats.isJsonNode(type) || CanonicalForms.isAnyJson(type);
+        return JsonTree.of(type).isPresent() || CanonicalForms.isAnyJson(type);
     }
 
     private static boolean identifies(Type type) {

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -32,6 +33,7 @@ final class CallKeyReader {
     private final StringBuilder text = new StringBuilder();
     private final List<CollisionRisk> risks = new ArrayList<>();
     private final List<Argument> missingParts = new ArrayList<>();
+    private final List<String> variants = new ArrayList<>();
     private final KeyType type;
 
     CallKeyReader(String operation, KeyType type) {
@@ -80,10 +82,11 @@ final class CallKeyReader {
     }
 
     private void addValue(Argument part, @Nullable Object value) {
-        ValueObjects.Typed inner = ValueObjects.unwrap(value, part.type());
+        ValueObjects.Typed inner = ValueObjects.unwrap(value, part.type(), this::noteVariant);
         Object single = inner.value();
         int start = parts.size();
         if (single != null && ValueObjects.isComposite(single.getClass(), DeclaredTypes.raw(inner.type()))) {
+            noteVariant(inner);
             Properties properties = Properties.of(single.getClass());
             for (String name : properties.components()) {
                 text.append(parts.size() == start ? "" : "|");
@@ -95,6 +98,14 @@ final class CallKeyReader {
             append(part.options().isText() && !read.isAbsent() ? read.form().asText() : read.form());
         }
         noteType(part, CanonicalForms.bare(value), start);
+    }
+
+    /** {@code Paid("7")} and {@code Refunded("7")} have one digest, so their fingerprints must differ. */
+    private void noteVariant(ValueObjects.Typed part) {
+        Class<?> actual = Objects.requireNonNull(part.value()).getClass();
+        if (ValueObjects.isVariant(actual, DeclaredTypes.raw(part.type()))) {
+            variants.add(PayloadClasses.name(actual));
+        }
     }
 
     /** The class of a value object, record or enum is not in the digest. */
@@ -157,12 +168,17 @@ final class CallKeyReader {
         Map<String, CanonicalValue> named = new HashMap<>();
         for (Part part : payload) {
             if (part instanceof Argument argument) {
-                CanonicalValue value = payload(argument, arguments[argument.index()]);
-                compared.add(value);
-                named.put(argument.name(), value);
+                PayloadForms.Forms forms = payload(argument, arguments[argument.index()]);
+                compared.add(forms.first());
+                named.put(argument.name(), forms.byName());
             } else {
                 compared.add(((Constant) part).value());
             }
+        }
+        if (!variants.isEmpty()) {
+            CanonicalValue classes = CanonicalValue.ofPayload(variants);
+            compared.add(classes);
+            named.put("", classes);
         }
         return new CallKey(
                 parts,
@@ -172,17 +188,17 @@ final class CallKeyReader {
                 risks);
     }
 
-    private CanonicalValue payload(Argument part, @Nullable Object argument) {
+    private PayloadForms.Forms payload(Argument part, @Nullable Object argument) {
         try {
             Object value = part.path().read(argument);
             if (value != null && part.path().isUnset(argument)) {
                 // No stored fingerprint has a whole message, so an unset one can count as null.
                 if (DataFormats.hasSchema(value.getClass())) {
-                    return CanonicalValue.ABSENT;
+                    return PayloadForms.of(null, part.label(), risks);
                 }
                 risks.add(new CollisionRisk.UnsetField(part.label()));
             }
-            return new PayloadForms(risks).of(value, part.label());
+            return PayloadForms.of(value, part.label(), risks);
         } catch (RuntimeException failure) {
             throw part.rejection(operation, failure);
         }
@@ -194,6 +210,9 @@ final class CallKeyReader {
         for (Value value : values) {
             absent += value.isAbsent() ? 1 : 0;
             defaults += value.form().isDefault() ? 1 : 0;
+            if (value.form().isPlaceholder()) {
+                risks.add(new CollisionRisk.Placeholder(value.source().label()));
+            }
         }
         if (absent > 0 && absent == values.size()) {
             missing(values.get(absent - 1).source(), "is absent, and no other part of the key has a value");

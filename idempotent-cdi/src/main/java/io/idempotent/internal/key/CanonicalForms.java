@@ -39,6 +39,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 import io.idempotent.internal.types.DeclaredTypes;
+import io.idempotent.internal.types.JsonTree;
 import io.idempotent.internal.types.PerClass;
 import io.idempotent.internal.types.UnusableValueException;
 import org.jspecify.annotations.Nullable;
@@ -110,8 +111,8 @@ final class CanonicalForms {
         if (value != null && IS_SINGLE_JSON.get(value.getClass())) {
             return ofJson(value);
         }
-        if (value != null && DataFormats.isJsonNode(value.getClass())) {
-            return DataFormats.ofJsonNode(value);
+        if (value != null && JsonTree.of(value.getClass()).isPresent()) {
+            return bare(JsonTree.of(value.getClass()).orElseThrow().content(value));
         }
         if (value instanceof Optional<?> optional) {
             return bare(optional.orElse(null));
@@ -126,6 +127,11 @@ final class CanonicalForms {
             return optional.isPresent() ? optional.getAsDouble() : null;
         }
         return value;
+    }
+
+    /** Whether it is a JSON node that release 1.0 compared like any other class. */
+    static boolean isLaterTree(Class<?> type) {
+        return JsonTree.of(type).filter(tree -> tree != JsonTree.JACKSON_2).isPresent();
     }
 
     private static boolean isSingleJson(Class<?> type) {
@@ -287,7 +293,7 @@ final class CanonicalForms {
     /** Whether a value of the type can be a single one. */
     static boolean isSingle(Class<?> type) {
         return type.isPrimitive()
-                || DataFormats.isJsonNode(type)
+                || JsonTree.of(type).equals(Optional.of(JsonTree.JACKSON_2))
                 || DataFormats.isSingle(type)
                 || (!ZONED.contains(type.getName())
                         && Stream.concat(TAGS.keySet().stream(), COMPUTED.stream())

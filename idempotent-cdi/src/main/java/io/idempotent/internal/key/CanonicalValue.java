@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 import io.idempotent.internal.types.UnusableValueException;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +28,8 @@ public final class CanonicalValue {
     static final int MAX_LENGTH = 255;
 
     static final String NO_TEXT = "is binary, and cannot be compared as text: remove that option";
+
+    private static final Pattern PLACEHOLDER = Pattern.compile("(?i)null|undefined|0{8}(?:-?0{4}){3}-?0{12}");
 
     private final char tag;
     private final String text;
@@ -106,6 +109,11 @@ public final class CanonicalValue {
         };
     }
 
+    /** Whether it is what senders make of a missing id. */
+    boolean isPlaceholder() {
+        return (tag == 'T' || tag == 'U') && PLACEHOLDER.matcher(text).matches();
+    }
+
     /**
      * A value of any shape, as a payload is made of: single values, null, and objects, collections, arrays and maps of them.
      *
@@ -114,7 +122,7 @@ public final class CanonicalValue {
      * @throws UnusableValueException if it has none
      */
     static CanonicalValue ofPayload(@Nullable Object value) {
-        return new PayloadForms(new ArrayList<>()).of(value, "");
+        return PayloadForms.of(value, "", new ArrayList<>()).byName();
     }
 
     /** The value for display: bytes in hexadecimal, nothing for structures. It must not appear in a message. */

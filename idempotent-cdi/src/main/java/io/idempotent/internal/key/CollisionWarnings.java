@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.key;
 
+import java.lang.reflect.Field;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -46,6 +47,17 @@ public final class CollisionWarnings {
             if (part instanceof Argument argument) {
                 lookAlikes(argument.type(), new HashSet<>())
                         .ifPresent(pair -> warnings.accept("320", sameForm("the payload can hold " + pair)));
+                List<Class<?>> inside = SupportedTypes.classesIn(argument.type());
+                inside.stream()
+                        .flatMap(type -> PayloadClasses.fieldBesideElements(type).stream())
+                        .findFirst()
+                        .ifPresent(field -> warnOfOmitted(field, warnings));
+                SupportedTypes.doubtful(argument.type())
+                        .ifPresent(type -> warnings.accept(
+                                "503",
+                                "the payload " + argument.label() + " can hold a " + type.getTypeName()
+                                        + ", and a call that passes one is rejected;"
+                                        + " name the properties that must not change"));
             }
         }
     }
@@ -67,7 +79,9 @@ public final class CollisionWarnings {
         for (Class<?> variant : records(type).distinct().toList()) {
             Map<String, Type> components = PayloadClasses.types(variant == type ? declared : variant);
             Map<String, String> layout = new HashMap<>();
-            components.forEach((name, component) -> layout.put(name, Shapes.ofType(component)));
+            if (type.isSealed()) {
+                components.forEach((name, component) -> layout.put(name, Shapes.ofType(component)));
+            }
             Class<?> other = byLayout.put(layout, variant);
             if (other != null) {
                 return Optional.of(other.getName() + " and " + variant.getName());
@@ -98,6 +112,10 @@ public final class CollisionWarnings {
                             "a key has arrived again whose part " + zero.part()
                                     + " is the default value of a primitive type" + CHECK_MAPPING);
                 }
+            } else if (risk instanceof CollisionRisk.Placeholder placeholder) {
+                warnOfPlaceholder("the key part " + placeholder.part(), warnings);
+            } else if (risk instanceof CollisionRisk.OmittedField omitted) {
+                warnOfOmitted(omitted.field(), warnings);
             } else if (risk instanceof CollisionRisk.UnsetField unset) {
                 warnings.accept(
                         "321",
@@ -111,6 +129,29 @@ public final class CollisionWarnings {
                 }
             }
         }
+    }
+
+    /** Checks a key that has come with a request. */
+    public static void checkRequestKey(String key, BiConsumer<String, String> warnings) {
+        if (CanonicalValue.text(key).isPlaceholder()) {
+            warnOfPlaceholder("the key of a request", warnings);
+        }
+    }
+
+    private static void warnOfPlaceholder(String subject, BiConsumer<String, String> warnings) {
+        warnings.accept(
+                "181",
+                subject + " is a placeholder for a missing id, such as the nil UUID, so different calls can count as"
+                        + " duplicates of the first; let the sender pass a real id");
+    }
+
+    private static void warnOfOmitted(Field field, BiConsumer<String, String> warnings) {
+        warnings.accept(
+                "502",
+                "the payload omits '" + field.getName() + "' of "
+                        + field.getDeclaringClass().getName()
+                        + ", since only the elements of a map or collection are compared; let the class hold them in a"
+                        + " field instead of inheriting them. Retries of earlier calls then get KeyReusedException");
     }
 
     /** Returns the value that was remembered first, or null. */

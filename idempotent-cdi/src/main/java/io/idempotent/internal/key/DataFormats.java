@@ -3,10 +3,9 @@
 package io.idempotent.internal.key;
 
 import java.lang.reflect.Method;
-import java.util.ArrayList;
+import java.math.BigDecimal;
 import java.util.Arrays;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -18,15 +17,14 @@ import java.util.stream.Stream;
 
 import io.idempotent.internal.types.DeclaredTypes;
 import io.idempotent.internal.types.PerClass;
-import io.idempotent.internal.types.UnusableValueException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the generic containers of serialization libraries: Jackson's {@code JsonNode}, Avro's {@code GenericRecord} and protobuf
- * messages. It uses reflection, since these libraries are optional.
+ * Reads the generic containers of serialization libraries: Avro's {@code GenericRecord}, protobuf messages and
+ * JavaMoney's amounts. It uses reflection, since these libraries are optional.
  */
 final class DataFormats {
-    private static final String JSON_NODE = "com.fasterxml.jackson.databind.JsonNode";
+    private static final String MONEY = "javax.money.MonetaryAmount";
     private static final String AVRO_RECORD = "org.apache.avro.generic.IndexedRecord";
     private static final String AVRO_ENUM = "org.apache.avro.generic.GenericEnumSymbol";
     private static final String AVRO_FIXED = "org.apache.avro.generic.GenericFixed";
@@ -36,7 +34,7 @@ final class DataFormats {
     private static final String PROTOBUF_BYTES = "com.google.protobuf.ByteString";
 
     private static final Set<String> KNOWN =
-            Set.of(JSON_NODE, AVRO_RECORD, AVRO_ENUM, AVRO_FIXED, MESSAGE, PROTOBUF_ENUM, PROTOBUF_BYTES);
+            Set.of(MONEY, AVRO_RECORD, AVRO_ENUM, AVRO_FIXED, MESSAGE, PROTOBUF_ENUM, PROTOBUF_BYTES);
 
     private static final PerClass<Kind> KIND = new PerClass<>(DataFormats::kind);
 
@@ -70,33 +68,17 @@ final class DataFormats {
                         (one, other) -> one));
     }
 
-    static boolean isJsonNode(Class<?> type) {
-        return KIND.get(type).name().equals(JSON_NODE);
+    /** An application's own implementation may have more state, and is an ordinary class. */
+    static boolean isMoney(Class<?> type) {
+        return KIND.get(type).name().equals(MONEY) && type.getName().startsWith("org.javamoney.");
     }
 
-    /** A node of Jackson as a map or list of its children, or as the single value that it holds. */
-    static @Nullable Object ofJsonNode(Object node) {
-        return switch (call(node, "getNodeType").toString()) {
-            case "OBJECT" -> {
-                Map<Object, Object> members = new HashMap<>();
-                ((Iterator<?>) call(node, "fields")).forEachRemaining(member -> {
-                    Map.Entry<?, ?> entry = (Map.Entry<?, ?>) member;
-                    members.put(entry.getKey(), entry.getValue());
-                });
-                yield members;
-            }
-            case "ARRAY" -> {
-                List<Object> elements = new ArrayList<>();
-                ((Iterable<?>) node).forEach(elements::add);
-                yield elements;
-            }
-            case "STRING" -> call(node, "textValue");
-            case "NUMBER" -> call(node, "numberValue");
-            case "BOOLEAN" -> call(node, "booleanValue");
-            case "BINARY" -> call(node, "binaryValue");
-            case "NULL", "MISSING" -> null;
-            default -> throw new UnusableValueException("is a JSON node that holds a Java object: name a JSON value");
-        };
+    static Map<String, Object> ofMoney(Object amount) {
+        return Map.of(
+                "currency",
+                ask(call(amount, "getCurrency"), "getCurrencyCode"),
+                "number",
+                new BigDecimal(call(amount, "getNumber").toString()));
     }
 
     /** Whether instances have the fields of a schema, beside their getters. */
@@ -212,7 +194,8 @@ final class DataFormats {
 
     /** Whether instances are single values: enum constants or bytes. */
     static boolean isSingle(Class<?> type) {
-        return !KIND.get(type).name().isEmpty() && !isJsonNode(type) && !hasSchema(type);
+        String kind = KIND.get(type).name();
+        return !kind.isEmpty() && !kind.equals(MONEY) && !hasSchema(type);
     }
 
     /** The same form as that of the Java enum or {@code byte[]}; empty for any other value. */
@@ -239,7 +222,7 @@ final class DataFormats {
         }
     }
 
-    /** Calls a getter of a schema or of one of its fields. */
+    /** Calls a getter of a schema, of one of its fields, or of a currency. */
     private static Object ask(Object schema, String getter) {
         try {
             Method method = schema.getClass().getMethod(getter);

@@ -172,7 +172,9 @@ public final class KeyTemplate {
                     isKey,
                     options,
                     "number " + (i + 1) + (isKey ? "" : OF_PAYLOAD));
-            if (given instanceof String text && EXPRESSION.matcher(text).matches()) {
+            if (isKey
+                    && given instanceof String text
+                    && EXPRESSION.matcher(text).matches()) {
                 throw value.invalid(
                         operation, "is an expression, which only an annotation reads: give the value itself");
             }

@@ -6,18 +6,22 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 import io.idempotent.internal.platform.Weaving;
 import io.idempotent.internal.types.DeclaredTypes;
 import io.idempotent.internal.types.JdkClasses;
 import io.idempotent.internal.types.PerClass;
+import io.idempotent.internal.types.Transients;
 import io.idempotent.internal.types.UnusableValueException;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +36,8 @@ final class PayloadClasses {
     private static final String DELEGATE = "$delegate";
 
     private static final PerClass<Optional<Map<String, Field>>> FIELDS = new PerClass<>(PayloadClasses::find);
+    private static final PerClass<Set<String>> TRANSIENTS = new PerClass<>(PayloadClasses::findTransients);
+    private static final PerClass<Optional<Field>> BESIDE_ELEMENTS = new PerClass<>(PayloadClasses::findBesideElements);
 
     private PayloadClasses() {}
 
@@ -43,6 +49,46 @@ final class PayloadClasses {
     /** The fields that count, sorted by name; empty if the state of the class cannot be read. */
     static Optional<Map<String, Field>> fields(Class<?> type) {
         return FIELDS.get(type);
+    }
+
+    /** Those of its {@link #fields} that only release 1.0 compared. */
+    static Set<String> transients(Class<?> type) {
+        return TRANSIENTS.get(type);
+    }
+
+    /** If all fields are transient, they count: otherwise all instances would be equal. */
+    private static Set<String> findTransients(Class<?> type) {
+        Map<String, Field> all = fields(type).orElse(Map.of());
+        Set<String> dropped = all.entrySet().stream()
+                .filter(field -> Transients.isDropped(field.getValue(), type))
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toUnmodifiableSet());
+        return dropped.size() < all.size() ? dropped : Set.of();
+    }
+
+    /** A field that a class adds to a map or collection of the JDK. */
+    static Optional<Field> fieldBesideElements(Class<?> type) {
+        return BESIDE_ELEMENTS.get(type);
+    }
+
+    /** The fields of a class that implements {@code size()} hold the elements themselves. */
+    private static Optional<Field> findBesideElements(Class<?> type) {
+        if (!Map.class.isAssignableFrom(type) && !Collection.class.isAssignableFrom(type)) {
+            return Optional.empty();
+        }
+        List<Class<?>> classes = DeclaredTypes.superclasses(type);
+        List<Class<?>> added = classes.stream()
+                .takeWhile(each -> !JdkClasses.contains(each)
+                        && DeclaredTypes.methods(each).stream()
+                                .noneMatch(method -> method.getName().equals("size")))
+                .toList();
+        Class<?> base = added.size() < classes.size() ? classes.get(added.size()) : Map.class;
+        return added.stream()
+                .filter(each -> JdkClasses.contains(base) && !Modifier.isAbstract(base.getModifiers()))
+                .flatMap(each -> DeclaredTypes.fields(each).stream())
+                .filter(field ->
+                        !Modifier.isStatic(field.getModifiers()) && !Weaving.isWoven(field) && !isInternal(field))
+                .findFirst();
     }
 
     /** The declared types of the components of a record, or of the fields of a class. */
@@ -64,11 +110,15 @@ final class PayloadClasses {
         return types;
     }
 
-    static Map<String, @Nullable Object> values(Object owner) {
+    static Map<String, @Nullable Object> values(Object owner, Set<String> omitted) {
         Map<String, @Nullable Object> values = new HashMap<>();
         fields(owner.getClass())
                 .orElseThrow(() -> new UnusableValueException(CanonicalForms.rejectionMessage(owner.getClass())))
-                .forEach((name, field) -> values.put(name, value(owner, name, field)));
+                .forEach((name, field) -> {
+                    if (!omitted.contains(name)) {
+                        values.put(name, value(owner, name, field));
+                    }
+                });
         return values;
     }
 

@@ -3,12 +3,14 @@
 package io.idempotent.internal.key;
 
 import java.lang.reflect.Array;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -20,15 +22,39 @@ import org.jspecify.annotations.Nullable;
 final class PayloadForms {
     private static final int MAX_DEPTH = 32;
 
+    /** Each path through a graph counts, so the work for objects that all refer to each other is exponential. */
+    private static final int MAX_OBJECTS_IN_GRAPH = 100_000;
+
     /** The component that holds the name of an object's type. No field has this name. */
     private static final String TYPE = "";
 
+    private final Rules rules;
     private final List<CollisionRisk> risks;
 
-    /** Adds the types that the forms omit to {@code risks}. */
-    PayloadForms(List<CollisionRisk> risks) {
+    /** The objects around the current value, the outermost first. */
+    private final List<Object> enclosing = new ArrayList<>();
+
+    private boolean dependsOnRules;
+    private boolean isGraph;
+    private int objects;
+
+    private PayloadForms(Rules rules, List<CollisionRisk> risks) {
+        this.rules = rules;
         this.risks = risks;
     }
+
+    private enum Rules {
+        /** Transient fields with an accessor count, as do the internals of amounts and of most JSON trees. */
+        RELEASE_1_0,
+        CURRENT
+    }
+
+    /**
+     * The forms of one value for its two fingerprints. A call matches a record if either fingerprint does.
+     *
+     * @param first the form of release 1.0, if that accepted the value, so that its records and nodes still match
+     */
+    record Forms(CanonicalValue first, CanonicalValue byName) {}
 
     /**
      * Where a value is.
@@ -55,12 +81,37 @@ final class PayloadForms {
         }
     }
 
-    CanonicalValue of(@Nullable Object value, String part) {
-        return of(value, new Position(part, 0, false));
+    /** Adds what the forms omit to {@code risks}. */
+    static Forms of(@Nullable Object value, String part, List<CollisionRisk> risks) {
+        Position root = new Position(part, 0, false);
+        PayloadForms current = new PayloadForms(Rules.CURRENT, risks);
+        CanonicalValue form = current.of(value, root);
+        if (!current.dependsOnRules || current.isGraph) {
+            return new Forms(form, form);
+        }
+        try {
+            return new Forms(new PayloadForms(Rules.RELEASE_1_0, new ArrayList<>()).of(value, root), form);
+        } catch (RuntimeException neverStored) {
+            return new Forms(form, form);
+        }
+    }
+
+    private @Nullable Object bare(@Nullable Object value) {
+        if (value instanceof Optional<?> optional) {
+            return bare(optional.orElse(null));
+        }
+        if (value != null && (CanonicalForms.isLaterTree(value.getClass()) || DataFormats.isMoney(value.getClass()))) {
+            dependsOnRules = true;
+            if (rules == Rules.RELEASE_1_0) {
+                return value;
+            }
+            return DataFormats.isMoney(value.getClass()) ? DataFormats.ofMoney(value) : CanonicalForms.bare(value);
+        }
+        return CanonicalForms.bare(value);
     }
 
     private CanonicalValue of(@Nullable Object value, Position position) {
-        Object bare = CanonicalForms.bare(value);
+        Object bare = bare(value);
         if (bare == null) {
             return CanonicalValue.ABSENT;
         }
@@ -75,6 +126,9 @@ final class PayloadForms {
         if (value instanceof Record) {
             return record(value, position);
         }
+        PayloadClasses.fieldBesideElements(type)
+                .map(CollisionRisk.OmittedField::new)
+                .ifPresent(risks::add);
         if (value instanceof List<?> list) {
             return sequence(list.toArray(), position.inside());
         }
@@ -92,10 +146,13 @@ final class PayloadForms {
             return sequence(others.toArray(), naming.inside());
         }
         boolean hasSchema = DataFormats.hasSchema(type);
+        Set<String> transients = hasSchema ? Set.of() : PayloadClasses.transients(type);
+        dependsOnRules |= !transients.isEmpty();
+        Set<String> omitted = rules == Rules.CURRENT ? transients : Set.of();
         Map<String, @Nullable Object> fields =
-                new TreeMap<>(hasSchema ? DataFormats.fields(value) : PayloadClasses.values(value));
+                new TreeMap<>(hasSchema ? DataFormats.fields(value) : PayloadClasses.values(value, omitted));
         fields.put(TYPE, hasSchema ? DataFormats.schemaName(value) : PayloadClasses.name(type));
-        return components(type, fields, naming);
+        return object(value, fields, naming);
     }
 
     private CanonicalValue record(Object value, Position position) {
@@ -106,7 +163,24 @@ final class PayloadForms {
         }
         Properties properties = Properties.of(type);
         properties.components().forEach(name -> components.put(name, properties.read(value, name)));
-        return components(type, components, position);
+        return object(value, components, position);
+    }
+
+    /** The way back in a two-way relation is the number of objects to go up. */
+    private CanonicalValue object(Object value, Map<String, @Nullable Object> components, Position position) {
+        if (isGraph && ++objects > MAX_OBJECTS_IN_GRAPH) {
+            throw new UnusableValueException("has too many cyclic relations: name the properties that identify it");
+        }
+        for (int up = 1; rules == Rules.CURRENT && up <= enclosing.size(); up++) {
+            if (enclosing.get(enclosing.size() - up) == value) {
+                isGraph = true;
+                return new CanonicalValue('^', Integer.toString(up));
+            }
+        }
+        enclosing.add(value);
+        CanonicalValue form = components(value.getClass(), components, position);
+        enclosing.remove(enclosing.size() - 1);
+        return form;
     }
 
     private CanonicalValue components(Class<?> type, Map<String, @Nullable Object> components, Position position) {

@@ -7,11 +7,13 @@ import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 import io.idempotent.internal.types.DeclaredTypes;
+import io.idempotent.internal.types.JsonTree;
 import io.idempotent.internal.types.UnusableValueException;
 import org.jspecify.annotations.Nullable;
 
@@ -63,7 +65,7 @@ record PropertyPath(List<Object> steps) {
     Object read(@Nullable Object start) {
         Object value = start;
         for (int i = 0; i < steps.size(); i++) {
-            Object bare = CanonicalForms.bare(value);
+            Object bare = owner(value, steps.get(i));
             if (bare == null) {
                 return null;
             }
@@ -72,11 +74,26 @@ record PropertyPath(List<Object> steps) {
         return value;
     }
 
+    private static @Nullable Object owner(@Nullable Object value, Object step) {
+        if (value instanceof Optional<?> optional) {
+            return owner(optional.orElse(null), step);
+        }
+        return value != null && isTreeGetter(value.getClass(), step) ? value : CanonicalForms.bare(value);
+    }
+
+    /** Stored keys were read by paths such as {@code id.asString}. Any other name is that of a member. */
+    private static boolean isTreeGetter(Class<?> type, Object step) {
+        return CanonicalForms.isLaterTree(type)
+                && step instanceof String name
+                && name.startsWith("as")
+                && Properties.of(type).names().contains(name);
+    }
+
     /** Whether the path reads an unset protobuf field through its getter. */
     boolean isUnset(@Nullable Object start) {
         Object value = start;
         for (int i = 0; i < steps.size(); i++) {
-            Object owner = CanonicalForms.bare(value);
+            Object owner = owner(value, steps.get(i));
             if (owner == null) {
                 return false;
             }
@@ -163,7 +180,7 @@ record PropertyPath(List<Object> steps) {
             if (step instanceof JmsProperty
                     || raw == Object.class
                     || CanonicalForms.isAnyJson(raw)
-                    || DataFormats.isJsonNode(raw)) {
+                    || (JsonTree.of(raw).isPresent() && !isTreeGetter(raw, step))) {
                 return Object.class;
             }
             type = step instanceof Integer ? element(type, raw) : property(type, raw, (String) step);

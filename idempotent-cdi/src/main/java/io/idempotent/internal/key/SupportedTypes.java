@@ -3,7 +3,6 @@
 package io.idempotent.internal.key;
 
 import java.lang.reflect.Type;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.LinkedHashSet;
@@ -11,10 +10,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.BaseStream;
+import java.util.stream.Stream;
 
 import io.idempotent.internal.types.DeclaredTypes;
+import io.idempotent.internal.types.JdkClasses;
+import io.idempotent.internal.types.JsonTree;
 
 /** Finds the declared types of which no value can be a key or a payload. */
 final class SupportedTypes {
@@ -45,7 +48,7 @@ final class SupportedTypes {
     /** Why no value of a type has a canonical form; empty if some may have one. */
     static Optional<String> problem(Type declared, boolean isKey) {
         if (!isKey) {
-            return reachable(declared).stream()
+            return reachable(declared, SupportedTypes::inside).stream()
                     .map(DeclaredTypes::raw)
                     .filter(type -> !mayBePayload(type))
                     .findFirst()
@@ -59,7 +62,9 @@ final class SupportedTypes {
     /** Whether a type is a single value, or a value object around one. */
     static boolean isScalar(Type declared) {
         Class<?> type = DeclaredTypes.raw(ValueObjects.unwrapType(declared));
-        return (CanonicalForms.isSingle(type) && !matches(JSON_STRUCTURE, type)) || matches(JSON_SCALAR, type);
+        return (CanonicalForms.isSingle(type) && !matches(JSON_STRUCTURE, type))
+                || matches(JSON_SCALAR, type)
+                || JsonTree.of(type).filter(tree -> tree.isRoot(type)).isPresent();
     }
 
     /** Whether a key of this type works only if its implementations happen to be single values, such as enums. */
@@ -92,37 +97,82 @@ final class SupportedTypes {
     }
 
     private static boolean mayBePayload(Class<?> type) {
-        return CanonicalForms.isSingle(type)
+        return isLeaf(type)
                 || type.isRecord()
                 || type.isArray()
                 || Collection.class.isAssignableFrom(type)
                 || Map.class.isAssignableFrom(type)
-                || DataFormats.hasSchema(type)
                 || (type.isInterface()
                         ? !isContainerObject(type) && !BaseStream.class.isAssignableFrom(type)
                         : PayloadClasses.fields(type).isPresent());
     }
 
+    private static boolean isLeaf(Class<?> type) {
+        return CanonicalForms.isSingle(type)
+                || DataFormats.hasSchema(type)
+                || DataFormats.isMoney(type)
+                || JsonTree.of(type).isPresent();
+    }
+
+    /** A type without a canonical form in a payload that deploys all the same, since calls may never pass one. */
+    static Optional<Class<?>> doubtful(Type declared) {
+        return classesIn(declared).stream()
+                .filter(type -> !mayBePayload(type) || isPlatformInterface(type))
+                .findFirst();
+    }
+
+    /** The platform implements these, for example {@code Path} and {@code Blob}, with fields that cannot be read. */
+    private static boolean isPlatformInterface(Class<?> type) {
+        return type.isInterface()
+                && (JdkClasses.contains(type) || matches(STANDARD, type))
+                && !isLeaf(type)
+                && !type.getName().startsWith("jakarta.json.")
+                && type != Iterable.class
+                && !Collection.class.isAssignableFrom(type)
+                && !Map.class.isAssignableFrom(type);
+    }
+
+    /** All classes that a payload declares, with the keys of maps and the variants of sealed types. */
+    static List<Class<?>> classesIn(Type declared) {
+        return reachable(declared, type -> Stream.concat(inside(type), furtherInside(type))).stream()
+                .<Class<?>>map(DeclaredTypes::raw)
+                .toList();
+    }
+
     /** A payload's type and the types inside it. */
-    private static Set<Type> reachable(Type declared) {
+    private static Set<Type> reachable(Type declared, Function<Type, Stream<Type>> inside) {
         Set<Type> found = new LinkedHashSet<>();
-        collect(declared, found);
+        collect(declared, inside, found);
         return found;
     }
 
-    private static void collect(Type declared, Set<Type> found) {
+    private static void collect(Type declared, Function<Type, Stream<Type>> inside, Set<Type> found) {
+        if (found.add(declared) && !isLeaf(DeclaredTypes.raw(declared))) {
+            inside.apply(declared).forEach(inner -> collect(inner, inside, found));
+        }
+    }
+
+    private static Stream<Type> inside(Type declared) {
         Class<?> type = DeclaredTypes.raw(declared);
-        if (!found.add(declared) || CanonicalForms.isSingle(type) || DataFormats.hasSchema(type)) {
-            return;
-        }
-        List<Type> inside = new ArrayList<>();
         if (type.isArray() || List.class.isAssignableFrom(type) || Map.class.isAssignableFrom(type)) {
-            inside.add(DeclaredTypes.element(declared));
-        } else if (Set.class.isAssignableFrom(type)) {
-            inside.add(DeclaredTypes.resolved(Set.class.getTypeParameters()[0], declared));
-        } else {
-            inside.addAll(PayloadClasses.types(declared).values());
+            return Stream.of(DeclaredTypes.element(declared));
         }
-        inside.forEach(inner -> collect(inner, found));
+        if (Set.class.isAssignableFrom(type)) {
+            return Stream.of(DeclaredTypes.resolved(Set.class.getTypeParameters()[0], declared));
+        }
+        return PayloadClasses.types(declared).entrySet().stream()
+                .filter(field -> !PayloadClasses.transients(type).contains(field.getKey()))
+                .map(Map.Entry::getValue);
+    }
+
+    private static Stream<Type> furtherInside(Type declared) {
+        Class<?> type = DeclaredTypes.raw(declared);
+        if (Map.class.isAssignableFrom(type)) {
+            return Stream.of(DeclaredTypes.key(declared));
+        }
+        if (Collection.class.isAssignableFrom(type) || type == Iterable.class) {
+            return Stream.of(DeclaredTypes.resolved(Iterable.class.getTypeParameters()[0], declared));
+        }
+        return type.isSealed() ? Stream.<Type>of(type.getPermittedSubclasses()) : Stream.empty();
     }
 }

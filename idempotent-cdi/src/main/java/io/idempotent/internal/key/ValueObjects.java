@@ -8,6 +8,7 @@ import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 import io.idempotent.internal.platform.Weaving;
 import io.idempotent.internal.types.DeclaredTypes;
@@ -30,15 +31,16 @@ final class ValueObjects {
     /** A value with its declared type. */
     record Typed(@Nullable Object value, Type type) {}
 
-    /** The value inside all wrappers; any other value as it is. */
-    static Typed unwrap(@Nullable Object value, Type declared) {
+    /** The value inside all wrappers; any other value as it is. Passes on each wrapper. */
+    static Typed unwrap(@Nullable Object value, Type declared, Consumer<Typed> wrappers) {
         Object inner = CanonicalForms.bare(value);
         Type type = declared;
         for (int depth = 0; inner != null && depth < MAX_DEPTH; depth++) {
             Optional<Field> field = FIELD.get(inner.getClass());
-            if (field.isEmpty() || isVariant(inner.getClass(), DeclaredTypes.raw(type))) {
+            if (field.isEmpty() || !isKey(inner.getClass(), DeclaredTypes.raw(type))) {
                 break;
             }
+            wrappers.accept(new Typed(inner, type));
             type = DeclaredTypes.resolved(field.get().getGenericType(), type);
             inner = CanonicalForms.bare(read(field.get(), inner));
         }
@@ -50,7 +52,16 @@ final class ValueObjects {
         return type.isRecord()
                 && Properties.of(type).components().size() > 1
                 && !CharSequence.class.isAssignableFrom(type)
-                && !isVariant(type, declared);
+                && isKey(type, declared);
+    }
+
+    /** An interface that is not sealed may be a mere marker. In case it is not, the fingerprint names the class. */
+    private static boolean isKey(Class<?> type, Class<?> declared) {
+        return declared == Object.class
+                ? DeclaredTypes.hierarchy(type).stream()
+                        .allMatch(each ->
+                                !each.isSealed() && (each == type || each.isInterface() || JdkClasses.contains(each)))
+                : declared == type;
     }
 
     /** Whether another class can take its place. {@code Paid("7")} and {@code Refunded("7")} must not be one key. */

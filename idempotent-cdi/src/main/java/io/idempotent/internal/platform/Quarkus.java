@@ -2,6 +2,8 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.platform;
 
+import java.util.Arrays;
+
 /**
  * Quarkus and ArC, its CDI container. Deployment checks run at build time there, ArC intercepts self-invocation and ignores
  * {@code beans.xml}.
@@ -16,6 +18,12 @@ public final class Quarkus {
     public static final String HEALTH_EXTENSION = "io.smallrye.health.SmallRyeHealthReporter";
 
     private Quarkus() {}
+
+    /** Whether any other bean of its type replaces a bean. */
+    public static boolean isDefaultBean(Class<?> beanClass) {
+        return Arrays.stream(beanClass.getAnnotations())
+                .anyMatch(annotation -> annotation.annotationType().getName().equals("io.quarkus.arc.DefaultBean"));
+    }
 
     /** Whether an object that the container has made is one of ArC. */
     public static boolean isArc(Object ofTheContainer) {

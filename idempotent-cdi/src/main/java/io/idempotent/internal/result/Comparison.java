@@ -28,7 +28,9 @@ import java.util.TimeZone;
 import io.idempotent.internal.platform.Weaving;
 import io.idempotent.internal.types.DeclaredTypes;
 import io.idempotent.internal.types.JdkClasses;
+import io.idempotent.internal.types.JsonTree;
 import io.idempotent.internal.types.PerClass;
+import io.idempotent.internal.types.Transients;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,8 +46,9 @@ final class Comparison {
     private static final Set<String> WITH_VALUE_EQUALITY =
             Set.of("com.google.protobuf.MessageLite", "javax.money.MonetaryAmount");
 
-    private static final PerClass<Boolean> HAS_VALUE_EQUALITY = new PerClass<>(type ->
-            DeclaredTypes.hierarchy(type).stream().anyMatch(each -> WITH_VALUE_EQUALITY.contains(each.getName())));
+    private static final PerClass<Boolean> HAS_VALUE_EQUALITY = new PerClass<>(type -> JsonTree.of(type)
+                    .isPresent()
+            || DeclaredTypes.hierarchy(type).stream().anyMatch(each -> WITH_VALUE_EQUALITY.contains(each.getName())));
 
     private static final PerClass<Field[]> STATE = new PerClass<>(Comparison::state);
 
@@ -65,6 +68,7 @@ final class Comparison {
     private final List<String> deviations = new ArrayList<>();
     private boolean metNull;
     private boolean metEntity;
+    private boolean metInitializedField;
 
     Comparison() {
         this(false);
@@ -95,6 +99,11 @@ final class Comparison {
     /** A difference that does not fail the call, since earlier releases accepted it, but that rules out a replay. */
     Optional<String> deviation() {
         return deviations.stream().findFirst();
+    }
+
+    /** Whether the result has one of the {@link InitializedFields}. */
+    boolean metInitializedField() {
+        return metInitializedField;
     }
 
     /** Whether JPA may still change something in the result. */
@@ -165,7 +174,7 @@ final class Comparison {
     }
 
     /** What a getter makes of null. */
-    private static boolean isEmpty(@Nullable Object again) {
+    static boolean isEmpty(@Nullable Object again) {
         return (again instanceof Collection<?> some && some.isEmpty())
                 || (again instanceof Map<?, ?> map && map.isEmpty())
                 || Optional.empty().equals(again)
@@ -288,6 +297,7 @@ final class Comparison {
             return null;
         }
         metEntity |= IS_ENTITY.get(type);
+        metInitializedField |= isStoredAsJson && InitializedFields.areIn(first);
         for (Field field : VISIBLE_TRANSIENTS.get(type)) {
             if (!Objects.equals(value(field, first), value(field, again))) {
                 deviations.add("'" + field.getName() + "' of " + nameOf(first) + " is transient");
@@ -306,6 +316,10 @@ final class Comparison {
     }
 
     private @Nullable String field(Field field, Object first, Object again) {
+        if (Modifier.isTransient(field.getModifiers())) {
+            // The getter of a cache fills it.
+            getter(field).ifPresent(getter -> List.of(first, again).forEach(owner -> read(getter, owner)));
+        }
         Object value = value(field, first);
         Object copy = value(field, again);
         // Callers cannot see a null that the getter replaces with an empty value.
@@ -313,7 +327,7 @@ final class Comparison {
                 && isEmpty(copy)
                 && !(first instanceof Record)
                 && !Modifier.isPublic(field.getModifiers())
-                && getter(field).filter(getter -> returnsEmpty(getter, first)).isPresent()) {
+                && getter(field).filter(getter -> isEmpty(read(getter, first))).isPresent()) {
             return null;
         }
         return different(value, copy);
@@ -327,11 +341,11 @@ final class Comparison {
                 .findFirst();
     }
 
-    private static boolean returnsEmpty(Method getter, Object owner) {
+    private static @Nullable Object read(Method getter, Object owner) {
         try {
-            return getter.trySetAccessible() && isEmpty(getter.invoke(owner));
+            return getter.trySetAccessible() ? getter.invoke(owner) : null;
         } catch (ReflectiveOperationException failure) {
-            return false;
+            return null;
         }
     }
 
@@ -399,6 +413,7 @@ final class Comparison {
                 .takeWhile(each -> !JdkClasses.contains(each))
                 .flatMap(each -> Arrays.stream(each.getDeclaredFields()))
                 .filter(Comparison::isState)
+                .filter(field -> !Transients.isDropped(field, type) || Accessors.isExposed(field, type))
                 .peek(field -> field.setAccessible(true))
                 .toArray(Field[]::new);
     }

@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import jakarta.json.JsonValue;
@@ -27,6 +26,8 @@ import jakarta.json.bind.annotation.JsonbNillable;
 import jakarta.json.bind.annotation.JsonbProperty;
 import jakarta.json.bind.annotation.JsonbPropertyOrder;
 import jakarta.json.bind.annotation.JsonbTransient;
+import jakarta.json.bind.annotation.JsonbTypeAdapter;
+import jakarta.json.bind.annotation.JsonbTypeDeserializer;
 
 import io.idempotent.internal.platform.Weaving;
 import io.idempotent.internal.types.DeclaredTypes;
@@ -45,8 +46,6 @@ final class ResultClasses {
             JsonbTransient.class,
             JsonbCreator.class);
 
-    private static final Pattern GETTER = Pattern.compile("(?:get|is)\\p{Lu}.*");
-
     private static final Set<String> VALUE = Set.of("value", "id", "asString", "toString");
 
     private static final PerClass<Boolean> IS_MAPPED = new PerClass<>(ResultClasses::hasMapping);
@@ -61,14 +60,25 @@ final class ResultClasses {
 
     private static boolean hasMapping(Class<?> type) {
         return JsonValue.class.isAssignableFrom(type)
-                || DeclaredTypes.hierarchy(type).stream()
-                        .flatMap(each -> Stream.<List<? extends AnnotatedElement>>of(
-                                List.of(each), DeclaredTypes.fields(each), DeclaredTypes.methods(each)))
-                        .flatMap(List::stream)
-                        .flatMap(element -> Arrays.stream(element.getAnnotations()))
-                        .map(Annotation::annotationType)
+                || annotations(type)
                         .anyMatch(annotation -> annotation.getPackageName().equals(JsonbProperty.class.getPackageName())
                                 && !NEUTRAL.contains(annotation));
+    }
+
+    /** Whether code of the application reads the class, or one of its members, from JSON. */
+    static boolean hasAdapter(Class<?> type) {
+        return annotations(type)
+                .anyMatch(annotation ->
+                        annotation == JsonbTypeAdapter.class || annotation == JsonbTypeDeserializer.class);
+    }
+
+    private static Stream<Class<?>> annotations(Class<?> type) {
+        return DeclaredTypes.hierarchy(type).stream()
+                .flatMap(each -> Stream.<List<? extends AnnotatedElement>>of(
+                        List.of(each), DeclaredTypes.fields(each), DeclaredTypes.methods(each)))
+                .flatMap(List::stream)
+                .flatMap(element -> Arrays.stream(element.getAnnotations()))
+                .map(Annotation::annotationType);
     }
 
     /** An inner class is not: its enclosing object would be lost. */
@@ -101,11 +111,22 @@ final class ResultClasses {
         List<Method> accessors = ACCESSORS.get(type).get(field);
         return accessors != null
                 && (Modifier.isPublic(field.getModifiers())
-                        || accessors.stream().anyMatch(method -> isNamedLike(method, field)));
+                        || accessors.stream().anyMatch(method -> Accessors.isNamedLike(method, field)));
+    }
+
+    /** Whether a field is public, or a method may return its value without converting it. */
+    static boolean hasAccessorOfItsType(Field field) {
+        return Modifier.isPublic(field.getModifiers())
+                || ACCESSORS.get(field.getDeclaringClass()).getOrDefault(field, List.of()).stream()
+                        .anyMatch(method ->
+                                DeclaredTypes.raw(method.getGenericReturnType()).isAssignableFrom(field.getType()));
     }
 
     /** The accessor is called first: that of a lazy relation fills the field. */
     private static boolean returns(Method accessor, Field field, Object owner) {
+        if (!Accessors.isAccessor(accessor, field)) {
+            return Comparison.value(field, owner) == null || Accessors.returnsField(accessor, field);
+        }
         try {
             Object returned = accessor.invoke(owner);
             Object value = Comparison.value(field, owner);
@@ -123,6 +144,7 @@ final class ResultClasses {
         List<Field> fields = List.of(Comparison.stateOf(type));
         List<Method> methods = Arrays.stream(type.getMethods())
                 .filter(method -> method.getParameterCount() == 0
+                        && method.getReturnType() != void.class
                         && !Modifier.isStatic(method.getModifiers())
                         && method.getDeclaringClass() != Object.class
                         && !Weaving.isWoven(method)
@@ -132,12 +154,12 @@ final class ResultClasses {
         Map<Field, List<Method>> accessors = new LinkedHashMap<>();
         for (Field field : fields) {
             List<Method> own = methods.stream()
-                    .filter(method -> isNamedLike(method, field))
+                    .filter(method -> Accessors.isNamedLike(method, field))
                     .toList();
             List<Method> others = methods.stream()
                     .filter(method -> method.getReturnType() == field.getType()
-                            && fields.stream().noneMatch(any -> isNamedLike(method, any))
-                            && isReading(method, fields))
+                            && fields.stream().noneMatch(any -> Accessors.isNamedLike(method, any))
+                            && mayShow(method, fields))
                     .toList();
             if (!Modifier.isTransient(field.getModifiers()) && !Visibility.isHidden(type, field.getName())) {
                 accessors.put(field, own.isEmpty() ? others : own);
@@ -146,14 +168,9 @@ final class ResultClasses {
         return accessors;
     }
 
-    private static boolean isNamedLike(Method method, Field field) {
-        return method.getName().equals(field.getName())
-                || Visibility.property(method).equalsIgnoreCase(field.getName());
-    }
-
-    /** Whether a method can be called without changing the object: a getter, or any of an immutable value object. */
-    private static boolean isReading(Method method, List<Field> fields) {
-        return GETTER.matcher(method.getName()).matches()
+    /** Whether a method can show a field of another name: a getter, or any of an immutable value object. */
+    private static boolean mayShow(Method method, List<Field> fields) {
+        return Accessors.isGetter(method)
                 || (fields.size() == 1 && (isImmutable(fields.get(0)) || VALUE.contains(method.getName())));
     }
 

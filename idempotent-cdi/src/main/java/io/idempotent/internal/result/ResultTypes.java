@@ -36,6 +36,9 @@ import java.util.Spliterator;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
 import java.util.concurrent.Future;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.BaseStream;
 import java.util.stream.Stream;
 
@@ -44,6 +47,7 @@ import jakarta.json.JsonValue;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.types.DeclaredTypes;
 import io.idempotent.internal.types.JdkClasses;
+import io.idempotent.internal.types.JsonTree;
 import io.idempotent.internal.types.UnusableValueException;
 import io.idempotent.spi.ResultCodec;
 import org.jspecify.annotations.Nullable;
@@ -77,9 +81,24 @@ public final class ResultTypes {
 
     private static final Set<String> READ_ONCE_NAMES = Set.of("jakarta.ws.rs.core.StreamingOutput");
 
+    /** The types of the JDK that JSON-B stores, apart from collections and those that have a sample. */
+    private static final Pattern STORABLE_OF_JDK =
+            Pattern.compile("void|java\\.(?:lang\\.Void|math\\.BigInteger|net\\.UR[IL]|sql\\.(?:Date|Time|Timestamp)"
+                    + "|time\\.(?!Clock)\\w+" + "|util\\.(?:Optional\\w*|Date|\\w*Calendar|\\w*TimeZone|Locale))"
+                    + "|javax\\.xml\\.datatype\\.XML\\w+");
+
+    /** In a model whose classes all refer to each other, a full sample would have millions of objects. */
+    private static final int MAX_OBJECTS = 100;
+
     private final Use use;
     private final Optional<ResultCodec> json;
     private final Set<Type> around = new HashSet<>();
+
+    /** What fails only if a result has a value there, which a correct program may avoid. */
+    private final List<String> doubts = new ArrayList<>();
+
+    private int objects;
+    private int trees;
 
     private ResultTypes(Use use, Optional<ResultCodec> json) {
         this.json = json;
@@ -104,15 +123,29 @@ public final class ResultTypes {
      * @param declared a method's generic return type
      * @param use what becomes of it
      * @param json the codec of {@link Use#JSON}
+     * @param warning takes what is wrong with some or all values of a type that deploys
      * @return what is wrong and what to do, as the rest of a sentence that begins with "the result type"; empty when
      *     nothing is
      */
-    public static Optional<String> problem(Type declared, Use use, Optional<ResultCodec> json) {
+    public static Optional<String> problem(
+            Type declared, Use use, Optional<ResultCodec> json, Consumer<String> warning) {
+        ResultTypes check = new ResultTypes(use, json);
+        Optional<String> problem = check.problem(declared);
+        if (problem.isPresent() && check.objects <= MAX_OBJECTS) {
+            return problem;
+        }
+        // A partial sample proves nothing.
+        problem.or(() -> check.doubts.stream().findFirst())
+                .ifPresent(doubt -> warning.accept("the result type may not be storable: " + doubt));
+        return Optional.empty();
+    }
+
+    private Optional<String> problem(Type declared) {
         boolean isOpen = declared instanceof TypeVariable || declared instanceof WildcardType;
         Type type = isOpen ? Object.class : declared;
         try {
-            Object sample = new ResultTypes(use, json).of(type);
-            return sample == null || use != Use.JSON
+            Object sample = of(type);
+            return sample == null || use != Use.JSON || isSettled()
                     ? Optional.empty()
                     : problem(declared, new RoundTripCheck(json.orElseThrow(), type), sample);
         } catch (UnusableValueException unsupportedType) {
@@ -131,6 +164,11 @@ public final class ResultTypes {
         }
     }
 
+    /** A large model gets one warning at most, and JSON-B would take seconds to find a second. */
+    private boolean isSettled() {
+        return objects > MAX_OBJECTS && !doubts.isEmpty();
+    }
+
     private static String notReplayable(Type declared, String why) {
         return declared.getTypeName() + " could not be replayed: " + why + "; " + RoundTripCheck.REMEDY;
     }
@@ -141,7 +179,7 @@ public final class ResultTypes {
         if (root instanceof IllegalAccessException) {
             return Optional.of(declared.getTypeName()
                     + " could not be replayed: JSON-B reads public classes only; make it public, and the classes of"
-                    + " what it contains");
+                    + " what it contains, or provide a ResultCodec");
         }
         return RoundTripCheck.isOfJsonb(failure)
                 ? Optional.of(notReplayable(declared, "JSON-B reports \"" + root.getMessage() + '"'))
@@ -183,6 +221,9 @@ public final class ResultTypes {
         }
         if (use != Use.JSON) {
             return null;
+        }
+        if (!inside.isEmpty() && !JdkClasses.contains(type)) {
+            probe(type);
         }
         return inside.isEmpty() ? single(type) : inside.contains(null) ? null : container(type, inside);
     }
@@ -240,7 +281,63 @@ public final class ResultTypes {
                     ? known
                     : Arrays.stream(type.getEnumConstants()).findFirst().orElse(null);
         }
-        return JdkClasses.contains(type) || hasJsonMapping(type) ? null : bean(type);
+        if (JdkClasses.contains(type)) {
+            if (!isStorableOfJdk(type)) {
+                doubts.add(notReplayable(type, "JSON has no form for it"));
+            }
+            return null;
+        }
+        if (JsonTree.of(type).isPresent()) {
+            trees++;
+            return null;
+        }
+        if (hasJsonMapping(type)) {
+            probe(type);
+            return null;
+        }
+        return bean(type);
+    }
+
+    private static boolean isStorableOfJdk(Class<?> type) {
+        return STORABLE_OF_JDK.matcher(type.getName()).matches()
+                || OpenTypes.isOpen(type)
+                || Iterable.class.isAssignableFrom(type)
+                || Map.class.isAssignableFrom(type);
+    }
+
+    /** Checks a generic or annotated class, whose sample may be unlike its real values, for a warning. */
+    private void probe(Class<?> type) {
+        if (!ResultClasses.isMappedByJsonb(type)) {
+            doubting(() -> verify(bean(type), type));
+        } else if (!ResultClasses.hasAdapter(type)) {
+            // A format may round the values of a sample, so only the types of the fields are checked.
+            doubting(() -> {
+                Arrays.stream(Comparison.stateOf(type)).forEach(this::of);
+                Arrays.stream(type.getConstructors())
+                        .filter(each -> each.getParameterCount() == 0)
+                        .forEach(this::created);
+            });
+        }
+    }
+
+    private void doubting(Runnable check) {
+        try {
+            check.run();
+        } catch (UnusableValueException unusual) {
+            doubts.add(String.valueOf(unusual.getMessage()));
+        } catch (RuntimeException | StackOverflowError | LinkageError causedBySample) {
+            // The first call is checked instead.
+        }
+    }
+
+    private @Nullable Object created(Constructor<?> withoutParameters) {
+        Object created = made(withoutParameters);
+        Optional.ofNullable(created)
+                .flatMap(InitializedFields::lostTime)
+                .ifPresent(field -> doubts.add(notReplayable(
+                        withoutParameters.getDeclaringClass(),
+                        "its constructor would set '" + field.getName() + "' anew")));
+        return created;
     }
 
     private static boolean hasJsonMapping(Class<?> type) {
@@ -255,10 +352,11 @@ public final class ResultTypes {
         RecordComponent[] components = type.getRecordComponents();
         @Nullable Object[] values = new Object[components.length];
         for (int i = 0; i < values.length; i++) {
+            RecordComponent component = components[i];
             int variable = variables.indexOf(components[i].getGenericType());
             values[i] = variable >= 0 && variable < arguments.size()
                     ? arguments.get(variable)
-                    : of(components[i].getGenericType());
+                    : member(type, component.getName(), () -> of(component.getGenericType()));
         }
         Class<?>[] types =
                 Arrays.stream(components).map(RecordComponent::getType).toArray(Class<?>[]::new);
@@ -277,18 +375,25 @@ public final class ResultTypes {
         if (Modifier.isAbstract(type.getModifiers())) {
             throw new UnusableValueException(type.getTypeName()
                     + " is abstract, so that JSON-B cannot build it: declare a concrete or sealed type, or annotate it with"
-                    + " @JsonbTypeInfo");
+                    + " @JsonbTypeInfo. For a type of another library, provide a ResultCodec");
+        }
+        if (++objects > MAX_OBJECTS) {
+            return null;
         }
         try {
-            Object bean = made(type.getDeclaredConstructor());
-            return bean != null && fill(bean) ? bean : null;
+            Object bean = created(type.getDeclaredConstructor());
+            if (bean == null || fill(bean)) {
+                return bean;
+            }
+            doubting(() -> verify(bean, type));
+            return null;
         } catch (NoSuchMethodException none) {
             if (!ResultClasses.isStoredByFields(type)) {
                 throw new UnusableValueException(type.getTypeName()
                         + (type.getEnclosingClass() != null && !Modifier.isStatic(type.getModifiers())
                                 ? " is an inner class, so JSON-B cannot build it: make it a record or a static class"
                                 : " has no constructor without parameters, so JSON-B cannot build it: add one, or"
-                                        + " annotate another one with @JsonbCreator"));
+                                        + " annotate another one with @JsonbCreator, or provide a ResultCodec"));
             }
             verify(constructed(type), type);
             return null;
@@ -320,7 +425,7 @@ public final class ResultTypes {
 
     /** Checks a sample by itself, not as a part of what holds it: a field of such a type may be null in all results. */
     private void verify(@Nullable Object sample, Class<?> declared) {
-        if (sample == null) {
+        if (sample == null || isSettled()) {
             return;
         }
         try {
@@ -359,11 +464,32 @@ public final class ResultTypes {
 
     /** What no result can be made of may still be null in all results. */
     private @Nullable Object of(Field field) {
-        try {
-            return of(field.getGenericType());
-        } catch (UnusableValueException unusual) {
-            return null;
+        return member(field.getDeclaringClass(), field.getName(), () -> {
+            // A tree has no sample that would show this.
+            if (JsonTree.of(field.getType()).isPresent() && !ResultClasses.hasAccessorOfItsType(field)) {
+                doubts.add(notReplayable(field.getDeclaringClass(), "no accessor returns '" + field.getName() + "'"));
+            }
+            try {
+                return of(field.getGenericType());
+            } catch (UnusableValueException unusual) {
+                doubts.add(String.valueOf(unusual.getMessage()));
+                return null;
+            }
+        });
+    }
+
+    /** An annotation may give a member an adapter, or hide one that results leave empty. */
+    private @Nullable Object member(Class<?> owner, String name, Supplier<@Nullable Object> sampling) {
+        int knownDoubts = doubts.size();
+        int knownTrees = trees;
+        Object sample = sampling.get();
+        if (trees > knownTrees && ResultClasses.isMappedByJsonb(owner)) {
+            doubts.add(notReplayable(owner, "its annotations leave it to JSON-B, which cannot store a JSON tree"));
         }
+        if (doubts.size() > knownDoubts && (ResultClasses.hasAdapter(owner) || Visibility.isHidden(owner, name))) {
+            doubts.subList(knownDoubts, doubts.size()).clear();
+        }
+        return sample;
     }
 
     private static boolean isSet(Field field, Object bean, Object value) {

@@ -28,10 +28,12 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Supplier;
 
 import jakarta.json.bind.JsonbException;
 
 import io.idempotent.internal.settings.Problem;
+import io.idempotent.internal.types.JsonTree;
 import io.idempotent.internal.types.PerClass;
 import io.idempotent.internal.types.UnusableValueException;
 import io.idempotent.spi.ResultCodec;
@@ -133,11 +135,10 @@ final class RoundTripCheck {
      */
     Written check(Object result) {
         if (!(codec instanceof JsonbResultCodec json)) {
-            return verified(result, codec.write(result, type));
+            return verified(result, codec.write(result, type), Optional::empty);
         }
         try {
-            Written plain = verified(result, json.writePlain(result, type, limit));
-            return plain.deviation().isEmpty() ? plain : exact(result, json).orElse(plain);
+            return verified(result, json.writePlain(result, type, limit), () -> exact(result, json));
         } catch (RuntimeException plainFailure) {
             if (!TypedJson.isFor(type)) {
                 throw plainFailure;
@@ -147,7 +148,7 @@ final class RoundTripCheck {
     }
 
     /** What is too large is not read again: the caller rejects it. */
-    private Written verified(Object result, byte[] content) {
+    private Written verified(Object result, byte[] content, Supplier<Optional<Written>> exact) {
         boolean isAccepted = hasPassed && isUnchangedByConstructor(result);
         if (content.length > limit || (isAccepted && (isTrusted(type) || isOrdinary(result)))) {
             return new Written(content, Optional.empty());
@@ -155,18 +156,19 @@ final class RoundTripCheck {
         try {
             Comparison comparison = compared(result, content);
             hasPassed = isAccepted || (isClosed && !comparison.metNull());
-            return new Written(content, comparison.deviation());
+            Written written = new Written(content, comparison.deviation());
+            return written.deviation().isPresent() || comparison.metInitializedField()
+                    ? exact.get().orElse(written)
+                    : written;
         } catch (RuntimeException failure) {
             if (!isAccepted) {
                 throw failure;
             }
             // Earlier releases committed such a result unchecked.
-            return new Written(
-                    content,
-                    Optional.of(
-                            failure instanceof UnusableValueException
-                                    ? String.valueOf(failure.getMessage())
-                                    : "it cannot be read back"));
+            String why = failure instanceof UnusableValueException
+                    ? String.valueOf(failure.getMessage())
+                    : "it cannot be read back";
+            return exact.get().orElse(new Written(content, Optional.of(why)));
         }
     }
 
@@ -228,7 +230,7 @@ final class RoundTripCheck {
             return typed(result, json);
         } catch (UnusableValueException mismatch) {
             // That JSON-B cannot build a class is no longer the obstacle.
-            throw isOfJsonb(plainFailure) ? mismatch : plainFailure;
+            throw isOfJsonb(plainFailure) || JsonTree.of(result.getClass()).isPresent() ? mismatch : plainFailure;
         } catch (RuntimeException alsoFailed) {
             throw plainFailure;
         }

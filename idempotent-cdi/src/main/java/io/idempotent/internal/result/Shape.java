@@ -17,6 +17,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import io.idempotent.internal.types.DeclaredTypes;
+import io.idempotent.internal.types.JsonTree;
 import org.jspecify.annotations.Nullable;
 
 /** How {@link TypedJson} stores the values of a declared type. It follows from that type alone, never from stored data. */
@@ -48,6 +49,9 @@ sealed interface Shape {
     /** A map. */
     record Entries(Type key, Type value, Supplier<Map<@Nullable Object, @Nullable Object>> empty) implements Shape {}
 
+    /** A node of Jackson or Gson. */
+    record Tree(JsonTree library, Class<?> type) implements Shape {}
+
     /** A record or class of the application, by its fields. */
     record Fields(Class<?> type) implements Shape {}
 
@@ -65,6 +69,10 @@ sealed interface Shape {
     /** The shape of the values of exactly this type. */
     static Shape ofExactly(Type type) {
         Class<?> raw = raw(type);
+        Optional<JsonTree> tree = JsonTree.of(raw);
+        if (tree.isPresent()) {
+            return new Tree(tree.get(), raw);
+        }
         if (raw == Optional.class) {
             return new Maybe(argument(Optional.class, 0, type));
         }

@@ -14,6 +14,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 
+import jakarta.json.JsonArray;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonString;
 import jakarta.json.JsonValue;
@@ -32,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  *   map               [[key, value], ...]
  *   collection, array [value, ...]
  *   Optional          [] or [value]
+ *   JSON tree         [value], with maps, lists and single values as if {@code Object} were declared
  *   some dates        see {@link ExactDates}
  *   anything else     as JSON-B writes it
  * </pre>
@@ -87,6 +89,9 @@ final class TypedJson {
                 write(entry.getValue(), entries.value(), out.add(","), depth);
                 out.add("]");
             });
+        } else if (shape instanceof Shape.Tree tree) {
+            write(tree.library().toPlain(value, depth), Object.class, out.add("["), depth);
+            out.add("]");
         } else if (shape instanceof Shape.Fields fields) {
             if (value.getClass() != fields.type()) {
                 throw undeclared(value, type);
@@ -178,6 +183,16 @@ final class TypedJson {
                         read(entry.asJsonArray().get(1), entries.value()));
             }
             return all;
+        }
+        if (shape instanceof Shape.Tree tree) {
+            // Release 1.0 stored some single nodes by their fields.
+            return json instanceof JsonArray wrapped
+                    ? tree.type()
+                            .cast(tree.library()
+                                    .fromPlain(
+                                            read(only(wrapped), Object.class),
+                                            tree.type().getClassLoader()))
+                    : readFields(json.asJsonObject(), type, tree.type());
         }
         if (shape instanceof Shape.Fields fields) {
             return readFields(json.asJsonObject(), type, fields.type());

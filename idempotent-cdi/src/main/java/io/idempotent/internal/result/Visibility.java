@@ -62,6 +62,7 @@ enum Visibility implements PropertyVisibilityStrategy {
 
     private static final String XML = "XmlTransient";
 
+    private static final Pattern PREFIX = Pattern.compile("^(get|set|is)(?=\\p{Lu})");
     private static final Pattern TWO_CAPITALS = Pattern.compile("get\\p{Lu}{2}");
 
     /** The names of annotations, by which nothing but the annotated class depends on their libraries. */
@@ -110,7 +111,7 @@ enum Visibility implements PropertyVisibilityStrategy {
 
     static String property(Method method) {
         String name = method.getName();
-        String rest = name.replaceFirst("^(get|set|is)(?=\\p{Lu})", "");
+        String rest = PREFIX.matcher(name).replaceFirst("");
         return rest.equals(name) ? name : rest.substring(0, 1).toLowerCase(Locale.ROOT) + rest.substring(1);
     }
 

@@ -21,6 +21,7 @@ import io.idempotent.spi.HttpSettings;
  * @param maxResult how many bytes of a result are stored at most
  * @param rollsBackInfrastructure whether a checked I/O, SQL, messaging, timeout or interruption failure rolls back
  * @param rollsBackErrorStatus whether a returned 5xx, or a status that releases the key, rolls back
+ * @param rejectsReusedChildKeys whether a child key binds its call to the payload, even after a failure
  * @param redis how Redis is used
  * @param sqlRetention how long the database retains a record whose operation names no retention
  * @param maxNested how many calls within a caller's transaction may reserve at once
@@ -42,6 +43,7 @@ public record Settings(
         int maxResult,
         boolean rollsBackInfrastructure,
         boolean rollsBackErrorStatus,
+        boolean rejectsReusedChildKeys,
         Redis redis,
         Duration sqlRetention,
         int maxNested,

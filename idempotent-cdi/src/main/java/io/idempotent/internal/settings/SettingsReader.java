@@ -122,6 +122,7 @@ public final class SettingsReader {
                 maxResult,
                 flag("idempotent.rollback-on-infrastructure-failure", true),
                 flag("idempotent.rollback-on-error-status", hasSaferDefaults),
+                flag("idempotent.reject-reused-child-keys", hasSaferDefaults),
                 redis(),
                 duration("idempotent.sql.retention", "P7D", SHORTEST_LEASE, LONGEST),
                 number("idempotent.sql.max-nested", 8, 1, 10_000),

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.UUID;
 
 import io.idempotent.Recovery;
+import io.idempotent.internal.call.ChildKeyUse;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Digest;
@@ -107,6 +108,17 @@ public record Row(
     /** Whether its lease has expired, and it must be reconciled before it runs again, as far as the reader could see. */
     boolean expiredIntoDoubt() {
         return state == State.IN_PROGRESS && leaseLeft < 0 && reconciles;
+    }
+
+    /** What the next attempt on an absent row must know about the child keys of the earlier ones. */
+    Optional<ChildKeyUse> childKeyUse() {
+        if (state == State.SUCCEEDED || retentionLeft <= 0 || fingerprint.equals(Fingerprint.NONE)) {
+            return Optional.empty();
+        }
+        Optional<ChildKeyUse> noted = outcome.flatMap(ChildKeyUse::read);
+        return noted.isEmpty() && state == State.IN_PROGRESS
+                ? Optional.of(new ChildKeyUse(false, fingerprint, secondFingerprint))
+                : noted;
     }
 
     Duration remainingLease() {

@@ -12,9 +12,12 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 import io.idempotent.Refusal;
+import io.idempotent.internal.call.ChildKeyUse;
 import io.idempotent.internal.sql.Dialect.Fault;
 import io.idempotent.internal.sql.Row.FencingToken;
 import io.idempotent.internal.sql.Row.State;
@@ -37,15 +40,17 @@ final class SqlAcquisition {
 
     private final SqlDatabase database;
     private final Reservation reservation;
+    private final Consumer<ChildKeyUse> earlierUse;
     private final AtomicBoolean wrote = new AtomicBoolean();
     private final AtomicBoolean isExpired = new AtomicBoolean();
 
     /** The errors of inserts that a unique constraint rejected although no row for the digest was found. */
     private final List<SQLException> unexplained = new ArrayList<>();
 
-    SqlAcquisition(SqlDatabase database, Reservation reservation) {
+    SqlAcquisition(SqlDatabase database, Reservation reservation, Consumer<ChildKeyUse> earlierUse) {
         this.database = database;
         this.reservation = reservation;
+        this.earlierUse = earlierUse;
     }
 
     /**
@@ -197,6 +202,17 @@ final class SqlAcquisition {
         }
         boolean won = row.change(session, SqlStatement.TAKE_OVER, parameters());
         wrote.compareAndSet(false, won);
+        Optional<ChildKeyUse> use = row.childKeyUse();
+        if (won && use.isPresent()) {
+            // The note must survive a crash of this attempt, too.
+            session.update(
+                    SqlStatement.NOTE_CHILD_KEY_USE,
+                    parameters()
+                            .and("id", row.fence().row())
+                            .and("owner", reservation.owner())
+                            .and("result", use.get().toBytes()));
+            earlierUse.accept(use.get());
+        }
         return won;
     }
 

@@ -95,6 +95,11 @@ public enum SqlStatement implements Sql {
             UPDATE {reservation} SET state = 'R', {released}
             WHERE id = :id AND owner = :owner AND {unfinished}"""),
 
+    /** Leaves a {@link io.idempotent.internal.call.ChildKeyUse} for the next attempt. */
+    NOTE_CHILD_KEY_USE(Locks.ONE, """
+            UPDATE {reservation} SET result = :result, expires_at = {reserved_expiry}
+            WHERE id = :id AND owner = :owner AND state NOT IN ('S', 'D')"""),
+
     /** Releases what this owner has completed. */
     REVOKE(Locks.ONE, """
             UPDATE {reservation} SET state = 'R', result = NULL, {released}

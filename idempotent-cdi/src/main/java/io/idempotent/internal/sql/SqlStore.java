@@ -16,6 +16,7 @@ import java.util.function.Predicate;
 
 import io.idempotent.internal.call.AsyncCommit;
 import io.idempotent.internal.call.BatchStore;
+import io.idempotent.internal.call.ChildKeyUse;
 import io.idempotent.internal.call.HintedStore;
 import io.idempotent.internal.call.KeyHint;
 import io.idempotent.internal.call.TransactionGuard;
@@ -27,6 +28,7 @@ import io.idempotent.spi.Digest;
 import io.idempotent.spi.Doubt;
 import io.idempotent.spi.Fingerprint;
 import io.idempotent.spi.Hold;
+import io.idempotent.spi.Owner;
 import io.idempotent.spi.Renewal;
 import io.idempotent.spi.Reservation;
 import io.idempotent.spi.Transition;
@@ -35,11 +37,15 @@ import io.idempotent.spi.Transition;
  * The authoritative store: one row per digest in the application's own database, and a completion that commits with the business data or
  * not at all. All times are the database's. Thread-safe.
  */
-public final class SqlStore implements HintedStore, AsyncCommit.Store, BatchStore, TransactionGuard.Source {
+public final class SqlStore
+        implements HintedStore, AsyncCommit.Store, BatchStore, TransactionGuard.Source, ChildKeyUse.Store {
 
     private final SqlDatabase database;
     private final RecentKeys recentKeys = new RecentKeys();
     private final LongAdder acquiredKeys = new LongAdder();
+
+    /** Hands over what a takeover has read, since the public {@link Acquisition} has no place for it. */
+    private final Map<Owner, ChildKeyUse> earlierUses = lastUsed(10_000);
 
     /** A store on a database that has the tables. */
     public SqlStore(SqlDatabase database) {
@@ -69,7 +75,7 @@ public final class SqlStore implements HintedStore, AsyncCommit.Store, BatchStor
     @Override
     public Acquisition acquire(Reservation reservation, KeyHint hint) {
         KeyHint refined = recentKeys.forReservation(reservation.digest(), hint);
-        Acquisition reply = new SqlAcquisition(database, reservation)
+        Acquisition reply = new SqlAcquisition(database, reservation, use -> earlierUses.put(reservation.owner(), use))
                 .run(() -> database.dialect().readsFirst(refined, false, database::isSerializable));
         recentKeys.replied(reply);
         return counted(reply);
@@ -253,6 +259,25 @@ public final class SqlStore implements HintedStore, AsyncCommit.Store, BatchStor
         return orUnavailable(() -> database.inNew(session -> session.update(statement, Row.parameters(hold)) == 1
                 ? Transition.APPLIED
                 : endedBefore(state(session, hold), State::isReleased)));
+    }
+
+    @Override
+    public Optional<ChildKeyUse> takeEarlierUse(Hold hold) {
+        return Row.FencingToken.of(hold).attempt() == 1
+                ? Optional.empty()
+                : Optional.ofNullable(earlierUses.remove(hold.owner()));
+    }
+
+    @Override
+    public Transition noteUse(Hold hold, ChildKeyUse use, Duration retention) {
+        Parameters values = Row.parameters(hold)
+                .and("result", use.toBytes())
+                .and("retention", retention)
+                .and("min_expiry", 0L);
+        return orUnavailable(() ->
+                database.inNew(session -> session.update(SqlStatement.NOTE_CHILD_KEY_USE, values) == 1
+                        ? Transition.APPLIED
+                        : Transition.NOT_OWNER));
     }
 
     /** Waits for a lock like {@link #release}. */

@@ -16,6 +16,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
+import io.idempotent.internal.types.ClassFile;
 import io.idempotent.testing.FuzzTarget;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;

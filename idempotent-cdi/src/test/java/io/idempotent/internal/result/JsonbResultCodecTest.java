@@ -30,6 +30,7 @@ import javax.xml.datatype.XMLGregorianCalendar;
 import jakarta.json.bind.JsonbException;
 
 import io.idempotent.spi.ResultCodec;
+import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -212,7 +213,8 @@ class JsonbResultCodecTest {
     @ParameterizedTest
     @MethodSource("results")
     void result_comesBackEqual(Object result, Type type) {
-        assertThat(ResultTypes.problem(type, ResultTypes.Use.JSON, JSON)).isEmpty();
+        assertThat(ResultTypes.problem(type, ResultTypes.Use.JSON, JSON, Assertions::fail))
+                .isEmpty();
 
         Object read = codec.read(codec.write(result, type), type);
 

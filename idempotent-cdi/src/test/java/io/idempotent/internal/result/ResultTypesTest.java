@@ -7,6 +7,7 @@ import java.io.InputStream;
 import java.io.Reader;
 import java.lang.reflect.Method;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumMap;
 import java.util.Iterator;
@@ -29,6 +30,7 @@ import jakarta.json.bind.annotation.JsonbSubtype;
 import jakarta.json.bind.annotation.JsonbTypeInfo;
 
 import io.idempotent.spi.ResultCodec;
+import org.assertj.core.api.Assertions;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -220,14 +222,17 @@ class ResultTypesTest {
     @ParameterizedTest
     @MethodSource("storable")
     void storable_hasNoProblem(Method method) {
-        assertThat(ResultTypes.problem(method.getGenericReturnType(), ResultTypes.Use.JSON, JSON))
+        List<String> warnings = new ArrayList<>();
+        assertThat(ResultTypes.problem(method.getGenericReturnType(), ResultTypes.Use.JSON, JSON, warnings::add))
                 .isEmpty();
+        // An AtomicLong deploys, but only null can be stored.
+        assertThat(warnings).hasSize(method.getReturnType() == AtomicLong.class ? 1 : 0);
     }
 
     @ParameterizedTest
     @MethodSource("unstorable")
     void unstorable_hasAProblemWithARemedy(Method method) {
-        assertThat(ResultTypes.problem(method.getGenericReturnType(), ResultTypes.Use.JSON, JSON))
+        assertThat(ResultTypes.problem(method.getGenericReturnType(), ResultTypes.Use.JSON, JSON, Assertions::fail))
                 .hasValueSatisfying(problem -> assertThat(problem).contains(": "));
     }
 
@@ -250,7 +255,7 @@ class ResultTypesTest {
                         "behindABean",
                         "inside")
                 .contains(method.getName());
-        assertThat(ResultTypes.problem(method.getGenericReturnType(), ResultTypes.Use.OTHER, JSON)
+        assertThat(ResultTypes.problem(method.getGenericReturnType(), ResultTypes.Use.OTHER, JSON, Assertions::fail)
                         .isPresent())
                 .isEqualTo(later);
     }

@@ -24,6 +24,7 @@ import jakarta.json.bind.annotation.JsonbTransient;
 
 import io.idempotent.ResultNotStorableException;
 import io.idempotent.internal.types.UnusableValueException;
+import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -217,7 +218,7 @@ class TypedJsonTest {
     @ParameterizedTest
     @MethodSource("results")
     void result_deploys_andIsReplayedEqual(Object result, Type type) {
-        assertThat(ResultTypes.problem(type, ResultTypes.Use.JSON, Optional.of(JSON)))
+        assertThat(ResultTypes.problem(type, ResultTypes.Use.JSON, Optional.of(JSON), Assertions::fail))
                 .isEmpty();
         RoundTripCheck roundTrip = new RoundTripCheck(JSON, type);
         for (int call = 0; call < 2; call++) {

@@ -2,6 +2,8 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.lite;
 
+import jakarta.annotation.Priority;
+import jakarta.enterprise.inject.Alternative;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 
@@ -108,4 +110,7 @@ public final class Program {
             return desk.book(number);
         }
     }
+
+/** Replaces its superclass. */
+@Alternative @Priority(1) @ApplicationScoped public static class OtherDesk extends Desk {}
 }

@@ -11,6 +11,7 @@ import java.util.Map;
 public final class JacksonViews {
     private static final List<String> NAMES = List.of(
             "com.fasterxml.jackson.jakarta.rs.cfg.ObjectWriterInjector",
+            "tools.jackson.jakarta.rs.cfg.ObjectWriterInjector",
             "org.glassfish.jersey.jackson.internal.jackson.jaxrs.cfg.ObjectWriterInjector");
 
     private final List<Class<?>> injectors;

@@ -29,7 +29,7 @@ public final class Runtimes {
     private static final Pattern OWN_CLASSES =
             Pattern.compile("(java|jakarta|org\\.glassfish|org\\.jboss\\.(resteasy|weld|as\\.jaxrs)|org\\.wildfly"
                     + "|org\\.apache\\.(cxf|johnzon)|org\\.eclipse\\.(microprofile|persistence|parsson|krazo)|com\\.fasterxml|com\\.ibm\\.ws|fish\\.payara"
-                    + "|io\\.(quarkus|smallrye|helidon|openliberty|opentelemetry))\\..*");
+                    + "|tools\\.jackson|io\\.(quarkus|smallrye|helidon|openliberty|opentelemetry))\\..*");
 
     private Runtimes() {}
 

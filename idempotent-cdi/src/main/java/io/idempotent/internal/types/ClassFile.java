@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.internal.deployment;
+package io.idempotent.internal.types;
 
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
  * Reads from a compiled class what its methods call and make: reflection tells nothing of the code. The names of chapters 4
  * and 6 of the Java Virtual Machine Specification are used. A class is read without being loaded.
  */
-final class ClassFile {
+public final class ClassFile {
     private static final int BRIDGE = Modifier.VOLATILE;
     private static final int ANNOTATION = 0x2000;
     private static final int FIELD = 9;
@@ -59,14 +59,14 @@ final class ClassFile {
     }
 
     /** A method or a field as code names it. */
-    record Signature(String owner, String name, String descriptor) {
+    public record Signature(String owner, String name, String descriptor) {
         /** A damaged file can refer to a constant that is no text. */
-        Signature {
+        public Signature {
             Objects.requireNonNull(name);
             Objects.requireNonNull(descriptor);
         }
 
-        boolean isConstructor() {
+        public boolean isConstructor() {
             return name.equals("<init>");
         }
 
@@ -74,19 +74,19 @@ final class ClassFile {
             return name.startsWith("this$");
         }
 
-        boolean hasParameter(String type) {
+        public boolean hasParameter(String type) {
             return parameters().contains('L' + type.replace('.', '/') + ';');
         }
 
         /** What a method returns, or what is in a field; empty for a primitive or an array. */
-        Optional<String> type() {
+        public Optional<String> type() {
             String type = descriptor.substring(descriptor.indexOf(')') + 1);
             return type.startsWith("L")
                     ? Optional.of(type.substring(1, type.length() - 1).replace('/', '.'))
                     : Optional.empty();
         }
 
-        String parameters() {
+        public String parameters() {
             return descriptor.substring(0, descriptor.indexOf(')') + 1);
         }
     }
@@ -102,8 +102,10 @@ final class ClassFile {
      * @param made the classes of the objects that it makes
      * @param enclosing the classes whose object it reaches from an inner class, as {@code Desk.this}
      * @param others the classes of all other objects that it gets
+     * @param returned for each return of a value, the name of the field that it returns as it is, or else ""
+     * @param written the names of the fields that it sets
      */
-    record Code(
+    public record Code(
             Signature method,
             boolean isStatic,
             Set<Signature> calls,
@@ -111,11 +113,15 @@ final class ClassFile {
             Set<Signature> superCalls,
             Set<String> made,
             Set<String> enclosing,
-            Set<String> others) {
+            Set<String> others,
+            Set<String> returned,
+            Set<String> written) {
         private Code(Signature method, boolean isStatic) {
             this(
                     method,
                     isStatic,
+                    new HashSet<>(),
+                    new HashSet<>(),
                     new HashSet<>(),
                     new HashSet<>(),
                     new HashSet<>(),
@@ -130,7 +136,7 @@ final class ClassFile {
     }
 
     /** Whether a class can have an annotation: quicker than to read it. */
-    static boolean mentions(String name, Class<?> annotation, ClassLoader loader) {
+    public static boolean mentions(String name, Class<?> annotation, ClassLoader loader) {
         try (InputStream file = loader.getResourceAsStream(name.replace('.', '/') + ".class")) {
             return file != null
                     && new String(file.readAllBytes(), StandardCharsets.ISO_8859_1)
@@ -141,7 +147,7 @@ final class ClassFile {
     }
 
     /** Empty if there is no class file, as for a class that was made at run time. */
-    static Optional<ClassFile> of(String name, ClassLoader loader) {
+    public static Optional<ClassFile> of(String name, ClassLoader loader) {
         try (InputStream file = loader.getResourceAsStream(name.replace('.', '/') + ".class")) {
             if (file == null) {
                 return Optional.empty();
@@ -160,10 +166,10 @@ final class ClassFile {
      *
      * @param named the types of its annotations and fields
      */
-    record Outline(String name, String superclass, boolean isAnnotation, Set<String> named) {}
+    public record Outline(String name, String superclass, boolean isAnnotation, Set<String> named) {}
 
     /** Empty for a damaged file, which no server loads either. */
-    static Optional<Outline> outline(byte[] file) {
+    public static Optional<Outline> outline(byte[] file) {
         try {
             ClassFile read = new ClassFile(new DataInputStream(new ByteArrayInputStream(file)));
             read.constants();
@@ -180,16 +186,16 @@ final class ClassFile {
         }
     }
 
-    String superclass() {
+    public String superclass() {
         return superclass;
     }
 
-    List<Code> code() {
+    public List<Code> code() {
         return code;
     }
 
     /** Whether a type is named anywhere, as that of an annotation is. */
-    boolean names(Class<?> type) {
+    public boolean names(Class<?> type) {
         return Arrays.asList(texts).contains(type.descriptorString());
     }
 
@@ -266,8 +272,14 @@ final class ClassFile {
         if (attribute.length > 0) {
             ByteBuffer whole = ByteBuffer.wrap(attribute);
             ByteBuffer instructions = whole.slice(8, whole.getInt(4));
+            String field = "";
             for (int i = 0; i < instructions.limit(); i += length(instructions, i)) {
                 read(method, instructions, i);
+                int opcode = instructions.get(i) & 0xff;
+                if (opcode >= 0xac && opcode <= 0xb0) { // ireturn to areturn
+                    method.returned().add(field);
+                }
+                field = opcode == 0xb4 ? signature(index(instructions, i)).name() : "";
             }
         }
     }
@@ -277,6 +289,8 @@ final class ClassFile {
             case 0x2a -> ownCall(method, instructions, position); // aload_0
             case 0xb4 -> method.get(signature(index(instructions, position))); // getfield
             case 0xb2, 0xb6, 0xb8, 0xb9 -> call(method, signature(index(instructions, position)));
+            case 0xb3, 0xb5 ->
+                method.written().add(signature(index(instructions, position)).name());
             case 0xb7 -> special(method, signature(index(instructions, position)));
             case 0xba -> dynamic(method, references[index(instructions, position)]);
             case 0xbb -> method.made().add(type(index(instructions, position)));

@@ -1,0 +1,110 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.internal.call;
+
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+import io.idempotent.KeyReusedException;
+import io.idempotent.WhenSucceeded;
+import io.idempotent.internal.key.DigestEncoder;
+import io.idempotent.spi.EarlierFingerprints;
+import io.idempotent.spi.Fingerprint;
+import io.idempotent.spi.Hold;
+import io.idempotent.spi.Transition;
+
+/**
+ * The child keys of one attempt. They do not depend on the payload, so their receiver takes a retry with another
+ * payload for the failed attempt: it confirms a charge of 10, and the method credits 500. Thread-safe.
+ */
+final class ChildKeys {
+    private final Call call;
+    private final Hold hold;
+    private final Optional<ChildKeyUse.Store> store;
+    private final Optional<ChildKeyUse> earlier;
+    private final boolean hasOtherPayload;
+    private final AtomicBoolean hasWarned = new AtomicBoolean();
+    private final AtomicBoolean areUsed = new AtomicBoolean();
+
+    ChildKeys(Call call, Hold hold) {
+        this.call = call;
+        this.hold = hold;
+        this.store = storeOf(call, hold);
+        this.earlier = store.flatMap(found -> found.takeEarlierUse(hold));
+        this.hasOtherPayload = earlier.filter(use -> !matches(use)).isPresent();
+    }
+
+    /** A claim leaves no record, and a key that runs repeatedly may have a new payload each time. */
+    private static Optional<ChildKeyUse.Store> storeOf(Call call, Hold hold) {
+        boolean isBound = hold.fence().isPresent()
+                && !call.fingerprint().equals(Fingerprint.NONE)
+                && !call.definition().hasPeriod()
+                && call.definition().whenSucceeded() != WhenSucceeded.RUN_AGAIN;
+        return isBound && LayeredStore.innermost(call.operation().store()) instanceof ChildKeyUse.Store found
+                ? Optional.of(found)
+                : Optional.empty();
+    }
+
+    private boolean matches(ChildKeyUse use) {
+        return call.reservation(hold.owner()).matches(use.fingerprint(), use.secondFingerprint())
+                || call.earlier().compare(use.fingerprint()) == EarlierFingerprints.Match.SAME;
+    }
+
+    /** Decides whether the method may run. After a crash, only the declaration tells that it uses child keys. */
+    boolean admit() {
+        boolean wereUsed = earlier.filter(ChildKeyUse::isCertain).isPresent()
+                || !call.definition().childKeys().isEmpty();
+        return !wereUsed || acceptPayload();
+    }
+
+    String use(String name) {
+        if (call.definition().hasPeriod()) {
+            call.operation()
+                    .warnings()
+                    .once(
+                            "444",
+                            "childKey returns the same key in every period, so its receiver can drop later runs as"
+                                    + " duplicates. Put what identifies the work into the name,"
+                                    + " and suppress this warning");
+        }
+        areUsed.set(true);
+        if (!acceptPayload()) {
+            throw new KeyReusedException(call.operation().name());
+        }
+        return DigestEncoder.childKey(hold.digest(), name);
+    }
+
+    private boolean acceptPayload() {
+        if (hasOtherPayload && call.definition().rejectsReusedChildKeys()) {
+            return false;
+        }
+        if (hasOtherPayload && !hasWarned.getAndSet(true)) {
+            call.operation()
+                    .warnings()
+                    .each(
+                            "501",
+                            "a retry has another payload under the child key of a failed attempt, so the receiver"
+                                    + " may confirm the first payload instead; check the call there, and set"
+                                    + " idempotent.reject-reused-child-keys=true");
+        }
+        return true;
+    }
+
+    /** Whether a release must leave a note for the next attempt. */
+    boolean needNote() {
+        return store.isPresent() && (areUsed.get() || earlier.isPresent());
+    }
+
+    /** Follows a step that has released the key. Returns its reply, unless the note failed and needs a retry. */
+    Transition afterRelease(Transition reply) {
+        if (reply != Transition.APPLIED || !needNote()) {
+            return reply;
+        }
+        ChildKeyUse first = earlier.orElseGet(() -> new ChildKeyUse(
+                true, call.fingerprint(), call.reservation(hold.owner()).secondFingerprint()));
+        ChildKeyUse use =
+                new ChildKeyUse(first.isCertain() || areUsed.get(), first.fingerprint(), first.secondFingerprint());
+        Transition noted = store.orElseThrow().noteUse(hold, use, call.retention());
+        return noted.isUnavailable() ? noted : reply;
+    }
+}

@@ -1,0 +1,179 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.internal.deployment;
+
+import java.io.Serializable;
+import java.lang.annotation.Annotation;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+import jakarta.enterprise.inject.spi.Bean;
+import jakarta.enterprise.inject.spi.BeanContainer;
+import jakarta.enterprise.inject.spi.InjectionPoint;
+import jakarta.inject.Named;
+import jakarta.inject.Provider;
+
+import io.idempotent.WhenSucceeded;
+import io.idempotent.internal.call.Definition;
+import io.idempotent.internal.platform.Quarkus;
+import io.idempotent.internal.settings.Findings;
+import io.idempotent.internal.settings.Problem;
+import io.idempotent.internal.settings.Settings;
+import io.idempotent.internal.types.DeclaredTypes;
+import io.idempotent.spi.Binding;
+
+/**
+ * Finds the beans that share an operation with a bean that they extend. Its name is in every stored digest, so it is
+ * the same for all of them, and their calls would replay each other's results.
+ */
+public final class SharedOperations {
+    /** A bean comes after those that it extends, whatever the order of discovery. */
+    public static final Comparator<Class<?>> SUPERCLASSES_FIRST = Comparator.<Class<?>>comparingInt(
+                    type -> DeclaredTypes.superclasses(type).size())
+            .thenComparing(Class::getName);
+
+    private final Components components;
+    private final BeanContainer container;
+    private final Settings settings;
+
+    public SharedOperations(Components components, BeanContainer container, Settings settings) {
+        this.components = components;
+        this.container = container;
+        this.settings = settings;
+    }
+
+    /** Reports the warnings, and returns the errors. The methods are sorted by {@link #SUPERCLASSES_FIRST}. */
+    public List<Problem> problems(List<BeanMethod> methods, Findings findings) {
+        Map<List<Object>, List<BeanMethod>> operations = new LinkedHashMap<>();
+        for (BeanMethod method : methods) {
+            // The fingerprint of a request has its path, so resources with a key from the request do not merge.
+            Binding.find(method.method(), method.beanClass())
+                    .filter(binding -> binding.annotation().type().isFromArguments())
+                    .map(binding -> List.<Object>of(method.method(), Definition.nameOf(method.method(), binding)))
+                    .ifPresent(operation -> operations
+                            .computeIfAbsent(operation, first -> new ArrayList<>())
+                            .add(method));
+        }
+        return operations.values().stream()
+                .filter(sharing -> sharing.size() > 1)
+                .flatMap(sharing -> problem(active(sharing), findings).stream())
+                .toList();
+    }
+
+    private Optional<Problem> problem(List<BeanMethod> active, Findings findings) {
+        if (active.size() < 2) {
+            return Optional.empty();
+        }
+        BeanMethod first = active.get(0);
+        String declaring = first.method().getDeclaringClass().getName();
+        if (settings.suppressedChecks().contains(new Findings.Suppression(declaring, "109"))) {
+            return Optional.empty();
+        }
+        Problem shared = new Problem(
+                "109",
+                Problem.place(first.method()),
+                "is one operation in the beans "
+                        + active.stream()
+                                .map(each -> each.beanClass().getName())
+                                .collect(Collectors.joining(" and "))
+                        + ", whose calls would replay each other's results; override the method with its own 'name',"
+                        + " and leave the old name to the bean that has records. If a subclass replaces its superclass,"
+                        + " annotate it with @Alternative and @Priority. If they are meant to share keys, add "
+                        + declaring + ":109 to idempotent.suppress-checks");
+        if (seemsToUseOnlyOne(active) || isLock(first)) {
+            findings.warn(shared);
+            return Optional.empty();
+        }
+        return Optional.of(shared);
+    }
+
+    private static boolean isLock(BeanMethod method) {
+        return Binding.find(method.method(), method.beanClass())
+                        .orElseThrow()
+                        .annotation()
+                        .whenSucceeded()
+                == WhenSucceeded.RUN_AGAIN;
+    }
+
+    /** Drops the beans that another one replaces, and those that Quarkus has removed as unused. */
+    private List<BeanMethod> active(List<BeanMethod> sharing) {
+        List<BeanMethod> active = new ArrayList<>();
+        for (BeanMethod method : sharing) {
+            Optional<Bean<?>> bean = beanOf(method);
+            bean.ifPresent(later -> active.removeIf(earlier ->
+                    beanOf(earlier).filter(other -> replaces(later, other)).isPresent()));
+            if (bean.isPresent() || BeanMethod.isMessageDriven(method.beanClass())) {
+                active.add(method);
+            }
+        }
+        return active;
+    }
+
+    /** A producer has the bean class that declares it, but other types. */
+    private Optional<Bean<?>> beanOf(BeanMethod method) {
+        return components.beans().stream()
+                .filter(bean -> bean.getBeanClass() == method.beanClass())
+                .max(Comparator.comparingLong(bean -> bean.getTypes().stream()
+                        .filter(type -> DeclaredTypes.raw(type).isAssignableFrom(method.beanClass()))
+                        .count()));
+    }
+
+    /** Whether the two compete for the same injection points, so that the container chooses one for all. */
+    private static boolean replaces(Bean<?> later, Bean<?> earlier) {
+        boolean isSubclass = earlier.getBeanClass().isAssignableFrom(later.getBeanClass());
+        boolean isChosen = (later.isAlternative() && (isSubclass || earlier.isAlternative()))
+                || Quarkus.isDefaultBean(earlier.getBeanClass());
+        // Two subclasses that give a generic base different arguments do not compete.
+        Function<Bean<?>, List<Type>> types = bean -> bean.getTypes().stream()
+                .filter(type -> type != Object.class && type != Serializable.class)
+                .<Type>map(type -> isSubclass ? DeclaredTypes.raw(type) : type)
+                .toList();
+        return isChosen
+                && !Collections.disjoint(types.apply(later), types.apply(earlier))
+                && earlier.getQualifiers().stream()
+                        .allMatch(each ->
+                                each instanceof Named || later.getQualifiers().contains(each));
+    }
+
+    /** A program that calls only one of them is correct. That cannot be proven, since it may look up the others. */
+    private boolean seemsToUseOnlyOne(List<BeanMethod> active) {
+        long injected = active.stream()
+                .filter(method -> method.servesRequests()
+                        || beanOf(method).filter(this::isInjected).isPresent())
+                .count();
+        // With bean-discovery-mode="all", any base class is a bean.
+        long declared = active.stream()
+                .filter(method -> method.isEjb()
+                        || Arrays.stream(method.beanClass().getAnnotations())
+                                .map(Annotation::annotationType)
+                                .anyMatch(type -> container.isScope(type) || container.isStereotype(type)))
+                .count();
+        return (injected > 0 ? injected : declared) == 1;
+    }
+
+    private boolean isInjected(Bean<?> bean) {
+        return components.beans().stream()
+                .flatMap(other -> other.getInjectionPoints().stream())
+                .filter(point -> !point.isDelegate() && bean.getQualifiers().containsAll(point.getQualifiers()))
+                .map(SharedOperations::requiredClass)
+                .anyMatch(required -> required != Object.class
+                        && bean.getTypes().stream().map(DeclaredTypes::raw).anyMatch(required::equals));
+    }
+
+    private static Class<?> requiredClass(InjectionPoint point) {
+        Class<?> declared = DeclaredTypes.raw(point.getType());
+        return Provider.class.isAssignableFrom(declared) && point.getType() instanceof ParameterizedType lookup
+                ? DeclaredTypes.raw(lookup.getActualTypeArguments()[0])
+                : declared;
+    }
+}

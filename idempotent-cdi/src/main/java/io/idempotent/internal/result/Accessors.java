@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.internal.result;
+
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+import io.idempotent.internal.types.ClassFile;
+import io.idempotent.internal.types.JdkClasses;
+import io.idempotent.internal.types.PerClass;
+
+/** Tells the accessors of a result, which the library may call, from its business methods, which it never calls. */
+final class Accessors {
+    private static final Pattern GETTER = Pattern.compile("(?:get|is)\\p{Lu}.*");
+    private static final Pattern COMMAND = Pattern.compile("get(?:And|Or|Next)(?:\\p{Lu}.*)?");
+    private static final Pattern CONVERSION = Pattern.compile(
+            "value|id|get|text|raw|format(?:ted)?|(?:as|to)(?:\\w*String|Text|Int|Long)|(?:int|long|string)Value");
+    private static final PerClass<List<ClassFile.Code>> CODE = new PerClass<>(type -> JdkClasses.contains(type)
+            ? List.of()
+            : ClassFile.of(type.getName(), type.getClassLoader())
+                    .map(ClassFile::code)
+                    .orElse(List.of()));
+
+    private Accessors() {}
+
+    static boolean isGetter(Method method) {
+        return GETTER.matcher(method.getName()).matches();
+    }
+
+    static boolean isNamedLike(Method method, Field field) {
+        return method.getName().equals(field.getName())
+                || (isGetter(method)
+                        && method.getName()
+                                .substring(method.getName().startsWith("is") ? 2 : 3)
+                                .equalsIgnoreCase(field.getName()));
+    }
+
+    /** Whether a method without parameters may be called to read a field. Only the field's getter may fill it. */
+    static boolean isAccessor(Method method, Field field) {
+        if (isNamedLike(method, field)) {
+            return isGetter(method) || field.getDeclaringClass().isRecord() || !setsFields(method);
+        }
+        String name = method.getName();
+        return (isGetter(method)
+                        ? !COMMAND.matcher(name).matches()
+                        : CONVERSION.matcher(name).matches())
+                && !setsFields(method);
+    }
+
+    /** Whether a method returns a field as it is, and not masked, for example. Only its code tells without a call. */
+    static boolean returnsField(Method method, Field field) {
+        return code(method).anyMatch(code -> code.returned().equals(Set.of(field.getName())));
+    }
+
+    /** Whether callers can read a field that is not merely the cache of a method. */
+    static boolean isExposed(Field field, Class<?> owner) {
+        return Modifier.isPublic(field.getModifiers())
+                || Arrays.stream(owner.getMethods())
+                        .filter(method -> method.getParameterCount() == 0)
+                        .anyMatch(method ->
+                                isNamedLike(method, field) || (returnsField(method, field) && !setsFields(method)));
+    }
+
+    private static boolean setsFields(Method method) {
+        return code(method).anyMatch(code -> !code.written().isEmpty());
+    }
+
+    private static Stream<ClassFile.Code> code(Method method) {
+        return CODE.get(method.getDeclaringClass()).stream()
+                .filter(code -> code.method().name().equals(method.getName())
+                        && code.method().parameters().equals("()"));
+    }
+}

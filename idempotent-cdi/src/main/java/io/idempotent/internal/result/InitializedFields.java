@@ -1,0 +1,87 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.internal.result;
+
+import java.lang.reflect.Executable;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.time.temporal.Temporal;
+import java.util.Arrays;
+import java.util.Calendar;
+import java.util.Date;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+import jakarta.json.bind.annotation.JsonbCreator;
+import jakarta.json.bind.annotation.JsonbProperty;
+
+import io.idempotent.internal.types.PerClass;
+
+/**
+ * Finds the fields that a class sets itself, for example from the clock. The round-trip check makes its copy in the
+ * same instant, so such a field is equal there even if reading does not restore it.
+ */
+final class InitializedFields {
+    private static final PerClass<List<Field>> OF = new PerClass<>(InitializedFields::find);
+
+    private InitializedFields() {}
+
+    /** Whether plain JSON may not restore a value of this object. It cannot set an empty collection, and need not. */
+    static boolean areIn(Object owner) {
+        return OF.get(owner.getClass()).stream()
+                .map(field -> Comparison.value(field, owner))
+                .anyMatch(value -> value != null && !Comparison.isEmpty(value));
+    }
+
+    /** A time that the constructor of this new object has set, and that no format restores. */
+    static Optional<Field> lostTime(Object created) {
+        Class<?> type = created.getClass();
+        return Arrays.stream(Comparison.state(created))
+                .filter(field -> isTime(field) && Comparison.value(field, created) != null)
+                .filter(field -> ResultClasses.isShown(field, type)
+                        ? isFinal(field) && !ResultClasses.isStoredByFields(type) && !isSetByJsonb(field, type)
+                        : Modifier.isTransient(field.getModifiers())
+                                || Visibility.isHidden(type, field.getName())
+                                || !Accessors.isExposed(field, type))
+                .findFirst();
+    }
+
+    /** JSON-B skips a final field, and the setter of another property may overwrite a time. */
+    private static List<Field> find(Class<?> type) {
+        return type.isRecord()
+                ? List.of()
+                : Arrays.stream(Comparison.stateOf(type))
+                        .filter(field -> (isFinal(field) || isTime(field)) && !isSetByJsonb(field, type))
+                        .toList();
+    }
+
+    private static boolean isSetByJsonb(Field field, Class<?> type) {
+        return (Modifier.isPublic(field.getModifiers()) && !isFinal(field))
+                || Stream.<Executable[]>of(type.getConstructors(), type.getMethods())
+                        .flatMap(Arrays::stream)
+                        .anyMatch(each -> sets(each, field.getName()));
+    }
+
+    private static boolean sets(Executable member, String field) {
+        if (!member.isAnnotationPresent(JsonbCreator.class)) {
+            return member.getName().equalsIgnoreCase("set" + field);
+        }
+        return Arrays.stream(member.getParameters())
+                .anyMatch(parameter -> parameter.getName().equals(field)
+                        || (parameter.isAnnotationPresent(JsonbProperty.class)
+                                && parameter
+                                        .getAnnotation(JsonbProperty.class)
+                                        .value()
+                                        .equals(field)));
+    }
+
+    private static boolean isFinal(Field field) {
+        return Modifier.isFinal(field.getModifiers());
+    }
+
+    private static boolean isTime(Field field) {
+        return Stream.of(Temporal.class, Date.class, Calendar.class)
+                .anyMatch(time -> time.isAssignableFrom(field.getType()));
+    }
+}
