@@ -33,7 +33,6 @@ final class ArchiveIndex {
                     "net/bytebuddy",
                     "com/fasterxml",
                     "tools/jackson",
-                    "tools/jackson",
                     "com/esotericsoftware",
                     "org/yaml",
                     "jodd")

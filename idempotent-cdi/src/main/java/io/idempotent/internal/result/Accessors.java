@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.result;
 
+import io.idempotent.internal.types.DeclaredTypes;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -21,6 +22,10 @@ final class Accessors {
     private static final Pattern COMMAND = Pattern.compile("get(?:And|Or|Next)(?:\\p{Lu}.*)?");
     private static final Pattern CONVERSION = Pattern.compile(
             "value|id|get|text|raw|format(?:ted)?|(?:as|to)(?:\\w*String|Text|Int|Long)|(?:int|long|string)Value");
+    /** These methods of the JDK hide no part of a value. */
+    private static final Pattern NORMALIZATION = Pattern.compile(
+            "java\\..*#(?:trim|strip\\w*|to(?:Lower|Upper)Case|ROOT|requireNonNull\\w*|unmodifiable\\w+)");
+
     private static final PerClass<List<ClassFile.Code>> CODE = new PerClass<>(type -> JdkClasses.contains(type)
             ? List.of()
             : ClassFile.of(type.getName(), type.getClassLoader())
@@ -55,7 +60,15 @@ final class Accessors {
 
     /** Whether a method returns a field as it is, and not masked, for example. Only its code tells without a call. */
     static boolean returnsField(Method method, Field field) {
-        return code(method).anyMatch(code -> code.returned().equals(Set.of(field.getName())));
+        boolean isOnlyField = DeclaredTypes.fields(field.getDeclaringClass()).stream()
+.allMatch(each -> each.equals(field) || Modifier.isStatic(each.getModifiers()));
+        return code(method).anyMatch(code -> code.returned().equals(Set.of(field.getName())) || (isOnlyField && onlyNormalizes(code)));
+    }
+
+    private static boolean onlyNormalizes(ClassFile.Code code) {
+        return !code.calls().isEmpty()
+                && code.calls().stream()
+                        .allMatch(call -> NORMALIZATION.matcher(call.owner() + "#" + call.name()).matches());
     }
 
     /** Whether callers can read a field that is not merely the cache of a method. */

@@ -85,6 +85,7 @@ class EverydayResultsTest {
     @Test
     void businessMethods_areNotCalled_andMaskedValuesNotStored() {
         assertThat(replayedNextDay(new Voucher("C"), Voucher.class).code).isEqualTo("C");
+        assertThat(replayedNextDay(new Coupon("C"), Coupon.class).code).isEqualTo("C");
         assertThatThrownBy(() -> new RoundTripCheck(JSON, Card.class).check(new Card("4111")))
                 .isInstanceOf(RuntimeException.class);
         assertThat(BUSINESS_CALLS).hasValue(0);
@@ -145,6 +146,18 @@ class EverydayResultsTest {
         public String redeem() {
             BUSINESS_CALLS.incrementAndGet();
             return code;
+        }
+    }
+
+    public static final class Coupon {
+        private final String code;
+
+        public Coupon(String code) {
+            this.code = code;
+        }
+
+        public String reveal() {
+            return code.trim();
         }
     }
 
