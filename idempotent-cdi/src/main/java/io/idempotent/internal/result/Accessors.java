@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.result;
 
-import io.idempotent.internal.types.DeclaredTypes;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -13,6 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import io.idempotent.internal.types.ClassFile;
+import io.idempotent.internal.types.DeclaredTypes;
 import io.idempotent.internal.types.JdkClasses;
 import io.idempotent.internal.types.PerClass;
 
@@ -61,14 +61,18 @@ final class Accessors {
     /** Whether a method returns a field as it is, and not masked, for example. Only its code tells without a call. */
     static boolean returnsField(Method method, Field field) {
         boolean isOnlyField = DeclaredTypes.fields(field.getDeclaringClass()).stream()
-.allMatch(each -> each.equals(field) || Modifier.isStatic(each.getModifiers()));
-        return code(method).anyMatch(code -> code.returned().equals(Set.of(field.getName())) || (isOnlyField && onlyNormalizes(code)));
+                .allMatch(each -> each.equals(field) || Modifier.isStatic(each.getModifiers()));
+        return code(method)
+                .anyMatch(code ->
+                        code.returned().equals(Set.of(field.getName())) || (isOnlyField && onlyNormalizes(code)));
     }
 
     private static boolean onlyNormalizes(ClassFile.Code code) {
         return !code.calls().isEmpty()
                 && code.calls().stream()
-                        .allMatch(call -> NORMALIZATION.matcher(call.owner() + "#" + call.name()).matches());
+                        .allMatch(call -> NORMALIZATION
+                                .matcher(call.owner() + "#" + call.name())
+                                .matches());
     }
 
     /** Whether callers can read a field that is not merely the cache of a method. */

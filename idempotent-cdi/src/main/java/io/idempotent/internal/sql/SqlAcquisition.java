@@ -84,7 +84,7 @@ final class SqlAcquisition {
         return new Acquisition.InProgress(Duration.ZERO); // other calls keep changing the row
     }
 
-    /** On InnoDB a rejected insert blocks other keys until its transaction ends, so the read comes after that. */
+    /** A rejected insert can block other keys until its transaction ends, so the read comes after that. */
     private Optional<Acquisition> insertOrRead() throws Exception {
         Insertion insertion =
                 database.reserving(session -> isUsable(session) ? insertAndNote(session) : new Insertion.Skipped());

@@ -8,6 +8,7 @@ import javax.naming.InitialContext;
 import javax.naming.NamingException;
 
 import io.idempotent.TransactionBoundary;
+import io.idempotent.internal.platform.PayaraApi;
 import io.idempotent.internal.settings.Problem;
 import org.jspecify.annotations.Nullable;
 

@@ -14,7 +14,10 @@ import jakarta.transaction.Status;
 import jakarta.transaction.Synchronization;
 import jakarta.transaction.SystemException;
 import jakarta.transaction.Transaction;
+import jakarta.transaction.TransactionManager;
 
+import io.idempotent.internal.platform.PayaraApi;
+import io.idempotent.internal.platform.PayaraScope;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,10 +36,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class PayaraComponents implements CallingComponent.Server {
     private final PayaraApi api;
+    private final TransactionManager manager;
     private final Map<Transaction, Completion> completions = new ConcurrentHashMap<>();
 
     PayaraComponents(PayaraApi api) {
         this.api = api;
+        this.manager = (TransactionManager) api.manager;
     }
 
     @Override
@@ -72,8 +77,8 @@ final class PayaraComponents implements CallingComponent.Server {
         } finally {
             scope.close();
             // REQUIRES_NEW does not resume the caller's transaction if its own commit fails.
-            if (ifOpen(present) != null && api.manager.getTransaction() == null) {
-                api.manager.resume(present);
+            if (ifOpen(present) != null && manager.getTransaction() == null) {
+                manager.resume(present);
             }
         }
     }
@@ -83,9 +88,9 @@ final class PayaraComponents implements CallingComponent.Server {
      * here: it only marks the transaction.
      */
     private void leaveEndedTransaction() throws SystemException {
-        int status = api.manager.getStatus();
+        int status = manager.getStatus();
         if (status == Status.STATUS_COMMITTED || status == Status.STATUS_ROLLEDBACK) {
-            api.manager.suspend();
+            manager.suspend();
         }
     }
 
@@ -120,7 +125,7 @@ final class PayaraComponents implements CallingComponent.Server {
     }
 
     private @Nullable Transaction ofThread() throws SystemException {
-        return ifOpen(api.manager.getTransaction());
+        return ifOpen(manager.getTransaction());
     }
 
     /** A component retains a transaction that was resumed in it, even after its end. */

@@ -1,16 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.internal.tx;
+package io.idempotent.internal.platform;
 
 import java.util.ArrayList;
 import java.util.List;
 
-import jakarta.transaction.Transaction;
-
 import org.jspecify.annotations.Nullable;
 
-/** Gives a component of Payara another transaction, and hides its open connections, until {@link #close}. */
-final class PayaraScope {
+/**
+ * Gives a component of Payara another transaction, and hides its open connections, until {@link #close}.
+ *
+ * <p>Products: Payara 6.2025 and 7.2026, GlassFish 7.0. Test: {@code ServerGuaranteeIT}.
+ */
+public final class PayaraScope {
     private final PayaraApi api;
     private final Object component;
     private final @Nullable Object transaction;
@@ -25,7 +27,7 @@ final class PayaraScope {
         }
     };
 
-    PayaraScope(PayaraApi api, Object component, @Nullable Transaction present) {
+    public PayaraScope(PayaraApi api, Object component, @Nullable Object present) {
         this.api = api;
         this.component = component;
         this.transaction = api.transaction.get(component);
@@ -36,7 +38,7 @@ final class PayaraScope {
     }
 
     /** Restores the component, which gets the connections that are still open. */
-    void close() {
+    public void close() {
         opened.forEach(ofCaller::add);
         api.handler.set(component, handler);
         api.transaction.set(component, transaction);

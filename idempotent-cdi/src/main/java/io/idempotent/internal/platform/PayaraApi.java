@@ -1,26 +1,28 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.internal.tx;
+package io.idempotent.internal.platform;
 
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Objects;
 
-import jakarta.transaction.TransactionManager;
-
 import org.jspecify.annotations.Nullable;
 
-/** The public methods of Payara and GlassFish that {@link PayaraComponents} calls. The constructor finds them all. */
-final class PayaraApi {
+/**
+ * The public methods of Payara and GlassFish for their components. The constructor finds them all.
+ *
+ * <p>Products: Payara 6.2025 and 7.2026, GlassFish 7.0. Test: {@code ServerGuaranteeIT}.
+ */
+public final class PayaraApi {
     /** Unlike the one in JNDI, this manager leaves the component alone when it suspends or resumes. */
-    final TransactionManager manager;
+    public final Object manager;
 
     /** The transaction in which the component's connections are enlisted. */
-    final Property transaction;
+    public final Property transaction;
 
     /** The object that decides whether the component may use {@code UserTransaction}. */
-    final Property permission;
+    public final Property permission;
 
     /** The object that has the list of the component's open connections. */
     final Property handler;
@@ -32,12 +34,12 @@ final class PayaraApi {
     private final Method connections;
     private final Method enlist;
 
-    PayaraApi(ClassLoader server) throws ReflectiveOperationException {
+    public PayaraApi(ClassLoader server) throws ReflectiveOperationException {
         Method service = server.loadClass("org.glassfish.internal.api.Globals").getMethod("get", Class.class);
         Class<?> ofInvocations = server.loadClass("org.glassfish.api.invocation.InvocationManager");
         Class<?> ofManager = server.loadClass("com.sun.enterprise.transaction.api.JavaEETransactionManager");
         invocations = Objects.requireNonNull(service.invoke(null, ofInvocations));
-        manager = (TransactionManager) Objects.requireNonNull(service.invoke(null, ofManager));
+        manager = Objects.requireNonNull(service.invoke(null, ofManager));
         current = ofInvocations.getMethod("getCurrentInvocation");
         Class<?> component = current.getReturnType();
         transaction = Property.of(component, "Transaction");
@@ -50,33 +52,31 @@ final class PayaraApi {
     }
 
     /** A getter and setter of the server's {@code ComponentInvocation}. */
-    record Property(Method getter, Method setter) {
+    public record Property(Method getter, Method setter) {
         static Property of(Class<?> type, String name) throws NoSuchMethodException {
             Method getter = type.getMethod("get" + name);
             return new Property(getter, type.getMethod("set" + name, getter.getReturnType()));
         }
 
-        @Nullable
-        Object get(Object component) {
+        public @Nullable Object get(Object component) {
             return call(getter, component);
         }
 
-        void set(Object component, @Nullable Object value) {
+        public void set(Object component, @Nullable Object value) {
             call(setter, component, value);
         }
     }
 
-    @Nullable
-    Object currentComponent() {
+    public @Nullable Object currentComponent() {
         return call(current, invocations);
     }
 
-    boolean isServlet(Object component) {
+    public boolean isServlet(Object component) {
         return "SERVLET_INVOCATION".equals(String.valueOf(call(kind, component)));
     }
 
     /** Gives the current component the thread's transaction, and enlists its open connections there. */
-    void enlistCurrentComponent() {
+    public void enlistCurrentComponent() {
         call(enlist, manager);
     }
 
