@@ -126,13 +126,16 @@ final class RedisSender implements AutoCloseable {
     /** Redisson connects at the first command, on the caller's thread, and may swallow its interrupt flag then. */
     CompletableFuture<@Nullable List<?>> byScript(Step step) {
         boolean interrupted = Thread.currentThread().isInterrupted();
+        boolean usedNetty = usesNetty();
         try {
             return retryOnNoScript(() -> eval(step)).thenApply(reply -> {
                 isConnected = true;
                 return step.checked(reply);
             });
         } finally {
-            clearThreadLocals();
+            if (!usedNetty) {
+                FastThreadLocal.removeAll();
+            }
             if (interrupted) {
                 Thread.currentThread().interrupt();
             }
@@ -141,12 +144,11 @@ final class RedisSender implements AutoCloseable {
 
     /**
      * Netty keeps what it learns about handlers with the thread that connects. A server's thread outlives the application,
-     * whose classes it would hold.
+     * whose classes it would hold. Those caches can only be removed together with the application's own thread locals,
+     * so they stay if the thread had any before.
      */
-    private static void clearThreadLocals() {
-        if (!(Thread.currentThread() instanceof FastThreadLocalThread)) {
-            FastThreadLocal.removeAll();
-        }
+    private static boolean usesNetty() {
+        return Thread.currentThread() instanceof FastThreadLocalThread || FastThreadLocal.size() > 0;
     }
 
     /**

@@ -8,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import io.idempotent.spi.Hold;
 import io.idempotent.spi.Owner;
 import io.idempotent.testing.RedisProcess;
+import io.netty.util.concurrent.FastThreadLocal;
 import io.netty.util.internal.InternalThreadLocalMap;
 import org.junit.jupiter.api.Test;
 import org.redisson.Redisson;
@@ -26,6 +27,24 @@ class TemporaryThreadTest {
             assertThat(leftBy(() -> startAndEndHere(redis)))
                     .as("what a client that is built here leaves")
                     .isTrue();
+        }
+    }
+
+    @Test
+    void callThatConnects_leavesTheThreadLocalsAsTheyWere() throws Exception {
+        FastThreadLocal<String> own = new FastThreadLocal<>();
+        try (RedisProcess redis = RedisProcess.started();
+                RedisBackend backend = RedisBackend.built(Samples.settings(redis.address()));
+                RedisBackend other = RedisBackend.built(Samples.settings(redis.address()))) {
+            Hold wanted = new Hold(Samples.digest(), Samples.FINGERPRINT, Owner.fresh(), OptionalLong.empty());
+            assertThat(leftBy(() -> backend.store().acquire(Samples.reservation(wanted))))
+                    .isFalse();
+
+            own.set("of the application");
+            other.store().acquire(Samples.reservation(wanted));
+            assertThat(own.get()).isEqualTo("of the application");
+        } finally {
+            own.remove();
         }
     }
 
