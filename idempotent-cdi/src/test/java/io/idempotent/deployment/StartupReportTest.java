@@ -94,7 +94,8 @@ class StartupReportTest {
             assertThat(log.activity())
                     .satisfiesExactly(
                             line -> assertThat(line)
-                                    .matches("INFO Idempotent .* started with 1 operation. Stores: H2 2.* at default"),
+                                    .matches(
+                                            "INFO Idempotent \\d\\S+ started with 1 operation. Stores: H2 2.* at default"),
                             line -> assertThat(line)
                                     .isEqualTo("FINE Operation 'pay': key #{order}, store database, retention PT48H"),
                             line -> assertThat(line).matches("FINE Operation 'pay': EXECUTED in [0-9]+ ms"),

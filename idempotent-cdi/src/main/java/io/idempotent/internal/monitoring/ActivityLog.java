@@ -2,8 +2,10 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.monitoring;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Objects;
 
 import io.idempotent.IdempotencyEvent;
 import io.idempotent.Refusal;
@@ -12,16 +14,15 @@ import io.idempotent.spi.Monitoring;
 /** Shows in the log that the library is running. Nothing here has a key or a payload. */
 public final class ActivityLog {
     private static final System.Logger LOG = System.getLogger("io.idempotent.activity");
+    private static final String UNKNOWN_VERSION = "(unknown version)";
 
     private ActivityLog() {}
 
     /** One line at INFO, and one for each operation at DEBUG. */
     public static void started(List<String> stores, List<Monitoring.Deployed> operations) {
-        String version = Objects.requireNonNullElse(
-                ActivityLog.class.getPackage().getImplementationVersion(), "(unknown version)");
         LOG.log(
                 System.Logger.Level.INFO,
-                "Idempotent " + version + " started with " + operations.size()
+                "Idempotent " + version() + " started with " + operations.size()
                         + (operations.size() == 1 ? " operation" : " operations") + ". Stores: "
                         + String.join("; ", stores));
         for (Monitoring.Deployed each : operations) {
@@ -29,6 +30,15 @@ public final class ActivityLog {
                     System.Logger.Level.DEBUG,
                     () -> "Operation '" + each.operation() + "': key " + each.key() + ", store " + each.store()
                             + ", retention " + each.retention());
+        }
+    }
+
+    /** The manifest does not tell, since that of an uber-jar is the application's. */
+    private static String version() {
+        try (InputStream file = ActivityLog.class.getResourceAsStream("version.txt")) {
+            return file == null ? UNKNOWN_VERSION : new String(file.readAllBytes(), StandardCharsets.UTF_8).strip();
+        } catch (IOException unreadable) {
+            return UNKNOWN_VERSION;
         }
     }
 
