@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
+import io.idempotent.internal.settings.ByteOrderMarks;
 import io.idempotent.internal.settings.Overrides;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.spi.Binding;
@@ -24,7 +25,8 @@ public final class OverrideCheck {
     public static List<Problem> unmatched(Iterable<String> configured, List<BeanMethod> methods) {
         Set<String> read = prefixes(methods);
         List<Problem> warnings = new ArrayList<>();
-        for (String name : configured) {
+        for (String listed : configured) {
+            String name = ByteOrderMarks.without(listed);
             String className = name.split("/", -1)[0];
             // Some servers hide resource classes from deployment, so the named class is inspected, too.
             Overrides.prefix(name)

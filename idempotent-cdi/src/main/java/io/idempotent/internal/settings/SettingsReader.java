@@ -72,7 +72,14 @@ public final class SettingsReader {
 
     /** Reads from MicroProfile Config. An empty value counts as none: some servers reject it when it is injected. */
     public static Settings read(Config config) {
-        return read(name -> config.getOptionalValue(name, String.class));
+        return read(name -> ByteOrderMarks.value(config, name));
+    }
+
+    /** Reads what a test's settings become without the memory store, and with those of the profile {@code prod}. */
+    public static Settings readForProduction() {
+        return read(name -> name.equals("idempotent.store")
+                ? Optional.empty()
+                : value("%prod." + name).or(() -> value(name)));
     }
 
     /**
@@ -86,6 +93,7 @@ public final class SettingsReader {
             return Optional.empty();
         });
         return StreamSupport.stream(config.getPropertyNames().spliterator(), false)
+                .map(ByteOrderMarks::without)
                 .filter(name -> name.startsWith("idempotent.")
                         ? !known.contains(name.replace('-', '.'))
                         : name.contains("/Idempotent/") && OVERRIDES.stream().noneMatch(name::endsWith))
@@ -95,7 +103,7 @@ public final class SettingsReader {
 
     /** A single value of MicroProfile Config. */
     public static Optional<String> value(String name) {
-        return ConfigProvider.getConfig().getOptionalValue(name, String.class);
+        return ByteOrderMarks.value(ConfigProvider.getConfig(), name);
     }
 
     public static Settings read(Function<String, Optional<String>> source) {

@@ -4,7 +4,9 @@ package io.idempotent.jaxrs.internal.log;
 
 import java.util.Arrays;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
+import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.jspecify.annotations.Nullable;
 
@@ -31,8 +33,12 @@ public final class Warnings {
 
     private static String suppressed() {
         try {
-            return ConfigProvider.getConfig()
-                    .getOptionalValue("idempotent.suppress-checks", String.class)
+            Config config = ConfigProvider.getConfig();
+            // The first name of a file includes its byte order mark, read in UTF-8 or in ISO 8859-1.
+            return Stream.of("", "\uFEFF", "\u00EF\u00BB\u00BF")
+                    .flatMap(
+                            mark -> config.getOptionalValue(mark + "idempotent.suppress-checks", String.class).stream())
+                    .findFirst()
                     .orElse("");
         } catch (RuntimeException | LinkageError noConfiguration) {
             return "";
