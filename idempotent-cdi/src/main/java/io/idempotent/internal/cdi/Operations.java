@@ -61,6 +61,7 @@ final class Operations {
     private final Callers callers;
     private final Optional<AnswerFormat> responses;
     private final DeploymentContext context;
+    private final ProductionCheck production;
     private final Supplier<Bytes> trace;
     private final boolean readsNoFences;
     private final boolean knowsAllClasses;
@@ -91,6 +92,7 @@ final class Operations {
                 Optional.of(codec).filter(JsonbResultCodec.class::isInstance),
                 responses.isPresent(),
                 server::reconcilers);
+        this.production = new ProductionCheck(context, server);
     }
 
     /** A filter hands the requests of this method to its interceptor. */
@@ -169,6 +171,10 @@ final class Operations {
     }
 
     private Definition checked(BeanMethod asked, List<Problem> problems) {
+        return production.check((against, found) -> checked(asked, against, found), problems);
+    }
+
+    private Definition checked(BeanMethod asked, DeploymentContext against, List<Problem> problems) {
         Method method = asked.method();
         String place = Problem.place(method);
         Binding annotation = Binding.find(method, asked.beanClass())
@@ -178,8 +184,9 @@ final class Operations {
                                 "is bound to @Idempotent in a way that cannot be read; put the annotation on the method or"
                                         + " its class, instead of adding it from a CDI extension")
                         .refusal(place));
-        Definition definition = Definition.ofMethod(method, annotation, SettingsReader::value, settings, problems);
-        problems.addAll(MethodCheck.problems(asked, definition, context));
+        Definition definition =
+                Definition.ofMethod(method, annotation, SettingsReader::value, against.settings(), problems);
+        problems.addAll(MethodCheck.problems(asked, definition, against));
         callerProblem(definition, place).ifPresent(problems::add);
         return definition;
     }
@@ -212,16 +219,14 @@ final class Operations {
     Operation of(Map<String, Object> members, Type result, Optional<TransactionBoundary> boundary) {
         String place = "operation '" + members.get("name") + "'";
         List<Problem> problems = new ArrayList<>();
-        Definition definition = Definition.ofProgram(place, members, settings, problems);
-        TransactionBoundary transaction =
-                boundary.orElse(definition.isDurable() ? TransactionBoundary.REQUIRED : TransactionBoundary.CALLERS);
-        problems.addAll(new DefinitionCheck(place, context)
-                .claim(definition, transaction)
-                .all(
-                        definition,
-                        result,
-                        transaction.isTransactional() ? Optional.empty() : Optional.of(NOT_TRANSACTIONAL))
-                .problems());
+        Definition definition = production.check(
+                (against, found) -> {
+                    Definition read = Definition.ofProgram(place, members, against.settings(), found);
+                    found.addAll(problems(new DefinitionCheck(place, against), read, result, boundary));
+                    return read;
+                },
+                problems);
+        TransactionBoundary transaction = transaction(definition, boundary);
         callerProblem(definition, place).ifPresent(problems::add);
         TransactionRules rules = TransactionRules.ofProgram(members, transaction, settings.rollsBackInfrastructure());
         if (problems.isEmpty()) {
@@ -240,6 +245,21 @@ final class Operations {
                         List.of()),
                 result,
                 Optional.empty()));
+    }
+
+    private static TransactionBoundary transaction(Definition definition, Optional<TransactionBoundary> boundary) {
+        return boundary.orElse(definition.isDurable() ? TransactionBoundary.REQUIRED : TransactionBoundary.CALLERS);
+    }
+
+    private static List<Problem> problems(
+            DefinitionCheck check, Definition definition, Type result, Optional<TransactionBoundary> boundary) {
+        TransactionBoundary transaction = transaction(definition, boundary);
+        return check.claim(definition, transaction)
+                .all(
+                        definition,
+                        result,
+                        transaction.isTransactional() ? Optional.empty() : Optional.of(NOT_TRANSACTIONAL))
+                .problems();
     }
 
     private Optional<Problem> callerProblem(Definition definition, String place) {

@@ -44,7 +44,7 @@ public record DeploymentContext(
     }
 
     /** For a check that the running application repeats: it logs the warnings then. */
-    DeploymentContext withoutWarnings() {
+    public DeploymentContext withoutWarnings() {
         return new DeploymentContext(
                 settings, hasRedis, json, hasHttpModule, reconcilers, new Findings(settings, warning -> {}), names);
     }
