@@ -15,7 +15,7 @@ public enum KeyType {
 
     /**
      * As {@link #HEADER}, for an API whose clients do not all send a key yet: a request without one runs without
-     * deduplication, and fires an {@link IdempotencyEvent} that reports it.
+     * deduplication, and fires an {@link IdempotencyEvent} that reports it. So does a call from Java code.
      */
     OPTIONAL_HEADER,
 

@@ -11,8 +11,11 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 
 import io.idempotent.Idempotency;
+import io.idempotent.Idempotent;
 import io.idempotent.IdempotentOperation;
+import io.idempotent.KeyType;
 import io.idempotent.Refusal;
+import io.idempotent.spi.Attempts;
 import io.idempotent.spi.PrincipalResolver;
 import io.idempotent.testing.Application;
 import org.junit.jupiter.api.Test;
@@ -128,6 +131,39 @@ class PrincipalTest {
                             .build())
                     .hasFieldOrPropertyWithValue("refusal", Refusal.INVALID_OPERATION)
                     .hasMessageContaining("IDEMPOTENT-119");
+        }
+    }
+
+    @Test
+    void guest_isRejectedOnlyWithAKey() {
+        try (Application application = Application.start(IN_MEMORY, Checkout.class, Resolver.class)) {
+            Checkout checkout = application.bean(Checkout.class);
+
+            assertThat(checkout.buy(null)).isEqualTo("bought");
+            assertThatThrownBy(() -> checkout.buy("1")).hasFieldOrPropertyWithValue("refusal", Refusal.ANONYMOUS);
+        }
+    }
+
+    @Test
+    void requestWhosePrincipalHasNoName_needsAResolver() {
+        try (Application application = Application.start(IN_MEMORY, Resolver.class)) {
+            Attempts attempts = application.bean(Attempts.class);
+            for (String name : new String[] {null, "", " "}) {
+                assertThatThrownBy(() -> attempts.sender("buy", Optional.of(() -> name)))
+                        .hasMessageContainingAll("IDEMPOTENT-520", "getName()", "PrincipalResolver")
+                        .hasMessageNotContaining("allow-anonymous");
+            }
+
+            application.bean(Resolver.class).is("li");
+            assertThat(attempts.sender("buy", Optional.of(() -> null))).isEqualTo("li");
+        }
+    }
+
+    @ApplicationScoped
+    static class Checkout {
+        @Idempotent(type = KeyType.OPTIONAL_PARAM, key = "#{id}", includePrincipal = true)
+        String buy(String id) {
+            return "bought";
         }
     }
 }

@@ -256,4 +256,12 @@ class TenantsOfMessagesTest {
 
         assertWarned();
     }
+
+    @Test
+    void uniThatIsSubscribedToWithoutATenant_storesNoResult() {
+        Uni<String> ofAcme = as("acme", () -> invoices.issue("2027-04"));
+
+        assertRejected(null, () -> ofAcme.await().indefinitely());
+        assertThat(as("acme", () -> ofAcme.await().indefinitely())).isEqualTo("statement of acme");
+    }
 }

@@ -10,6 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.spi.CDI;
 import jakarta.inject.Inject;
 import jakarta.transaction.SystemException;
 import jakarta.transaction.Transactional;
@@ -116,6 +117,16 @@ public class Counting {
     @Idempotent(type = KeyType.OPTIONAL_HEADER, name = "counting-optional")
     public String optional(String body) {
         return Desk.effect(database, "counting") + " " + body.length();
+    }
+
+    /** Calls itself and its neighbour through the bean, and the neighbour on {@code this}, too. */
+    @POST
+    @Path("optional-caller")
+    @Transactional
+    @Idempotent(type = KeyType.OPTIONAL_HEADER, name = "counting-caller")
+    public String optionalCaller(String body) {
+        Counting bean = CDI.current().select(Counting.class).get();
+        return body.isEmpty() ? bean.optional("x") + optional("x") : bean.optionalCaller("");
     }
 
     @POST

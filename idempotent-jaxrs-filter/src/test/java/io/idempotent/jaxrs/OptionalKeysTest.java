@@ -70,4 +70,26 @@ class OptionalKeysTest extends OnServer {
             assertThat(text(answer)).endsWith(" " + part.getBytes(StandardCharsets.US_ASCII).length);
         }
     }
+
+    @Test
+    void javaCall_runsWithoutDeduplication_andFiresAnEvent() {
+        Unguarded.OPERATIONS.clear();
+        Counting bean = server.bean(Counting.class);
+
+        String first = bean.optional("x");
+
+        assertThat(bean.optional("x")).isNotEqualTo(first);
+        assertThat(Unguarded.OPERATIONS).containsExactly("counting-optional", "counting-optional");
+    }
+
+    @Test
+    void javaCallsWithinARequest_doNotTakeItsKey() throws Exception {
+        long before = effects("counting");
+
+        HttpResponse<byte[]> first = send(post(ann("counting/optional-caller", "java"), "text/plain", "x"));
+
+        assertThat(first.statusCode()).isEqualTo(200);
+        assertSame(first, send(post(ann("counting/optional-caller", "java"), "text/plain", "x")));
+        assertThat(effects("counting")).isEqualTo(before + 2);
+    }
 }

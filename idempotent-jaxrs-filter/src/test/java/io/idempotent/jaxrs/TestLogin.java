@@ -16,6 +16,7 @@ import jakarta.ws.rs.core.SecurityContext;
 @Priority(Priorities.AUTHENTICATION)
 public class TestLogin implements ContainerRequestFilter {
     static final String HEADER = "X-Test-User";
+    static final String NAMELESS = "nameless";
 
     @Override
     public void filter(ContainerRequestContext request) {
@@ -29,7 +30,7 @@ public class TestLogin implements ContainerRequestFilter {
     private record LoggedIn(String name, List<String> roles) implements SecurityContext {
         @Override
         public Principal getUserPrincipal() {
-            return () -> name;
+            return () -> name.equals(NAMELESS) ? null : name;
         }
 
         @Override

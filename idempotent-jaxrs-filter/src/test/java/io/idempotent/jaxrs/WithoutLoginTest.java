@@ -31,6 +31,9 @@ class WithoutLoginTest {
             assertThat(OnServer.isReplay(sent(server, "later/suspended", "ann", "k")))
                     .isFalse();
 
+            assertThat(OnServer.problem(sent(server, "later/suspended", TestLogin.NAMELESS, "k")))
+                    .as("a principal without a name")
+                    .isEqualTo("invalid-operation");
             assertThat(token(server, "")).isNotEmpty();
             assertThat(sent(server, "deliveries/api", "", "k").statusCode())
                     .as("an operation that rejects anonymous requests itself")

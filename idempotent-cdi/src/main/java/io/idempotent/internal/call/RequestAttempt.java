@@ -43,6 +43,11 @@ public final class RequestAttempt implements PendingAnswer {
         return attempt;
     }
 
+    /** Whether this is the request of an attempt. */
+    public boolean is(Attempt other) {
+        return attempt.equals(other);
+    }
+
     Caller caller() {
         return caller;
     }

@@ -226,17 +226,12 @@ final class Batch<E> {
         keyed.namedAs().ifPresent(tenants::add);
         try {
             Call call = keyed.identified();
-            items.add(new Item(index, call, () -> runItem(call, value)));
+            items.add(
+                    new Item(index, call, () -> runtime.callers().tenantCheck().runItem(call, work, value)));
             return Optional.empty();
         } catch (KeyInvalidException unusable) {
             return Optional.of(unusable);
         }
-    }
-
-    /** The batch can still roll back if an item turns out to have set another tenant. */
-    private void runItem(Call call, E value) throws Exception {
-        work.run(value);
-        runtime.callers().tenantCheck().requireSame(call);
     }
 
     private void requireOneTenant() {

@@ -23,6 +23,7 @@ import io.idempotent.internal.key.KeyTemplate.CallKey;
 import io.idempotent.internal.platform.ServerNames;
 import io.idempotent.internal.settings.ServerLookup;
 import io.idempotent.internal.settings.Settings;
+import io.idempotent.internal.settings.Warnings;
 import io.idempotent.spi.Digest;
 import io.idempotent.spi.KeyedRequest;
 import io.idempotent.spi.PrincipalResolver;
@@ -37,6 +38,10 @@ final class Callers {
     /** The principal of all requests without authentication, if the API has none: no authenticated caller has a blank name. */
     private static final String EVERYONE = "";
 
+    /** A request for a token can name anything as its operation, which must not get into a message. */
+    private static final String TOKEN_ENDPOINT = "idempotent/token";
+
+    private final Warnings tokenWarnings = new Warnings(TOKEN_ENDPOINT, List.of());
     private final Optional<TenantResolver> tenants;
     private final Optional<PrincipalResolver> application;
     private final ServerLookup server;
@@ -46,14 +51,14 @@ final class Callers {
     private final TenantCheck tenantCheck;
     private final CollisionWarnings collisions = new CollisionWarnings();
 
-    Callers(ServerLookup server, Settings settings, Stores stores) {
+    Callers(CdiLookup server, Settings settings, Stores stores) {
         this.stores = stores;
         this.tenants = server.bean(TenantResolver.class);
         this.application = server.bean(PrincipalResolver.class);
         this.server = server;
         this.allowsAnonymousRequests = settings.http().allowAnonymous();
         this.storesKeys = settings.records().storesKeys();
-        this.tenantCheck = new TenantCheck(tenants);
+        this.tenantCheck = new TenantCheck(tenants, server);
     }
 
     TenantCheck tenantCheck() {
@@ -74,8 +79,9 @@ final class Callers {
         }
         collisions.check(name, key, operation.warnings()::once);
         Optional<String> tenant = tenant(name);
-        Optional<String> principal =
-                operation.definition().includePrincipal() ? Optional.of(principal(name)) : Optional.empty();
+        Optional<String> principal = operation.definition().includePrincipal() && !key.isMissing()
+                ? Optional.of(principal(name))
+                : Optional.empty();
         if (key.isMissing()) {
             // No other call may share its child keys, or count as the same call on this thread.
             Digest random = DigestEncoder.digest(
@@ -142,8 +148,14 @@ final class Callers {
     }
 
     /** The sender of a request: as the application names it, else as the server has authenticated it. */
-    String sender(String operation, AnonymousAccess access, Optional<Principal> authenticated) {
+    String sender(Optional<Operation> requested, Optional<Principal> authenticated) {
+        String operation = requested.map(Operation::name).orElse(TOKEN_ENDPOINT);
         Optional<String> known = application().or(() -> authenticated.flatMap(Callers::name));
+        if (known.isEmpty() && authenticated.filter(ServerNames::lacksName).isPresent()) {
+            rejectNameless(requested.map(Operation::warnings).orElse(tokenWarnings), authenticated.get());
+        }
+        AnonymousAccess access =
+                requested.map(found -> found.definition().anonymous()).orElse(AnonymousAccess.DEFAULT);
         boolean allowsAnonymous =
                 access == AnonymousAccess.DEFAULT ? allowsAnonymousRequests : access == AnonymousAccess.ALLOW;
         if (known.isEmpty() && !allowsAnonymous) {
@@ -152,12 +164,22 @@ final class Callers {
         return known.orElse(EVERYONE);
     }
 
+    private static void rejectNameless(Warnings warnings, Principal principal) {
+        warnings.reject(
+                "520",
+                "the request is rejected, because its principal has no name, so all users would share their keys."
+                        + " Return the user's id from getName() of "
+                        + principal.getClass().getName()
+                        + ", or from a PrincipalResolver bean. For a guest, return null from getUserPrincipal()");
+    }
+
     private static IdempotencyException anonymous(String operation) {
         return IdempotencyException.of(
                 Refusal.ANONYMOUS,
                 operation,
                 "keys are scoped to the caller, who is not authenticated; the call was rejected before it ran."
-                        + " Authenticate the caller, or identify it with a PrincipalResolver bean.",
+                        + " Authenticate the caller, or identify it with a PrincipalResolver bean."
+                        + " A principal needs a getName() that is not blank.",
                 null);
     }
 

@@ -105,6 +105,12 @@ public class OutsideInterceptor implements Serializable {
         if (!operation.definition().isForRequests()) {
             return byArguments(library, operation, invocation, rest);
         }
+        if (RequestState.isKeylessJavaCall(state, operation, invocation.getMethod(), drivers.innermost())) {
+            drivers.http()
+                    .withoutKey(
+                            operation.name(), runtime.callers().tenantCheck().current());
+            return rest.proceed(Optional.empty());
+        }
         Optional<RequestAttempt> request = RequestState.joined(state, operation, invocation.getMethod());
         if (request.isEmpty()) {
             return rest.proceed(Optional.empty());
@@ -174,7 +180,12 @@ public class OutsideInterceptor implements Serializable {
                         callers.tenantCheck().requireSame(call);
                     }
                     warnOfReactiveTransaction(operation);
-                    return drivers.of(operation).call(call, caller, staged);
+                    return drivers.of(operation).call(call, caller, attempt -> {
+                        if (operation.isStaged()) {
+                            callers.tenantCheck().requireStillSet(call);
+                        }
+                        return staged.proceed(attempt);
+                    });
                 });
     }
 

@@ -13,7 +13,6 @@ import java.util.function.Predicate;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 
-import io.idempotent.AnonymousAccess;
 import io.idempotent.Durability;
 import io.idempotent.KeyType;
 import io.idempotent.internal.call.Operation;
@@ -141,10 +140,7 @@ public class RequestAttempts implements Attempts {
     @Override
     public String sender(String operation, Optional<Principal> authenticated) {
         Operation known = runtime.started().operations().byName().get(operation);
-        // A request for a token can name anything, which must not get into a message.
-        return known == null
-                ? runtime.callers().sender("idempotent/token", AnonymousAccess.DEFAULT, authenticated)
-                : runtime.callers().sender(operation, known.definition().anonymous(), authenticated);
+        return runtime.callers().sender(Optional.ofNullable(known), authenticated);
     }
 
     @Override

@@ -11,7 +11,9 @@ import jakarta.enterprise.context.ContextNotActiveException;
 import jakarta.enterprise.context.RequestScoped;
 
 import io.idempotent.IdempotencyException;
+import io.idempotent.KeyType;
 import io.idempotent.Refusal;
+import io.idempotent.internal.call.Attempt;
 import io.idempotent.internal.call.CallDriver.Caller;
 import io.idempotent.internal.call.Operation;
 import io.idempotent.internal.call.RequestAttempt;
@@ -88,8 +90,36 @@ public class RequestState {
                 : withoutRequest(operation, called);
     }
 
+    /**
+     * Whether Java code calls a method whose header is optional. Such a call has no key, even if its request has one.
+     *
+     * @param state a client proxy, which may have no request behind it
+     * @param running the innermost attempt of the calling thread
+     */
+    static boolean isKeylessJavaCall(
+            RequestState state, Operation operation, Method called, Optional<Attempt> running) {
+        if (operation.definition().type() != KeyType.OPTIONAL_HEADER) {
+            return false;
+        }
+        try {
+            return !state.awaits(called, running) && takesKey(operation, called);
+        } catch (ContextNotActiveException noRequest) {
+            return takesKey(operation, called);
+        }
+    }
+
+    /** A method that calls itself is a Java caller. A retry by an outer interceptor is not, and must keep the key. */
+    synchronized boolean awaits(Method called, Optional<Attempt> running) {
+        return isServedBy(called)
+                && (waiting.isEmpty() || running.filter(waiting.get()::is).isEmpty());
+    }
+
+    private static boolean takesKey(Operation operation, Method called) {
+        return operation.definition().isOnMethod() || new BeanMethod(called, called.getDeclaringClass()).needsKey();
+    }
+
     private static Optional<RequestAttempt> withoutRequest(Operation operation, Method called) {
-        if (operation.definition().isOnMethod() || new BeanMethod(called, called.getDeclaringClass()).needsKey()) {
+        if (takesKey(operation, called)) {
             throw IdempotencyException.of(
                     Refusal.INVALID_OPERATION,
                     operation.name(),

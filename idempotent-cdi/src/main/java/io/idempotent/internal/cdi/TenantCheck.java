@@ -6,23 +6,25 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 
+import io.idempotent.IdempotentOperation.ItemAction;
 import io.idempotent.internal.call.Call;
 import io.idempotent.internal.call.Operation;
-import io.idempotent.internal.settings.Problem;
 import io.idempotent.spi.TenantResolver;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Compares the tenant of a call's key with the tenant that its code runs as. If they differ, one tenant's event counts as a duplicate of
- * another's. A thread without a tenant contradicts no key. Thread-safe.
+ * another's. Code may clear its tenant when it is done. Thread-safe.
  */
 final class TenantCheck {
     private static final String OTHER_TENANT = "376";
 
     private final Optional<TenantResolver> resolver;
+    private final DefaultTenant defaultTenant;
 
-    TenantCheck(Optional<TenantResolver> resolver) {
+    TenantCheck(Optional<TenantResolver> resolver, CdiLookup server) {
         this.resolver = resolver;
+        this.defaultTenant = new DefaultTenant(() -> server.inRequestContext(this::current));
     }
 
     /** The tenant of the calling thread. Many resolvers throw if there is none. */
@@ -43,10 +45,37 @@ final class TenantCheck {
         Optional<String> after = current();
         if (after.isPresent()
                 && !after.equals(before)
-                && !after.equals(call.origin().tenant())) {
+                && !after.equals(call.origin().tenant())
+                && !after.equals(whenCleared(call))) {
             warn(call.operation());
         }
         return result;
+    }
+
+    /** Runs an item of a batch, which can still roll back if the item turns out to have set another tenant. */
+    <E> void runItem(Call call, ItemAction<E> work, E item) throws Exception {
+        Optional<String> cleared = whenCleared(call);
+        work.run(item);
+        if (!current().equals(cleared)) {
+            requireSame(call);
+        }
+    }
+
+    /** A key without a tenant shows that the resolver has no default. */
+    private Optional<String> whenCleared(Call call) {
+        return call.origin().tenant().flatMap(any -> defaultTenant.get());
+    }
+
+    /** The library starts an asynchronous method later than it was called. By then the tenant may be gone. */
+    void requireStillSet(Call call) {
+        if (call.origin().tenant().isPresent() && current().isEmpty()) {
+            call.operation()
+                    .warnings()
+                    .reject(
+                            OTHER_TENANT,
+                            "the call is rejected, because it would run without the tenant that its key has. Subscribe to a"
+                                    + " Uni while the tenant is set. On an event loop, hold the tenant in a @RequestScoped bean");
+        }
     }
 
     void requireSame(Call call) {
@@ -63,14 +92,9 @@ final class TenantCheck {
         }
     }
 
-    /** Logged, too, since a fallback can swallow the exception. */
     private static void reject(Operation operation) {
-        if (!operation.warnings().isSuppressed(OTHER_TENANT)) {
-            String text =
-                    "the call is rejected, because it runs as another tenant than its key has.  " + remedy(operation);
-            operation.warnings().once(OTHER_TENANT, text);
-            throw new Problem(OTHER_TENANT, "operation '" + operation.name() + "'", text).refusal(operation.name());
-        }
+        String text = "the call is rejected, because it runs as another tenant than its key has. " + remedy(operation);
+        operation.warnings().reject(OTHER_TENANT, text);
     }
 
     private static void warn(Operation operation) {

@@ -39,6 +39,7 @@ import jakarta.inject.Qualifier;
 import jakarta.inject.Singleton;
 
 import io.idempotent.Idempotent;
+import io.idempotent.KeyType;
 import io.idempotent.internal.platform.Quarkus;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.types.ClassFile;
@@ -58,7 +59,8 @@ final class UninterceptedCalls {
     private static final Set<String> FACTORIES =
             Set.of("jakarta.enterprise.inject.spi.InterceptionFactory", Quarkus.INTERCEPTION_PROXY);
 
-    private static final String LIBRARY = "io.idempotent.internal.";
+    private static final Predicate<String> IS_LIBRARY =
+            Pattern.compile("^io\\.idempotent\\.(jaxrs\\.)?internal\\.").asPredicate();
     private static final Pattern NEIGHBOURS = Pattern.compile("(?:[^.]+\\.){0,2}");
     private static final Pattern LAMBDA = Pattern.compile("lambda\\$(.*)\\$\\d+");
 
@@ -83,7 +85,7 @@ final class UninterceptedCalls {
     /** The problems of a bean, and of the classes that it uses and no bean before it did. */
     List<Problem> problems(Class<?> beanClass) {
         List<Problem> problems =
-                new ArrayList<>(beanClass.getName().startsWith(LIBRARY) ? List.of() : madeWithNew(beanClass));
+                new ArrayList<>(IS_LIBRARY.test(beanClass.getName()) ? List.of() : madeWithNew(beanClass));
         if (!interceptsOwnCalls && idempotentBeans.contains(beanClass.getName())) {
             problems.addAll(ownCalls(beanClass));
         }
@@ -102,7 +104,7 @@ final class UninterceptedCalls {
     private List<Problem> madeWithNew(Class<?> beanClass) {
         Matcher neighbours = NEIGHBOURS.matcher(beanClass.getName());
         String packages = neighbours.lookingAt() ? neighbours.group() : "";
-        Predicate<String> isNear = name -> name.startsWith(packages) && !name.startsWith(LIBRARY);
+        Predicate<String> isNear = name -> name.startsWith(packages) && !IS_LIBRARY.test(name);
         Deque<Code> open = new ArrayDeque<>(allCode(beanClass.getName(), beanClass));
         List<Problem> problems = new ArrayList<>();
         while (!open.isEmpty()) {
@@ -185,6 +187,7 @@ final class UninterceptedCalls {
         List<BeanMethod> idempotent = BeanClassCheck.idempotentMethods(beanClass.getName()).stream()
                 .filter(one ->
                         !one.isHelper() && !Modifier.isPrivate(one.method().getModifiers()))
+                .filter(UninterceptedCalls::needsInterception)
                 .toList();
         return DeclaredTypes.hierarchy(beanClass).stream()
                 .flatMap(type -> withInnerClasses(type)
@@ -197,6 +200,12 @@ final class UninterceptedCalls {
                                 .map(one -> ownCall(caller.method(), type, one.method()))))
                 .distinct()
                 .toList();
+    }
+
+    /** Under an optional header, a Java call has no key anyway. */
+    private static boolean needsInterception(BeanMethod idempotent) {
+        return !Binding.inRequest(idempotent.method(), idempotent.beanClass())
+                .equals(Optional.of(KeyType.OPTIONAL_HEADER));
     }
 
     /** Anonymous ones, too. */

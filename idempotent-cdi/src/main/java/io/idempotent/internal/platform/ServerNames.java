@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.platform;
 
+import java.security.Principal;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -23,6 +24,10 @@ public final class ServerNames {
      * Security. Others give them no name or an empty one.
      */
     private static final Set<String> UNAUTHENTICATED = Set.of("anonymous", "unauthenticated", "anonymoususer");
+
+    /** These classes stand for an unauthenticated caller, and have no name: on Quarkus, and with SmallRye JWT. */
+    private static final Pattern NOBODY =
+            Pattern.compile("io\\.(quarkus|smallrye)\\..*(AnonymousIdentityProvider|NullJsonWebToken).*");
 
     private static final Pattern BRACKETS = Pattern.compile("^<|>$");
 
@@ -61,6 +66,13 @@ public final class ServerNames {
     public static boolean isAuthenticated(String name) {
         String plain = BRACKETS.matcher(name.strip().toLowerCase(Locale.ROOT)).replaceAll("");
         return !plain.isEmpty() && !UNAUTHENTICATED.contains(plain);
+    }
+
+    /** Whether a request's principal is a user without a name. JAX-RS gives an unauthenticated request none at all. */
+    public static boolean lacksName(Principal principal) {
+        String name = principal.getName();
+        return (name == null || name.isBlank())
+                && !NOBODY.matcher(principal.getClass().getName()).matches();
     }
 
     /** Whether the server is known to ignore the interceptor bindings of a WebSocket endpoint without a scope: Open Liberty. */

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 public final class Warnings {
     private static final System.Logger LOG = System.getLogger("io.idempotent");
 
+    private final String operation;
     private final String place;
     private final List<String> classes;
     private final Set<String> logged = ConcurrentHashMap.newKeySet();
@@ -26,6 +27,7 @@ public final class Warnings {
      * @param classes those that declare or inherit its method, if it has one
      */
     public Warnings(String operation, List<String> classes) {
+        this.operation = operation;
         this.place = "operation '" + operation + "'";
         this.classes = List.copyOf(classes);
     }
@@ -34,6 +36,14 @@ public final class Warnings {
     public void once(String id, String text) {
         if (logged.add(id)) {
             each(id, text);
+        }
+    }
+
+    /** Rejects a call, unless the check is suppressed. It also logs, since a fallback can swallow the exception. */
+    public void reject(String id, String text) {
+        if (!isSuppressed(id)) {
+            once(id, text);
+            throw new Problem(id, place, text).refusal(operation);
         }
     }
 
