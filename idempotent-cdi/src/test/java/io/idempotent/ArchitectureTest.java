@@ -85,6 +85,9 @@ class ArchitectureTest {
 
     private static final String[] JDBC = {"java.sql..", "javax.sql.."};
 
+    /** These classes name types, and have no code. */
+    private static final DescribedPredicate<JavaClass> RETAINS_BEANS = assignableTo(ROOM + "deployment.RetainedBeans");
+
     /** The Java platform without JDBC, and the null annotations. */
     private static final DescribedPredicate<JavaClass> PLAIN_JAVA =
             resideInAnyPackage("java..", "org.jspecify.annotations").and(not(resideInAnyPackage(JDBC)));
@@ -220,13 +223,13 @@ class ArchitectureTest {
 
     @ArchTest
     static final ArchRule only_sql_and_platform_know_jdbc = noClasses()
-            .that(not(resideInAnyPackage(SQL + "..", ROOM + "platform")))
+            .that(not(resideInAnyPackage(SQL + "..", ROOM + "platform")).and(not(RETAINS_BEANS)))
             .should()
             .dependOnClassesThat(resideInAnyPackage(JDBC));
 
     @ArchTest
     static final ArchRule only_tx_and_sql_know_transactions = noClasses()
-            .that(not(resideInAnyPackage(SQL, SQL + ".schema", ROOM + "tx")))
+            .that(not(resideInAnyPackage(SQL, SQL + ".schema", ROOM + "tx")).and(not(RETAINS_BEANS)))
             .should()
             .dependOnClassesThat(resideInAPackage("jakarta.transaction.."));
 
@@ -365,7 +368,7 @@ class ArchitectureTest {
 
     private static ArchRule onlyOne(String knower, String... known) {
         return noClasses()
-                .that(not(resideInAPackage(knower)))
+                .that(not(resideInAPackage(knower)).and(not(RETAINS_BEANS)))
                 .should()
                 .dependOnClassesThat(resideInAnyPackage(known))
                 .allowEmptyShould(true);

@@ -16,15 +16,20 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
+import javax.sql.DataSource;
 
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.Produces;
 import jakarta.transaction.Transactional;
 
 import io.idempotent.Idempotent;
 import io.idempotent.Recovery;
+import io.idempotent.internal.cdi.Beans;
 import io.idempotent.spi.ResultCodec;
 import io.idempotent.testing.Application;
 import io.idempotent.testing.TestDatabase;
+import org.h2.jdbcx.JdbcDataSource;
+import org.jboss.weld.environment.se.Weld;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -195,5 +200,34 @@ class WithoutLibrariesTest {
     void codecOfTheApplication_needsNoJson() throws Exception {
         assertThat(run(WithoutJson.class, "yasson|parsson|jakarta\\.json", "own"))
                 .contains("booked a1a1");
+    }
+
+    @Test
+    void servletContainer_isToldWhatItLacks() throws Exception {
+        assertThat(run(BareContainer.class, "narayana"))
+                .contains("IDEMPOTENT-202", "no Jakarta Transactions")
+                .doesNotContain("IDEMPOTENT-260");
+        assertThat(run(BareContainer.class, "narayana|smallrye-config|microprofile-config"))
+                .contains("IDEMPOTENT-523");
+    }
+
+    /** It has CDI and an empty database, like Tomcat with Weld. */
+    static final class BareContainer {
+        @Produces
+        static DataSource source() {
+            JdbcDataSource source = new JdbcDataSource();
+            source.setURL("jdbc:h2:mem:bare");
+            return source;
+        }
+
+        public static void main(String... none) {
+            System.setProperty("idempotent.datasource", "default");
+            new Weld()
+                    .disableDiscovery()
+                    .addBeanClasses(Beans.classes())
+                    .addBeanClasses(BareContainer.class, Desk.class)
+                    .initialize()
+                    .close();
+        }
     }
 }

@@ -35,6 +35,7 @@ import io.idempotent.internal.monitoring.StoreStatus;
 import io.idempotent.internal.monitoring.Telemetry;
 import io.idempotent.internal.platform.Quarkus;
 import io.idempotent.internal.reconcile.ReconciliationJob;
+import io.idempotent.internal.settings.ByteOrderMarks;
 import io.idempotent.internal.settings.Findings;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.settings.ServerLookup;
@@ -85,6 +86,7 @@ record Bootstrap(
     /** Empty if the application does not use the library yet: nothing is annotated, and no store is configured. */
     static Optional<Bootstrap> start(DeployedApplication application) {
         Config config = ConfigProvider.getConfig();
+        ByteOrderMarks.warnings(config).forEach(Warnings::log);
         SettingsReader.unknown(config)
                 .forEach(name -> Warnings.log(new Problem(
                         "369",
@@ -125,8 +127,8 @@ record Bootstrap(
         CdiLookup server = application.server();
         List<Problem> problems = new ArrayList<>(settings.problems());
         List<BeanMethod> methods = application.idempotentMethods();
-        // Quarkus removes interceptors that no method uses, and the builder API needs none.
-        if (!methods.isEmpty() || !Quarkus.isArc(server.container())) {
+        // Quarkus removes interceptors that no remaining bean uses, and the builder API needs none.
+        if (!Quarkus.isArc(server.container()) || application.hasBeanOf(methods)) {
             problems.addAll(InterceptorOrder.problems(server.container()));
         }
         Stores stores = new Stores(server, settings, problems, resources);

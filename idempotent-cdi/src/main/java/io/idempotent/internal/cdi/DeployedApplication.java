@@ -17,6 +17,7 @@ import io.idempotent.internal.deployment.IdempotentClasses;
 import io.idempotent.internal.deployment.InterceptionCheck;
 import io.idempotent.internal.deployment.Modules;
 import io.idempotent.internal.deployment.SharedOperations;
+import io.idempotent.internal.platform.Quarkus;
 import io.idempotent.internal.settings.Findings;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.settings.Settings;
@@ -49,6 +50,15 @@ record DeployedApplication(CdiLookup server, Optional<IdempotentClasses> checked
         return idempotentClasses().stream()
                 .flatMap(type -> BeanClassCheck.idempotentMethods(type).stream())
                 .toList();
+    }
+
+    /** Whether the container has a bean with one of the methods. Quarkus removes unused beans after the checks. */
+    boolean hasBeanOf(List<BeanMethod> methods) {
+        return methods.stream().map(BeanMethod::beanClass).anyMatch(components().intercepted()::contains);
+    }
+
+    private Components components() {
+        return discovered.orElseGet(() -> Components.visibleIn(server.container()));
     }
 
     /** The bean of the HTTP module. In an EAR the core jar need not see it. */
@@ -93,8 +103,12 @@ record DeployedApplication(CdiLookup server, Optional<IdempotentClasses> checked
 
     /** Reports the warnings, and returns the errors. */
     List<Problem> problems(List<BeanMethod> methods, Settings settings, Findings findings) {
-        Components components = discovered.orElseGet(() -> Components.visibleIn(server.container()));
-        List<Problem> problems = new ArrayList<>(InterceptionCheck.run(components, checkedNames(), findings));
+        Components components = components();
+        List<Problem> problems = new ArrayList<>();
+        // Quarkus has no archives to search.
+        if (!Quarkus.isArc(server.container())) {
+            problems.addAll(InterceptionCheck.run(components, checkedNames(), findings));
+        }
         problems.addAll(new SharedOperations(components, server.container(), settings).problems(methods, findings));
         // In the lib directory of an EAR the library serves all modules, and sees no beans of a web module.
         DeploymentChecks.PROVIDED.stream()

@@ -8,7 +8,9 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 import jakarta.annotation.Priority;
+import jakarta.enterprise.context.NormalScope;
 import jakarta.enterprise.event.Observes;
+import jakarta.enterprise.inject.Stereotype;
 import jakarta.enterprise.inject.spi.AfterDeploymentValidation;
 import jakarta.enterprise.inject.spi.AfterTypeDiscovery;
 import jakarta.enterprise.inject.spi.Bean;
@@ -19,7 +21,10 @@ import jakarta.enterprise.inject.spi.ProcessAnnotatedType;
 import jakarta.enterprise.inject.spi.ProcessBean;
 import jakarta.enterprise.inject.spi.ProcessInjectionTarget;
 import jakarta.enterprise.inject.spi.ProcessManagedBean;
+import jakarta.enterprise.inject.spi.WithAnnotations;
+import jakarta.inject.Scope;
 import jakarta.interceptor.Interceptor;
+import jakarta.interceptor.InterceptorBinding;
 
 import io.idempotent.internal.deployment.BeanClassCheck;
 import io.idempotent.internal.deployment.BeanMethod;
@@ -56,7 +61,10 @@ public class Discovery implements Extension {
                 ContainerTransactions.class);
     }
 
-    void noteType(@Observes ProcessAnnotatedType<?> found) {
+    /** Other components arrive at {@link #noteComponent}. Weld logs each observer that has no such restriction. */
+    void noteType(
+            @Observes @WithAnnotations({NormalScope.class, Scope.class, Stereotype.class, InterceptorBinding.class})
+                    ProcessAnnotatedType<?> found) {
         discovered.add(found.getAnnotatedType().getJavaClass());
     }
 

@@ -33,6 +33,7 @@ import io.idempotent.internal.call.Attempt;
 import io.idempotent.internal.call.Drivers;
 import io.idempotent.internal.deployment.Components;
 import io.idempotent.internal.deployment.Modules;
+import io.idempotent.internal.deployment.RetainedBeans;
 import io.idempotent.internal.memory.MemoryStore;
 import io.idempotent.internal.platform.GlassFish;
 import io.idempotent.internal.platform.Quarkus;
@@ -63,12 +64,14 @@ public class IdempotencyRuntime {
     /**
      * For the container.
      *
-     * @param beans everything that the application and its server provide
+     * @param beans selects beans of any type. As an {@code Instance<Object>} it would keep Quarkus from removing unused
+     *     beans, and {@link BeanContainer#createInstance} would never destroy the dependent ones
      * @param container knows who observes events
      */
     @Inject
-    public IdempotencyRuntime(@Any Instance<Object> beans, BeanContainer container) {
-        this.beans = Optional.of(beans);
+    @SuppressWarnings("unchecked") // Only select(type) is called, which replaces the required type.
+    public IdempotencyRuntime(@Any Instance<RetainedBeans> beans, BeanContainer container) {
+        this.beans = Optional.of((Instance<Object>) (Instance<?>) beans);
         this.container = Optional.of(container);
     }
 

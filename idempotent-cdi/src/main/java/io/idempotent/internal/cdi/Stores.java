@@ -63,7 +63,7 @@ final class Stores {
 
         boolean isPerTenant = server.has(TenantDatabases.class);
         factory = new DatabaseFactory(settings, backend.map(any -> this::tiered), isPerTenant);
-        databases = settings.datasource()
+        databases = usableDatasource()
                 .map(name -> isPerTenant ? new DatabasePerTenant(server, name, settings, factory) : oneDatabase(name));
         databases.ifPresent(all -> problems.addAll(all.problems()));
         durable = databases.map(Databases::store);
@@ -137,6 +137,18 @@ final class Stores {
                 "records are lost with this process, and other processes do not see them. In production, set"
                         + " idempotent.datasource instead"));
         return new MemoryStore(System::nanoTime);
+    }
+
+    private Optional<String> usableDatasource() {
+        if (settings.datasource().isPresent() && !ServerTransactions.exist(server)) {
+            problem(
+                    "202",
+                    "idempotent.datasource",
+                    "this server has no Jakarta Transactions, which durable operations need; use a server that has"
+                            + " them, or replace this setting with idempotent.redis.address and remove @Transactional");
+            return Optional.empty();
+        }
+        return settings.datasource();
     }
 
     private OneDatabase oneDatabase(String datasource) {

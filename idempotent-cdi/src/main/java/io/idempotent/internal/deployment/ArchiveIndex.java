@@ -26,6 +26,8 @@ final class ArchiveIndex {
     /** They have no idempotent methods, and are most of a usual archive: this library, and Redisson with its dependencies. */
     private static final List<String> LIBRARIES = Stream.of(
                     "io/idempotent/internal",
+                    "io/idempotent/jaxrs/internal",
+                    "io/idempotent/spi",
                     "org/redisson",
                     "io/netty",
                     "io/reactivex",

@@ -20,6 +20,7 @@ final class ContextHolders {
     /** Whether a field or a parameter is declared as the context, or for example as an {@code Instance} of it. */
     static boolean holdsContext(String beanClass) {
         return BeanClassCheck.load(beanClass).stream()
+                .filter(type -> !RetainedBeans.class.isAssignableFrom(type))
                 .flatMap(type -> DeclaredTypes.superclasses(type).stream())
                 .anyMatch(ContextHolders::declaresContext);
     }

@@ -17,6 +17,7 @@ import jakarta.decorator.Decorator;
 import jakarta.enterprise.context.Dependent;
 import jakarta.enterprise.inject.build.compatible.spi.BeanInfo;
 import jakarta.enterprise.inject.build.compatible.spi.BuildCompatibleExtension;
+import jakarta.enterprise.inject.build.compatible.spi.ClassConfig;
 import jakarta.enterprise.inject.build.compatible.spi.Enhancement;
 import jakarta.enterprise.inject.build.compatible.spi.InterceptorInfo;
 import jakarta.enterprise.inject.build.compatible.spi.Messages;
@@ -28,7 +29,6 @@ import jakarta.enterprise.lang.model.AnnotationInfo;
 import jakarta.enterprise.lang.model.declarations.ClassInfo;
 import jakarta.interceptor.Interceptor;
 
-import io.idempotent.Idempotent;
 import io.idempotent.Reconciles;
 import io.idempotent.WhenSucceeded;
 import io.idempotent.internal.monitoring.StoresHealth;
@@ -50,6 +50,7 @@ import io.idempotent.spi.ResultCodec;
 import io.idempotent.spi.TenantDatabases;
 import io.idempotent.spi.TenantResolver;
 import org.eclipse.microprofile.config.ConfigProvider;
+import org.eclipse.microprofile.config.spi.ConfigProviderResolver;
 
 /**
  * Fails the deployment of a program that cannot be made idempotent, with all problems at once. Build compatible, so that the
@@ -59,7 +60,7 @@ public class DeploymentChecks implements BuildCompatibleExtension {
     /** By name, since only one package of this library knows Redisson. */
     private static final String REDIS_CLIENT = "org.redisson.api.RedissonClient";
 
-    private static final Set<String> OTHERS = Set.of("jakarta.ejb.MessageDriven", "jakarta.decorator.Decorator");
+    private static final String MESSAGE_DRIVEN = "jakarta.ejb.MessageDriven";
 
     /**
      * The priority of the interceptor that handles duplicates: what has a higher one runs for first calls only. It is within the
@@ -72,6 +73,11 @@ public class DeploymentChecks implements BuildCompatibleExtension {
             Pattern.compile(".*\\b\\w*(Secured|Roles|Permitted|Permission|Authori[sz]|Authenticated|Restricted)\\w*");
 
     private static final String SPECIALIZES = "jakarta.enterprise.inject.Specializes";
+
+    private static final Problem NO_CONFIG = new Problem(
+            "523",
+            "settings",
+            "there is no MicroProfile Config; enable it in the server, or add io.smallrye.config:smallrye-config");
 
     /** What applications implement, and the library looks up by its type. */
     public static final List<Class<?>> PROVIDED = List.of(
@@ -144,15 +150,32 @@ public class DeploymentChecks implements BuildCompatibleExtension {
      * Notes the class of a message-driven bean, which is intercepted, and of a decorator, which is not: both are no beans to
      * {@link #note}.
      *
-     * @param type a class with an idempotent method, or a decorator
+     * @param type any class. With {@code withAnnotations}, Quarkus would warn of each annotation whose jar is absent
      */
-    @Enhancement(
-            types = Object.class,
-            withSubtypes = true,
-            withAnnotations = {Idempotent.class, Decorator.class})
+    @Enhancement(types = Object.class, withSubtypes = true)
     public void noteOther(ClassInfo type) {
-        if (type.hasAnnotation(annotation -> OTHERS.contains(annotation.name()))) {
+        if (type.hasAnnotation(Decorator.class) || (!Quarkus.isArc(type) && isIdempotentListener(type))) {
             beanClasses.add(type.name());
+        }
+    }
+
+    private static boolean isIdempotentListener(ClassInfo type) {
+        return type.hasAnnotation(annotation -> annotation.name().equals(MESSAGE_DRIVEN))
+                && !BeanClassCheck.idempotentMethods(type.name()).isEmpty();
+    }
+
+    /**
+     * Keeps Quarkus from removing the beans that the library looks up.
+     *
+     * @param type one of the declarations, which other containers do not discover
+     */
+    @Enhancement(types = RetainedBeans.class, withSubtypes = true)
+    public void retain(ClassConfig type) {
+        if (type.info().isPlainClass()
+                && BeanClassCheck.load(type.info().name())
+                        .filter(RetainedBeans::isLoadable)
+                        .isPresent()) {
+            type.addAnnotation(Dependent.class);
         }
     }
 
@@ -171,6 +194,7 @@ public class DeploymentChecks implements BuildCompatibleExtension {
     @Synthesis
     public void handOn(SyntheticComponents components) {
         beanClasses.removeAll(specialized);
+        beanClasses.removeIf(DeploymentChecks::isOfServer);
         String[] idempotent = idempotentClasses().toArray(String[]::new);
         components
                 .addBean(beanClass(components, IdempotentClasses.class))
@@ -183,6 +207,11 @@ public class DeploymentChecks implements BuildCompatibleExtension {
                         Stream.concat(beanClasses.stream(), interceptorClasses.stream())
                                 .anyMatch(ContextHolders::holdsContext))
                 .createWith(IdempotentClasses.class);
+    }
+
+    /** A class that does not see the library cannot use it, and reading a server's bytecode delays each start. */
+    private static boolean isOfServer(String beanClass) {
+        return BeanClassCheck.load(beanClass).flatMap(Modules::annotationSeenBy).isEmpty();
     }
 
     /**
@@ -217,11 +246,23 @@ public class DeploymentChecks implements BuildCompatibleExtension {
      */
     @Validation
     public void check(Messages messages) {
+        if (!hasConfig()) {
+            messages.error(NO_CONFIG.toString());
+            return;
+        }
         Set<String> idempotent = idempotentClasses();
         Optional<Problem> withoutJson = needsJson(idempotent) ? DefinitionCheck.withoutJson() : Optional.empty();
         // Without JSON-B, no type of a result can be checked.
         Set<Problem> problems = withoutJson.map(Set::of).orElseGet(() -> problems(idempotent, messages));
         problems.forEach(problem -> messages.error(problem.toString()));
+    }
+
+    private static boolean hasConfig() {
+        try {
+            return ConfigProviderResolver.instance() != null;
+        } catch (IllegalStateException | NoClassDefFoundError absent) {
+            return false;
+        }
     }
 
     private boolean needsJson(Set<String> idempotent) {

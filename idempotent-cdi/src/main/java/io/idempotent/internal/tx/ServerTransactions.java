@@ -41,6 +41,12 @@ public final class ServerTransactions {
         }
     }
 
+    /** Whether the server has Jakarta Transactions. A servlet container may lack even the API. */
+    public static boolean exist(ServerLookup server) {
+        return ServerLookup.hasClass("jakarta.transaction.Transactional")
+                && registry(server).isPresent();
+    }
+
     /** CDI first: some servers have no JNDI; then JNDI: most have no such bean. */
     public static Optional<TransactionSynchronizationRegistry> registry(ServerLookup server) {
         return server.bean(TransactionSynchronizationRegistry.class)

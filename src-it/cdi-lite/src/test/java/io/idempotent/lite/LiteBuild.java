@@ -4,13 +4,12 @@ package io.idempotent.lite;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
-import java.util.stream.Collectors;
+import java.util.function.UnaryOperator;
 
 import io.idempotent.Idempotent;
 import io.quarkus.arc.processor.BeanArchives;
@@ -22,6 +21,8 @@ import org.jboss.jandex.IndexView;
 
 /** The build of an application on CDI Lite, as Quarkus does it: the container looks at all classes and generates more. */
 final class LiteBuild {
+    private static final DotName ENTRANCE = DotName.createSimple(UnaryOperator.class);
+
     private LiteBuild() {}
 
     /** Builds a program into a folder, with the settings that are known at the build; throws what rejects it. */
@@ -35,15 +36,11 @@ final class LiteBuild {
         ClassLoader test = LiteBuild.class.getClassLoader();
         try (ApplicationLoader loader = new ApplicationLoader(test, missing, library, Classes.origin(program[0]));
                 Entered entered = Entered.into(loader, settings)) {
-            entered.run(() -> process(folder, loader, Classes.index(library, program), names(program)));
+            entered.run(() -> process(folder, loader, Classes.index(library, program)));
         }
     }
 
-    private static Set<DotName> names(Class<?>... program) {
-        return Arrays.stream(program).map(DotName::createSimple).collect(Collectors.toUnmodifiableSet());
-    }
-
-    private static void process(Path folder, ClassLoader loader, IndexView index, Set<DotName> program) {
+    private static void process(Path folder, ClassLoader loader, IndexView index) {
         Map<DotName, Optional<ClassInfo>> more = new ConcurrentHashMap<>();
         IndexView immutable = BeanArchives.buildImmutableBeanArchiveIndex(index);
         // Finds this library's extension as a service.
@@ -56,7 +53,8 @@ final class LiteBuild {
                 .setApplicationIndex(index)
                 // As in Quarkus. Nothing injects the program's entrance, so that it would be removed.
                 .setRemoveUnusedBeans(true)
-                .addRemovalExclusion(bean -> program.contains(bean.getBeanClass()))
+                .addRemovalExclusion(bean -> bean.getImplClazz() != null
+                        && bean.getImplClazz().interfaceNames().contains(ENTRANCE))
                 .setBuildCompatibleExtensions(extensions)
                 .setOutput(resource -> resource.writeTo(
                         switch (resource.getType()) {

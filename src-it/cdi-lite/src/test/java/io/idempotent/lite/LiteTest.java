@@ -70,7 +70,18 @@ assertThat(List.of(call(application, "book A-1 5"), call(application, "book A-1 
 }
 }
 
-private static String call(LiteApplication application, String words) {
+    @Test
+    void unusedBeans_areRemoved_unlessTheLibraryLooksThemUp() {
+        LiteBuild.into(folder, MEMORY, Program.Desk.class, Program.Tenant.class, Program.Remaining.class);
+
+        try (LiteApplication application = LiteApplication.start(folder, MEMORY)) {
+            assertThat(application.call(Program.Remaining.class, "\n").lines())
+                    .contains(Program.Tenant.class.getName())
+                    .doesNotContain(Program.Desk.class.getName());
+        }
+    }
+
+    private static String call(LiteApplication application, String words) {
         return application.call(Program.Entrance.class, words);
     }
 

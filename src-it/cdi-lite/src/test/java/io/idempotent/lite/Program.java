@@ -4,15 +4,19 @@ package io.idempotent.lite;
 
 import jakarta.annotation.Priority;
 import jakarta.enterprise.inject.Alternative;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.spi.CDI;
 import jakarta.inject.Inject;
 
 import io.idempotent.IdempotencyException;
 import io.idempotent.Idempotent;
 import io.idempotent.WhenSucceeded;
+import io.idempotent.spi.TenantResolver;
 
 /** A program whose guards hold. */
 public final class Program {
@@ -113,4 +117,23 @@ public final class Program {
 
 /** Replaces its superclass. */
 @Alternative @Priority(1) @ApplicationScoped public static class OtherDesk extends Desk {}
+    /** Only the library uses it. */
+    @ApplicationScoped
+    public static class Tenant implements TenantResolver {
+        @Override
+        public Optional<String> tenant() {
+            return Optional.of("acme");
+        }
+    }
+
+    /** Lists the classes of the beans that the build has left. */
+    @ApplicationScoped
+    public static class Remaining implements UnaryOperator<String> {
+        @Override
+        public String apply(String separator) {
+            return CDI.current().getBeanContainer().getBeans(Object.class).stream()
+                    .map(bean -> bean.getBeanClass().getName())
+                    .collect(Collectors.joining(separator));
+        }
+    }
 }

@@ -654,7 +654,8 @@ abstract class ServerSuite implements Reported {
         assertThat(server.log())
                 .containsPattern(
                         "Idempotent \\d\\S+ started with \\d\\d+ operations. Stores: (H2|Apache Derby) \\d.*; Redis at ")
-                .doesNotContain("IDEMPOTENT-392");
+                .doesNotContain("IDEMPOTENT-392")
+                .doesNotContainPattern("WELD-000411.*io\\.idempotent\\.(internal|jaxrs)");
         if (applications.hasSample()) {
             assertThat(server.log())
                     .contains(

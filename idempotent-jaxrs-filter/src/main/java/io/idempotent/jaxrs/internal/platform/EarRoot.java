@@ -10,12 +10,15 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
+import jakarta.enterprise.context.NormalScope;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.inject.spi.AfterTypeDiscovery;
 import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.enterprise.inject.spi.DeploymentException;
 import jakarta.enterprise.inject.spi.Extension;
 import jakarta.enterprise.inject.spi.ProcessAnnotatedType;
+import jakarta.enterprise.inject.spi.WithAnnotations;
+import jakarta.inject.Scope;
 
 /**
  * Makes this jar work in the root of an EAR, where Maven's default layout with skinny WARs puts it. Servers load the extensions of
@@ -29,6 +32,7 @@ public class EarRoot implements Extension {
                     "IdempotencyExceptionMapper",
                     "IdempotencyFeature",
                     "RecordsResource",
+                    "RetainedHttpBeans",
                     "TokenResource",
                     "internal.problem.ProblemPages",
                     "internal.replay.ReconciledResponses",
@@ -84,7 +88,7 @@ public class EarRoot implements Extension {
         return target.getClass().getMethod(method).invoke(target);
     }
 
-    void note(@Observes ProcessAnnotatedType<?> found) {
+    void note(@Observes @WithAnnotations({NormalScope.class, Scope.class}) ProcessAnnotatedType<?> found) {
         Class<?> type = found.getAnnotatedType().getJavaClass();
         if (BEANS.contains(type.getName())) {
             discovered.add(type);
