@@ -15,6 +15,7 @@
   <description>The Idempotency-Key header and one-time tokens for JAX-RS resources.</description>
 
   <properties>
+    <quarkus-rest.version>3.33.2</quarkus-rest.version>
     <!-- Implements MicroProfile OpenAPI 4; the managed version implements 3. -->
     <smallrye-open-api-4.version>4.2.4</smallrye-open-api-4.version>
     <!-- Real clients and senders of webhooks, for this module's tests alone. -->
@@ -41,6 +42,33 @@
       <artifactId>idempotent-cdi</artifactId>
     </dependency>
 
+    <!-- Used on Quarkus alone. The tests run without it, since it is a JAX-RS runtime. -->
+    <dependency>
+      <groupId>io.quarkus.resteasy.reactive</groupId>
+      <artifactId>resteasy-reactive</artifactId>
+      <version>${quarkus-rest.version}</version>
+      <scope>provided</scope>
+      <optional>true</optional>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.quarkus.resteasy.reactive</groupId>
+      <artifactId>resteasy-reactive-common</artifactId>
+      <version>${quarkus-rest.version}</version>
+      <scope>provided</scope>
+      <optional>true</optional>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <dependency>
       <groupId>jakarta.annotation</groupId>
       <artifactId>jakarta.annotation-api</artifactId>
@@ -317,6 +345,8 @@
           <!-- The classes of a process share one server. -->
           <forkCount>2</forkCount>
           <classpathDependencyExcludes>
+            <classpathDependencyExclude>io.quarkus.resteasy.reactive:resteasy-reactive</classpathDependencyExclude>
+            <classpathDependencyExclude>io.quarkus.resteasy.reactive:resteasy-reactive-common</classpathDependencyExclude>
             <classpathDependencyExclude>org.jboss.resteasy:resteasy-cdi</classpathDependencyExclude>
             <classpathDependencyExclude>org.jboss.resteasy:resteasy-core</classpathDependencyExclude>
             <classpathDependencyExclude>org.jboss.resteasy:resteasy-core-spi</classpathDependencyExclude>
@@ -374,6 +404,8 @@
                   <reportsDirectory>${project.build.directory}/on-resteasy</reportsDirectory>
                   <groups>!long &amp; !databases &amp; !one-runtime</groups>
                   <classpathDependencyExcludes combine.self="override">
+                    <classpathDependencyExclude>io.quarkus.resteasy.reactive:resteasy-reactive</classpathDependencyExclude>
+                    <classpathDependencyExclude>io.quarkus.resteasy.reactive:resteasy-reactive-common</classpathDependencyExclude>
                     <classpathDependencyExclude>org.glassfish.jersey.containers:jersey-container-grizzly2-http</classpathDependencyExclude>
                     <classpathDependencyExclude>org.glassfish.jersey.core:jersey-client</classpathDependencyExclude>
                     <classpathDependencyExclude>org.glassfish.jersey.core:jersey-common</classpathDependencyExclude>

@@ -96,4 +96,24 @@ public interface AnswerFormat {
     default Runnable withViews(Runnable task) {
         return task;
     }
+
+    /**
+     * Whether a retry needs the response as it is sent. The library asks this before it serializes the outcome.
+     *
+     * @param outcome what the method has just returned or thrown
+     * @return true behind an opaque provider
+     */
+    default boolean awaitsResponse(Object outcome) {
+        return false;
+    }
+
+    /**
+     * Whether an asynchronous response can depend on the thread that sends it.
+     *
+     * @param outcome what the method has completed with
+     * @return true if a provider or serializer reads more than request and response
+     */
+    default boolean needsThread(@Nullable Object outcome) {
+        return false;
+    }
 }

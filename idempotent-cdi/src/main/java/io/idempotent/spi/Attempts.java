@@ -5,6 +5,7 @@ package io.idempotent.spi;
 import java.lang.reflect.Method;
 import java.security.Principal;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -98,6 +99,35 @@ public interface Attempts {
      * @return empty if the class file cannot be read
      */
     default Set<Member> usedBy(Class<?> type, Predicate<String> methods) {
+        return Set.of();
+    }
+
+    /**
+     * Reads the class file of one class.
+     *
+     * @param type the class
+     * @return for each method, the methods that it calls, the fields that it reads and the types that it tests or casts
+     *     to; empty if the file cannot be read
+     */
+    default Map<Member, Set<Member>> codeOf(Class<?> type) {
+        return Map.of();
+    }
+
+    /**
+     * Returns {@code idempotent.http.strict-replay}.
+     *
+     * @return whether only sent responses are replayed behind an opaque provider
+     */
+    default boolean isReplayStrict() {
+        return false;
+    }
+
+    /**
+     * Returns {@code idempotent.http.repeatable-providers}.
+     *
+     * @return class names, with a dot before that of a nested class
+     */
+    default Set<String> repeatableProviders() {
         return Set.of();
     }
 

@@ -32,9 +32,12 @@ public interface PendingAnswer {
      * Reports the response, before any of it is sent. Ends the attempt, now or as soon as its method has ended.
      *
      * @param kind how it counts
-     * @param content what to replay to duplicates; empty if it cannot be stored
+     * @param content what to replay to duplicates; absent to keep what is stored, and zero bytes to replay nothing
      * @throws io.idempotent.IdempotencyException if another attempt owns the key, so that this response must not be
      *     sent
      */
     void answered(Kind kind, Optional<Bytes> content);
+
+    /** Reports that the request has ended. It has no effect if a response was reported before. */
+    default void endedWithoutResponse() {}
 }

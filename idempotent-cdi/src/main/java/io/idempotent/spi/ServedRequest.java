@@ -2,6 +2,8 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.spi;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * A request whose key is in the arguments of its resource method. Only the method's interceptor can begin the attempt, and it
  * reports here what a filter would otherwise learn itself.
@@ -28,9 +30,10 @@ public interface ServedRequest {
      * The method does not run, since the request is a duplicate.
      *
      * @param stored what was stored of the first response
-     * @return the response to return in the method's place
+     * @return the response or result to return in the method's place
      * @throws io.idempotent.IdempotencyException if the caller may not have it, or it cannot be replayed
      */
+    @Nullable
     Object replay(Beginning stored);
 
     /**
@@ -43,6 +46,11 @@ public interface ServedRequest {
         return false;
     }
 
-    /** The method does not run, and its stored result or exception is replayed. */
+    /**
+     * Is no longer called.
+     *
+     * @deprecated every replay passes {@link #replay}
+     */
+    @Deprecated(since = "1.1.0")
     default void resultReplayed() {}
 }

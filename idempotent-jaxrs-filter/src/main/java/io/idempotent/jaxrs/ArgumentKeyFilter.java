@@ -10,20 +10,12 @@ import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.container.ContainerRequestFilter;
 import jakarta.ws.rs.core.Response;
 
-import io.idempotent.IdempotencyException;
-import io.idempotent.Refusal;
-import io.idempotent.jaxrs.internal.replay.ReplayAccessCheck;
 import io.idempotent.jaxrs.internal.replay.Resource;
 import io.idempotent.jaxrs.internal.replay.ResponseStatus;
 import io.idempotent.jaxrs.internal.replay.Responses;
-import io.idempotent.jaxrs.internal.replay.ResultRequest;
-import io.idempotent.jaxrs.internal.replay.SharedResponseCheck;
-import io.idempotent.spi.AnswerFormat;
 import io.idempotent.spi.Attempts;
-import io.idempotent.spi.Beginning;
 import io.idempotent.spi.KeyedOperation;
 import io.idempotent.spi.PendingAnswer;
-import io.idempotent.spi.ServedRequest;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,11 +36,7 @@ final class ArgumentKeyFilter implements ContainerRequestFilter {
 
     /** What the first request of the method has looked up. Its operation stores either results or responses. */
     private record Beans(
-            Optional<KeyedOperation> ofResults,
-            Optional<KeyedOperation> operation,
-            CurrentRequest present,
-            ReplayAccessCheck rights,
-            SharedResponseCheck sharing) {}
+            Optional<KeyedOperation> ofResults, Optional<KeyedOperation> operation, CurrentRequest present) {}
 
     private Beans beans() {
         Beans known = beans;
@@ -58,9 +46,7 @@ final class ArgumentKeyFilter implements ContainerRequestFilter {
             known = new Beans(
                     attempts.findStoringResults(resource.method(), resource.type()),
                     resource.mayReturnResponse() ? attempts.find(resource.method(), resource.type()) : Optional.empty(),
-                    CDI.current().select(CurrentRequest.class).get(),
-                    ReplayAccessCheck.ofApplication(),
-                    new SharedResponseCheck(resource, attempts));
+                    CDI.current().select(CurrentRequest.class).get());
             beans = known;
         }
         return known;
@@ -69,33 +55,18 @@ final class ArgumentKeyFilter implements ContainerRequestFilter {
     @Override
     public void filter(ContainerRequestContext request) {
         Beans known = beans();
-        known.ofResults().ifPresent(operation -> ResultRequest.offer(request, operation, responses, known.rights()));
-        known.operation()
-                .ifPresent(operation -> operation.offer(new Served(
-                        request, operation, responses.format(request, operation, STATUSES), responses, known)));
+        known.ofResults()
+                .or(known::operation)
+                .ifPresent(operation -> operation.offer(
+                        responses.open(request, operation, STATUSES, pending -> begun(pending, known), () -> {})));
     }
 
-    private record Served(
-            ContainerRequestContext request,
-            KeyedOperation operation,
-            AnswerFormat format,
-            Responses responses,
-            Beans beans)
-            implements ServedRequest {
-
-        @Override
-        public void begun(PendingAnswer pending) {
-            beans.present().begins();
-            responses.first(request, operation, STATUSES, pending, () -> {});
+    private void begun(PendingAnswer pending, Beans known) {
+        if (known.operation().isPresent()) {
+            known.present().begins();
         }
-
-        @Override
-        public Object replay(Beginning stored) {
-            if (!beans.rights().allows(request, responses.resource())) {
-                throw IdempotencyException.of(Refusal.NOT_ALLOWED, operation.name());
-            }
-            beans.sharing().atReplay(request);
-            return format.as(responses.replay(request, operation, stored), operation.resultType());
+        if (!responses.resource().isAsynchronous()) {
+            known.present().endsWith(pending::endedWithoutResponse);
         }
     }
 }

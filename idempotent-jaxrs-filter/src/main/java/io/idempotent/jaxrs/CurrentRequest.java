@@ -2,18 +2,14 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.jaxrs;
 
-import java.util.Optional;
-
 import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.RequestScoped;
-
-import io.idempotent.jaxrs.internal.request.SpooledBody;
 
 /** What is known of the current request on its own thread: whether its method runs, and what ends with it. */
 @RequestScoped
 class CurrentRequest {
     private volatile boolean isBegun;
-    private volatile Optional<SpooledBody> body = Optional.empty();
+    private volatile Runnable cleanup = () -> {};
 
     /** Whether an idempotent method runs, so that what is thrown comes from inside of it. */
     boolean isBegun() {
@@ -24,13 +20,13 @@ class CurrentRequest {
         isBegun = true;
     }
 
-    void endsWith(SpooledBody spooled) {
-        body = Optional.of(spooled);
+    void endsWith(Runnable last) {
+        cleanup = last;
     }
 
     /** Some runtimes show the response of a failed request, or one whose client has left, to no filter. */
     @PreDestroy
     void end() {
-        body.ifPresent(SpooledBody::close);
+        cleanup.run();
     }
 }

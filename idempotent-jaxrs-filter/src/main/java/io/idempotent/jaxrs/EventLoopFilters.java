@@ -10,8 +10,8 @@ import jakarta.ws.rs.container.ContainerResponseFilter;
 import jakarta.ws.rs.core.FeatureContext;
 
 import io.idempotent.jaxrs.internal.platform.EventLoopRequest;
-import io.idempotent.jaxrs.internal.replay.FirstResponse;
-import io.idempotent.jaxrs.internal.replay.LeavesEntity;
+import io.idempotent.jaxrs.internal.provider.LeavesEntity;
+import io.idempotent.jaxrs.internal.replay.Exchange;
 import io.idempotent.jaxrs.internal.replay.Resource;
 import io.idempotent.jaxrs.internal.replay.Responses;
 import io.idempotent.spi.Binding;
@@ -60,7 +60,7 @@ final class EventLoopFilters {
     private static final class BeforeStoring implements ContainerResponseFilter {
         @Override
         public void filter(ContainerRequestContext request, ContainerResponseContext response) {
-            if (request.getProperty(Responses.PROPERTY) instanceof FirstResponse) {
+            if (request.getProperty(Responses.PROPERTY) instanceof Exchange exchange && exchange.storesResponse()) {
                 EventLoopRequest.leaveEventLoop(request);
             }
         }

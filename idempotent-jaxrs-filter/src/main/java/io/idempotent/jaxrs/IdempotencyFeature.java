@@ -2,17 +2,21 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.jaxrs;
 
+import java.util.Objects;
+
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.spi.CDI;
 import jakarta.ws.rs.container.DynamicFeature;
 import jakarta.ws.rs.container.ResourceInfo;
+import jakarta.ws.rs.core.Configuration;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.FeatureContext;
 import jakarta.ws.rs.ext.Provider;
 import jakarta.ws.rs.ext.Providers;
 
 import io.idempotent.jaxrs.internal.platform.Resteasy;
-import io.idempotent.jaxrs.internal.replay.LeavesEntity;
+import io.idempotent.jaxrs.internal.provider.Classifier;
+import io.idempotent.jaxrs.internal.provider.LeavesEntity;
 import io.idempotent.jaxrs.internal.replay.Resource;
 import io.idempotent.jaxrs.internal.replay.Responses;
 import io.idempotent.jaxrs.internal.replay.SharedResponseCheck;
@@ -34,6 +38,11 @@ import org.jspecify.annotations.Nullable;
 public class IdempotencyFeature implements DynamicFeature {
     @Context
     volatile @Nullable Providers providers;
+
+    @Context
+    volatile @Nullable Configuration configuration;
+
+    private volatile @Nullable Classifier classifier;
 
     /** For the server. */
     public IdempotencyFeature() {
@@ -75,12 +84,11 @@ public class IdempotencyFeature implements DynamicFeature {
     }
 
     private Responses registeredResponses(Resource resource, FeatureContext context) {
+        Classifier shared = Objects.requireNonNullElseGet(classifier, () -> new Classifier(attempts()));
+        classifier = shared;
         Responses responses = new Responses(
-                resource,
-                attempts().settings().maxBody(),
-                Resteasy.providers(context, providers),
-                context.getConfiguration());
-        responses.register(context);
+                resource, attempts(), shared, Resteasy.providers(context, providers), context.getConfiguration());
+        responses.register(context, configuration);
         return responses;
     }
 

@@ -9,13 +9,12 @@ import jakarta.annotation.Priority;
 import jakarta.enterprise.inject.spi.CDI;
 import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.container.ContainerRequestFilter;
+import jakarta.ws.rs.core.Response;
 
-import io.idempotent.IdempotencyException;
 import io.idempotent.KeyType;
-import io.idempotent.Refusal;
 import io.idempotent.jaxrs.internal.platform.EventLoopRequest;
 import io.idempotent.jaxrs.internal.problem.Rejections;
-import io.idempotent.jaxrs.internal.replay.ReplayAccessCheck;
+import io.idempotent.jaxrs.internal.replay.Exchange;
 import io.idempotent.jaxrs.internal.replay.Resource;
 import io.idempotent.jaxrs.internal.replay.ResponseStatus;
 import io.idempotent.jaxrs.internal.replay.Responses;
@@ -51,19 +50,14 @@ final class IdempotentRequestFilter implements ContainerRequestFilter {
     }
 
     /** What the first request of the method has looked up; no operation if the method is not intercepted after all. */
-    private record Beans(
-            Optional<KeyedOperation> operation,
-            RequestReader requests,
-            CurrentRequest present,
-            ReplayAccessCheck rights) {
+    private record Beans(Optional<KeyedOperation> operation, RequestReader requests, CurrentRequest present) {
 
         static Beans of(Resource resource) {
             CDI<Object> known = CDI.current();
             return new Beans(
                     known.select(Attempts.class).get().find(resource.method(), resource.type()),
                     known.select(RequestReader.class).get(),
-                    known.select(CurrentRequest.class).get(),
-                    ReplayAccessCheck.ofApplication());
+                    known.select(CurrentRequest.class).get());
         }
     }
 
@@ -113,17 +107,15 @@ final class IdempotentRequestFilter implements ContainerRequestFilter {
         ResponseStatus statuses = statuses(operation, read);
         boolean begun = false;
         try {
-            Beginning beginning = operation.begin(read.request(), responses.format(request, operation, statuses));
+            Exchange exchange = responses.open(
+                    request, operation, statuses, pending -> remember(known.present(), body), body::close);
+            Beginning beginning = operation.begin(read.request(), exchange.format());
             if (beginning.pending().isPresent()) {
-                remember(known.present(), body);
                 body.giveTo(request);
-                responses.first(
-                        request, operation, statuses, beginning.pending().get(), body::close);
+                exchange.begun(beginning.pending().get());
                 begun = true;
-            } else if (known.rights().allows(request, responses.resource())) {
-                request.abortWith(responses.replay(request, operation, beginning));
             } else {
-                throw IdempotencyException.of(Refusal.NOT_ALLOWED, operation.name());
+                request.abortWith((Response) exchange.replay(beginning));
             }
         } finally {
             if (!begun) {
@@ -145,7 +137,7 @@ final class IdempotentRequestFilter implements ContainerRequestFilter {
     private void remember(CurrentRequest present, SpooledBody body) {
         present.begins();
         if (!responses.resource().isAsynchronous()) {
-            present.endsWith(body);
+            present.endsWith(body::close);
         }
     }
 }

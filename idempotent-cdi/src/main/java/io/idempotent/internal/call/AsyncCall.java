@@ -17,6 +17,8 @@ import java.util.function.Supplier;
 import io.idempotent.internal.call.Transaction.End;
 import io.idempotent.internal.call.TransactionState.Scope;
 import io.idempotent.internal.platform.CallersLoop;
+import io.idempotent.internal.platform.EventLoop;
+import io.idempotent.spi.AnswerFormat;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -204,17 +206,30 @@ public final class AsyncCall extends CallDriver {
         Thread caller = Thread.currentThread();
         Optional<Attempt> outer = gate.innermost();
         AtomicBoolean hasReturned = new AtomicBoolean();
+        Optional<AnswerFormat> http = attempt.outcomes().http();
         stage.whenComplete((result, failure) -> {
             Runnable end = () -> end(attempt, outer, result, failure, callers);
             if (mayBlock && !hasReturned.get() && Thread.currentThread() == caller) {
                 // The method returned a completed stage, and its caller gets one.
                 end.run();
+            } else if (mayBlock
+                    && http.filter(format -> format.needsThread(result)).isPresent()
+                    && mayRecordHere(attempt)) {
+                // Filters and writers must find this thread's state, as they do without the annotation.
+                end.run();
             } else {
-                handOff(attempt.outcomes().withViews(end));
+                handOff(http.map(format -> format.withViews(end)).orElse(end));
             }
         });
         hasReturned.set(true);
         return callers;
+    }
+
+    /** The store's transaction cannot begin while another one ends. */
+    private boolean mayRecordHere(Attempt attempt) {
+        return !EventLoop.isNettyThread()
+                && (!attempt.steps().needsTransactions()
+                        || transactions.get().map(Transaction::isActive).orElse(true));
     }
 
     /** A stage can be completed on an event loop, which must not wait for a store. Its workers may all be waiting duplicates. */

@@ -27,6 +27,7 @@ import io.idempotent.TransactionLostException;
 import io.idempotent.WhenInProgress;
 import io.idempotent.WhenSucceeded;
 import io.idempotent.internal.call.Decision.Action;
+import io.idempotent.internal.result.FilteredOutcome;
 import io.idempotent.internal.result.OutcomeKind;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Bytes;
@@ -275,12 +276,43 @@ final class Gate {
         recorder.awaitEnd(call);
         Acquisition first =
                 SkipCheck.ask(call, recorder.unreleased(), store -> EarlierRecords.acquire(store, call, owner));
-        // A transaction that waits for another attempt may hold what that attempt needs.
-        return first instanceof Acquisition.InProgress
-                        && call.definition().whenInProgress() == WhenInProgress.WAIT
-                        && !inTransaction
-                ? waiting.until(call.definition().waitLimit(), first, () -> askAgain(call, askedAt))
-                : first;
+        if (inTransaction) {
+            // A transaction that waits for another attempt may hold what that attempt needs.
+            return first;
+        }
+        return waitLimit(call, first)
+                .map(limit ->
+                        waiting.until(limit, untilSent(call, first), () -> untilSent(call, askAgain(call, askedAt))))
+                .orElse(first);
+    }
+
+    /** A duplicate that is replayed whether or not the awaited response comes need not be rejected meanwhile. */
+    private Optional<Duration> waitLimit(Call call, Acquisition reply) {
+        if (call.definition().whenInProgress() == WhenInProgress.WAIT
+                && untilSent(call, reply) instanceof Acquisition.InProgress) {
+            return Optional.of(call.definition().waitLimit());
+        }
+        return reply instanceof Acquisition.Succeeded done
+                ? awaited(call, done.outcome())
+                        .filter(outcome -> !outcome.isWithheld())
+                        .map(any -> FilteredOutcome.RESPONSE_TIMEOUT)
+                : Optional.empty();
+    }
+
+    private Acquisition untilSent(Call call, Acquisition reply) {
+        return reply instanceof Acquisition.Succeeded done
+                        && awaited(call, done.outcome()).isPresent()
+                ? new Acquisition.InProgress(FilteredOutcome.RESPONSE_TIMEOUT)
+                : reply;
+    }
+
+    /** Behind an opaque provider, a request is in progress until its response is stored. */
+    private Optional<FilteredOutcome> awaited(Call call, Bytes outcome) {
+        return call.operation()
+                .outcomes()
+                .http()
+                .flatMap(any -> FilteredOutcome.read(outcome))
+                .filter(filtered -> filtered.isAwaited(clock.instant()));
     }
 
     /** Every try is a new attempt, whose lease counts from then: a waiter must not be taken for its own earlier try. */
@@ -389,6 +421,9 @@ final class Gate {
             throw unfinishedSince.get().plus(call.definition().maximumHold()).isAfter(clock.instant())
                     ? inProgress(call, call.definition().retryAfter())
                     : IdempotencyException.of(Refusal.FAILED, call.operation().name());
+        }
+        if (awaited(call, outcome).isPresent()) {
+            throw inProgress(call, FilteredOutcome.RESPONSE_TIMEOUT);
         }
         if (call.definition().whenSucceeded() == WhenSucceeded.REPLAY) {
             return new Decision.Replay(outcome);

@@ -3,15 +3,26 @@
 package io.idempotent.internal.call;
 
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 
+import io.idempotent.internal.result.FilteredOutcome;
+import io.idempotent.internal.result.OutcomeKind;
 import io.idempotent.spi.Bytes;
+import io.idempotent.spi.Completion;
 import io.idempotent.spi.PendingAnswer;
+import io.idempotent.spi.Transition;
 
 /**
- * Receives the response to a request whose attempt did not wait for it: a claim ends with its transaction, and a call that stores
- * results ends with its method. The response as it was sent replaces what the attempt stored.
+ * Receives the response to a request whose attempt did not wait for it: a claim ends with its transaction, and a call
+ * that stores results ends with its method. The sent response amends what the attempt stored.
  */
-public record LateResponse(Attempt attempt) implements PendingAnswer {
+public final class LateResponse implements PendingAnswer {
+    private final Attempt attempt;
+    private final AtomicBoolean isReported = new AtomicBoolean();
+
+    private LateResponse(Attempt attempt) {
+        this.attempt = attempt;
+    }
 
     /** Reports an attempt to the request that it serves, if there is one. */
     public static void await(Attempt attempt) {
@@ -20,13 +31,45 @@ public record LateResponse(Attempt attempt) implements PendingAnswer {
 
     @Override
     public void answered(PendingAnswer.Kind kind, Optional<Bytes> content) {
-        AttemptState state = attempt.state();
-        // Otherwise the response may report a failed commit, or this thread's transaction still locks the record.
-        boolean isCommitted = state.transaction() instanceof TransactionState.None
-                || state.transaction().endedAs(Transaction.End.COMMITTED);
-        if (isCommitted && state.call() instanceof CallState.Returned) {
-            content.flatMap(sent -> attempt.call().answered(sent).outcome())
-                    .ifPresent(outcome -> attempt.store().amendApart(attempt.hold(), outcome));
+        amend(content);
+    }
+
+    @Override
+    public void endedWithoutResponse() {
+        amend(Optional.empty());
+    }
+
+    private void amend(Optional<Bytes> response) {
+        Optional<Bytes> stored = attempt.completion().flatMap(Completion::outcome);
+        if (isReported.getAndSet(true) || stored.isEmpty()) {
+            return;
         }
+        Bytes before = stored.get();
+        Bytes latest = response.map(sent -> attempt.outcomes().sent(before, sent))
+                .orElseGet(() -> FilteredOutcome.unsent(before));
+        if (latest.equals(before)) {
+            return;
+        }
+        // An open transaction still locks the record.
+        boolean isLost = attempt.state().transaction() instanceof TransactionState.Active
+                || (describes(before) && attempt.store().amendApart(attempt.hold(), latest) != Transition.APPLIED);
+        if (isLost && response.isPresent() && FilteredOutcome.isFiltered(before)) {
+            attempt.warnings()
+                    .once(
+                            "483",
+                            "a response could not be stored, and counts as never sent. Check that the store is available"
+                                    + " and implements amendApart, and that no transaction stays open around the response");
+        }
+    }
+
+    /** Whether the response was made from the stored outcome, and does not report a failed commit. */
+    private boolean describes(Bytes stored) {
+        AttemptState state = attempt.state();
+        if (state.call() instanceof CallState.Threw) {
+            return FilteredOutcome.isFiltered(stored) && OutcomeKind.isFailure(stored);
+        }
+        return state.call() instanceof CallState.Returned
+                && (state.transaction() instanceof TransactionState.None
+                        || state.transaction().endedAs(Transaction.End.COMMITTED));
     }
 }

@@ -15,6 +15,7 @@ import io.idempotent.internal.call.Decision.Action;
 import io.idempotent.internal.call.ResultState.StoreEntry;
 import io.idempotent.internal.call.Transaction.End;
 import io.idempotent.internal.call.TransactionState.Scope;
+import io.idempotent.internal.result.FilteredOutcome;
 import io.idempotent.spi.Completion;
 import io.idempotent.spi.Doubt;
 import io.idempotent.spi.Hold;
@@ -103,7 +104,10 @@ final class OutcomeRecorder {
             case CONFIRM ->
                 attempt.state().response().response().content().isPresent()
                         || (releases(attempt, Action.CONFIRM)
-                                && attempt.childKeys().needNote());
+                                && attempt.childKeys().needNote()) || attempt.completion()
+                                .filter(written ->
+                                        !withoutResponse(attempt, written).equals(written))
+                                .isPresent();
             default -> true;
         };
         if (!needsDatabase || !attempt.steps().needsTransactions()) {
@@ -248,7 +252,18 @@ final class OutcomeRecorder {
                         .response()
                         .content()
                         .map(attempt.call()::answered)
-                        .orElse(completion);
+                        .orElseGet(() -> withoutResponse(attempt, completion));
+    }
+
+    /** Once its request has ended, duplicates need not wait for a response any more. */
+    private static Completion withoutResponse(Attempt attempt, Completion completion) {
+        return completion
+                .outcome()
+                .filter(FilteredOutcome::isFiltered)
+                .filter(any -> attempt.state().response() instanceof ResponseState.Sent)
+                .map(outcome ->
+                        Completion.keep(FilteredOutcome.unsent(outcome), completion.retention(), completion.failure()))
+                .orElse(completion);
     }
 
     private static Transition doubt(Attempt attempt, Doubt reason, Duration askAfter) {

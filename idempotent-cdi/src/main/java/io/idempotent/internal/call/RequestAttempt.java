@@ -3,6 +3,7 @@
 package io.idempotent.internal.call;
 
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 
 import io.idempotent.internal.call.CallDriver.Caller;
 import io.idempotent.internal.call.Decision.Action;
@@ -12,6 +13,7 @@ import io.idempotent.internal.platform.CallersLoop;
 import io.idempotent.spi.AnswerFormat;
 import io.idempotent.spi.Bytes;
 import io.idempotent.spi.PendingAnswer;
+import org.jspecify.annotations.Nullable;
 
 /** The attempt of a request, as its filters and its interceptor see it. It reports their events. Thread-safe. */
 public final class RequestAttempt implements PendingAnswer {
@@ -21,6 +23,7 @@ public final class RequestAttempt implements PendingAnswer {
     private final OutcomeRecorder recorder;
     private final Service service;
     private final Caller caller;
+    private volatile @Nullable CompletionStage<?> recorded;
 
     RequestAttempt(Attempt attempt, OutcomeRecorder recorder, Service service, Caller caller) {
         this.attempt = attempt;
@@ -81,10 +84,23 @@ public final class RequestAttempt implements PendingAnswer {
                     "A request for operation '" + attempt.operationName() + "' succeeded without the interceptor of its"
                             + " method: let CDI create the resource instead of 'new'.");
         }
-        responded(new Response(Optional.of(kind), content));
+        Response response = new Response(Optional.of(kind), content);
+        CompletionStage<?> end = recorded;
+        if (end == null) {
+            responded(response);
+        } else {
+            // Each report waits for the one before it, because only the first counts.
+            recorded = end.thenRun(() -> responded(response));
+        }
+    }
+
+    /** A response that is reported before its attempt has ended would be taken for that of a timeout. */
+    void holdResponseUntil(CompletionStage<?> end) {
+        recorded = end;
     }
 
     /** The request has ended, and no response will be reported. An asynchronous method that has started goes on. */
+    @Override
     public void endedWithoutResponse() {
         responded(Response.NONE);
     }

@@ -24,13 +24,13 @@ import io.idempotent.internal.call.CallDriver.Invocation;
 import io.idempotent.internal.call.Drivers;
 import io.idempotent.internal.call.Operation;
 import io.idempotent.internal.call.RequestAttempt;
+import io.idempotent.internal.call.Resumption;
 import io.idempotent.internal.deployment.BeanMethod;
 import io.idempotent.internal.deployment.DeploymentChecks;
 import io.idempotent.internal.platform.Mutiny;
 import io.idempotent.internal.platform.ReactiveTransactions;
 import io.idempotent.internal.platform.Unis;
 import io.idempotent.internal.result.ResponseResults;
-import io.idempotent.spi.AnswerFormat;
 import io.idempotent.spi.ServedRequest;
 import org.jspecify.annotations.Nullable;
 
@@ -207,7 +207,7 @@ public class OutsideInterceptor implements Serializable {
         CompletableFuture<@Nullable Object> recorded = new CompletableFuture<>();
         invocation.setParameters(request.format().watched(invocation.getParameters(), given, recorded));
         CompletableFuture<@Nullable Object> returned = new CompletableFuture<>();
-        CompletionStage<@Nullable Object> response = withViews(given, returned, request.format());
+        CompletionStage<@Nullable Object> response = new Resumption(request, returned, recorded).after(given);
         try {
             runtime.drivers()
                     .http()
@@ -224,22 +224,5 @@ public class OutsideInterceptor implements Serializable {
             returned.complete(null);
         }
         return null;
-    }
-
-    /** If another thread responds before the method has returned, this one goes on with the response, and needs that one's views. */
-    private static CompletionStage<@Nullable Object> withViews(
-            CompletionStage<@Nullable Object> given, CompletionStage<?> returned, AnswerFormat format) {
-        Thread caller = Thread.currentThread();
-        CompletableFuture<@Nullable Object> response = new CompletableFuture<>();
-        given.whenComplete((value, failure) -> {
-            if (failure != null) {
-                response.completeExceptionally(failure);
-            } else if (Thread.currentThread() == caller) {
-                response.complete(value);
-            } else {
-                returned.thenRun(format.withViews(() -> response.complete(value)));
-            }
-        });
-        return response;
     }
 }

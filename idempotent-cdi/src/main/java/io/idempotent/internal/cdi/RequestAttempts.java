@@ -6,6 +6,7 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Type;
 import java.security.Principal;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -79,6 +80,21 @@ public class RequestAttempts implements Attempts {
     @Override
     public Set<Attempts.Member> usedBy(Class<?> type, Predicate<String> methods) {
         return ReachedCode.from(type, methods);
+    }
+
+    @Override
+    public Map<Attempts.Member, Set<Attempts.Member>> codeOf(Class<?> type) {
+        return ReachedCode.byMethod(type);
+    }
+
+    @Override
+    public boolean isReplayStrict() {
+        return runtime.application().settings().replays().isStrict();
+    }
+
+    @Override
+    public Set<String> repeatableProviders() {
+        return runtime.application().settings().replays().repeatableProviders();
     }
 
     /** The class may be that of a proxy. */

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.idempotent.internal.types.ClassFile;
@@ -37,6 +38,24 @@ public final class ReachedCode {
     /** As {@link io.idempotent.spi.Attempts#usedBy} describes it. */
     public static Set<Attempts.Member> from(Class<?> type, Predicate<String> methods) {
         return type.getClassLoader() == null ? Set.of() : new ReachedCode(type).from(methods);
+    }
+
+    /** As {@link io.idempotent.spi.Attempts#codeOf} describes it. */
+    public static Map<Attempts.Member, Set<Attempts.Member>> byMethod(Class<?> type) {
+        return Optional.ofNullable(type.getClassLoader())
+                .flatMap(loader -> ClassFile.of(type.getName(), loader))
+                .stream()
+                .flatMap(file -> file.code().stream())
+                .collect(Collectors.toMap(
+                        code -> member(code.method()),
+                        code -> Stream.of(code.calls(), code.superCalls(), code.inspected())
+                                .flatMap(Set::stream)
+                                .map(ReachedCode::member)
+                                .collect(Collectors.toSet())));
+    }
+
+    private static Attempts.Member member(ClassFile.Signature signature) {
+        return new Attempts.Member(signature.owner(), signature.name(), signature.descriptor());
     }
 
     private Set<Attempts.Member> from(Predicate<String> methods) {

@@ -7,6 +7,8 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.util.Optional;
 
+import io.idempotent.internal.types.DeclaredTypes;
+
 /**
  * Asks whether a thread may block. Of the supported servers, only Quarkus has an event loop. Thread-safe.
  *
@@ -24,6 +26,12 @@ public final class EventLoop {
         } catch (Throwable failed) {
             throw new IllegalStateException(CONTROL + " does not report whether a thread may block", failed);
         }
+    }
+
+    /** Whether Netty, also a shaded one, runs the calling thread. It may be the one that reads the store's replies. */
+    public static boolean isNettyThread() {
+        return DeclaredTypes.superclasses(Thread.currentThread().getClass()).stream()
+                .anyMatch(type -> type.getName().endsWith(".FastThreadLocalThread"));
     }
 
     private static Optional<MethodHandle> mayBlock() {

@@ -3,13 +3,16 @@
 package io.idempotent.internal.result;
 
 import java.lang.invoke.MethodType;
+import java.lang.reflect.Array;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.nio.charset.StandardCharsets;
+import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import java.util.ServiceConfigurationError;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
@@ -48,6 +51,9 @@ public final class OutcomeFormat {
     private final Supplier<Bytes> trace;
     private final BiConsumer<String, String> warnings;
     private final Optional<ServedRequest> request;
+
+    /** Each request has its own format. An outcome that is serialized again before the commit must stay equal. */
+    private final AtomicLong endedAt = new AtomicLong();
 
     /**
      * The format of one operation.
@@ -154,12 +160,9 @@ public final class OutcomeFormat {
                 Optional.of(served));
     }
 
-    /** See {@link AnswerFormat#withViews}. */
-    public Runnable withViews(Runnable task) {
-        return request.map(ServedRequest::format)
-                .or(() -> responses)
-                .map(format -> format.withViews(task))
-                .orElse(task);
+    /** Returns the format of the HTTP response that the outcome becomes, if it becomes one. */
+    public Optional<AnswerFormat> http() {
+        return request.map(ServedRequest::format).or(() -> responses);
     }
 
     /** What {@link #serving} was given. */
@@ -175,6 +178,28 @@ public final class OutcomeFormat {
      * @throws ResultNotStorableException if a duplicate would get another result, or none
      */
     public Bytes returned(@Nullable Object result) {
+        return untilSent(result, () -> unfiltered(result));
+    }
+
+    private Bytes untilSent(@Nullable Object outcome, Supplier<Bytes> unfiltered) {
+        if (!isReplayed
+                || outcome == null
+                || http().filter(format -> format.awaitsResponse(outcome)).isEmpty()) {
+            return unfiltered.get();
+        }
+        endedAt.compareAndSet(0, Clock.systemUTC().millis());
+        return new FilteredOutcome(endedAt.get(), unfiltered.get(), Bytes.empty()).write();
+    }
+
+    /** Returns the outcome of a sent response. A result or exception stays beside it for other callers. */
+    public Bytes sent(Bytes before, Bytes response) {
+        return FilteredOutcome.read(before)
+                .filter(filtered -> !filtered.isWithheld() && (!isResponse() || OutcomeKind.isFailure(before)))
+                .map(filtered -> filtered.with(answered(response)))
+                .orElseGet(() -> answered(response));
+    }
+
+    private Bytes unfiltered(@Nullable Object result) {
         if (!isReplayed && kind(result) != PendingAnswer.Kind.SUCCESS) {
             return rejected();
         }
@@ -279,7 +304,9 @@ public final class OutcomeFormat {
     /** The outcome of a call of which the response is stored; the effect is there, whether the codec can write it or not. */
     public Bytes answered(Bytes content) {
         try {
-            return isReplayed ? coded(OutcomeKind.RESPONSE, OutcomeKind.CODED_RESPONSE, content.toArray()) : gone();
+            return isReplayed && content.length() > 0
+                    ? coded(OutcomeKind.RESPONSE, OutcomeKind.CODED_RESPONSE, content.toArray())
+                    : gone();
         } catch (ResultNotStorableException unwritable) {
             return gone();
         }
@@ -324,7 +351,8 @@ public final class OutcomeFormat {
                 && responses.isPresent()
                 && completion
                         .outcome()
-                        .filter(outcome -> OutcomeKind.of(outcome) == OutcomeKind.GONE)
+                        .filter(outcome ->
+                                OutcomeKind.of(outcome) == OutcomeKind.GONE || FilteredOutcome.isFiltered(outcome))
                         .isPresent();
     }
 
@@ -379,7 +407,10 @@ public final class OutcomeFormat {
             return envelope(OutcomeKind.FAILURE, EMPTY);
         }
         return isReplayed
-                ? coded(OutcomeKind.REJECTION, OutcomeKind.CODED_REJECTION, bounded(rejections.write(failure)))
+                ? untilSent(
+                        failure,
+                        () -> coded(
+                                OutcomeKind.REJECTION, OutcomeKind.CODED_REJECTION, bounded(rejections.write(failure))))
                 : rejected();
     }
 
@@ -423,15 +454,32 @@ public final class OutcomeFormat {
      */
     @Nullable
     public Object replay(Bytes outcome) throws Exception {
+        if (request.isEmpty()) {
+            return withoutRequest(outcome);
+        }
+        Object result = request.get()
+                .replay(
+                        OutcomeKind.of(outcome) == OutcomeKind.NOTHING
+                                ? Beginning.ended(() -> withoutRequest(outcome))
+                                : beginning(outcome));
+        // If the result is withheld, the request's filter sends the stored response in place of this value.
+        return result == null && type instanceof Class<?> declared && !returnsNothing()
+                ? Array.get(Array.newInstance(declared, 1), 0)
+                : result;
+    }
+
+    private @Nullable Object withoutRequest(Bytes outcome) throws Exception {
         return switch (OutcomeKind.of(outcome)) {
-            case NOTHING -> replayed(nothing(OutcomeKind.content(outcome).length > 0));
-            case RESULT -> replayed(read(OutcomeKind.content(outcome), type));
+            case NOTHING -> nothing(OutcomeKind.content(outcome).length > 0);
+            case RESULT -> read(OutcomeKind.content(outcome), type);
             case REJECTION -> throw rejection(OutcomeKind.content(outcome));
             case CODED_REJECTION -> throw rejection(decoded(outcome));
             case FAILURE -> throw IdempotencyException.of(Refusal.FAILED, operation);
             case GONE -> throw IdempotencyException.of(Refusal.ANSWER_GONE, operation);
             case RESPONSE -> response(OutcomeKind.content(outcome));
             case CODED_RESPONSE -> response(decoded(outcome));
+            case FILTERED, FILTERED_REJECTION ->
+                withoutRequest(filtered(outcome).unfiltered());
         };
     }
 
@@ -452,20 +500,32 @@ public final class OutcomeFormat {
             case GONE -> throw IdempotencyException.of(Refusal.ANSWER_GONE, operation);
             case RESPONSE -> Beginning.answered(Bytes.of(OutcomeKind.content(outcome)));
             case CODED_RESPONSE -> Beginning.answered(Bytes.of(decoded(outcome)));
+            case FILTERED, FILTERED_REJECTION -> beginning(filtered(outcome));
         };
     }
 
-    private @Nullable Object replayed(@Nullable Object result) {
-        request.ifPresent(ServedRequest::resultReplayed);
-        return result;
+    private Beginning beginning(FilteredOutcome outcome) {
+        if (outcome.response().length() > 0) {
+            return new Beginning(
+                    Optional.empty(),
+                    beginning(outcome.response()).content(),
+                    () -> withoutRequest(outcome.unfiltered()));
+        }
+        if (outcome.isWithheld()) {
+            warnings.accept(
+                    "482",
+                    "a retry gets answer-gone, because the first response was never sent, and an opaque provider"
+                            + " could have hidden a part of it. Declare the providers that warning 480 names repeatable,"
+                            + " if they do not depend on the method");
+        }
+        return beginning(outcome.unfiltered());
     }
 
-    /** If the method returns other results, only a request can have it: its filter sends it in place of the missing result. */
-    private @Nullable Object response(byte[] content) {
-        if (request.isPresent()) {
-            Object response = request.get().replay(Beginning.answered(Bytes.of(content)));
-            return isResponse() ? response : null;
-        }
+    private FilteredOutcome filtered(Bytes outcome) {
+        return FilteredOutcome.read(outcome).orElseThrow(() -> IdempotencyException.of(Refusal.ANSWER_GONE, operation));
+    }
+
+    private Object response(byte[] content) {
         return responses
                 .flatMap(format -> format.read(Bytes.of(content)).map(response -> format.as(response, type)))
                 .orElseThrow(() -> IdempotencyException.of(Refusal.ANSWER_GONE, operation));
@@ -482,10 +542,7 @@ public final class OutcomeFormat {
     }
 
     private Exception rejection(byte[] content) {
-        Exception rejection =
-                rejections.read(content).orElseThrow(() -> IdempotencyException.of(Refusal.ANSWER_GONE, operation));
-        request.ifPresent(ServedRequest::resultReplayed);
-        return rejection;
+        return rejections.read(content).orElseThrow(() -> IdempotencyException.of(Refusal.ANSWER_GONE, operation));
     }
 
     /** A method that returned nothing when it was called may return something now, for which null is no result. */

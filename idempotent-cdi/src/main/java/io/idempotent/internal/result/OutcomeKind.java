@@ -34,7 +34,11 @@ public enum OutcomeKind {
     /** The same, written by the application's codec. */
     CODED_RESPONSE(6, Outcome.EXECUTED),
     /** A listed exception, written by the application's codec. */
-    CODED_REJECTION(7, Outcome.REJECTED);
+    CODED_REJECTION(7, Outcome.REJECTED),
+    /** A {@link FilteredOutcome} of a method that returned. Release 1.0.0 reads it as {@link #GONE}. */
+    FILTERED(8, Outcome.EXECUTED),
+    /** The same for a listed exception. */
+    FILTERED_REJECTION(9, Outcome.REJECTED);
 
     private static final byte VERSION = 1;
     private static final byte TRACED = 2;
@@ -99,7 +103,7 @@ public enum OutcomeKind {
                     case RESULT, REJECTION, FAILURE, GONE -> true;
                     case NOTHING -> !hasContent;
                     case RESPONSE -> hasContent && envelope.byteAt(HEADER) == 1;
-                    case CODED_RESPONSE, CODED_REJECTION -> false;
+                    case CODED_RESPONSE, CODED_REJECTION, FILTERED, FILTERED_REJECTION -> false;
                 };
     }
 

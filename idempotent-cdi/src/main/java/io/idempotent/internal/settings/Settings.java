@@ -30,6 +30,7 @@ import io.idempotent.spi.HttpSettings;
  * @param reconcile how abandoned attempts are looked after
  * @param records what operators can see of keys
  * @param http how requests with an idempotency key are handled
+ * @param replays what is replayed behind the application's providers
  * @param suppressedChecks the checks that the application has turned off
  * @param deprecated the settings that replace a constant
  * @param problems what is wrong with them; each of these counts as its default
@@ -52,6 +53,7 @@ public record Settings(
         Reconciling reconcile,
         Records records,
         HttpSettings http,
+        Replays replays,
         Set<Findings.Suppression> suppressedChecks,
         DeprecatedSettings deprecated,
         List<Problem> problems) {
@@ -63,6 +65,9 @@ public record Settings(
      * @param showsKeys whether the records API and the console show that text
      */
     public record Records(boolean storesKeys, boolean showsKeys) {}
+
+    /** What is replayed behind the application's providers. */
+    public record Replays(boolean isStrict, Set<String> repeatableProviders) {}
 
     /** Whether calls share one connection to each Redis node. */
     public enum Sharing {

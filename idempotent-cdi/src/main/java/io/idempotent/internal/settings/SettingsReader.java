@@ -139,6 +139,9 @@ public final class SettingsReader {
                 reconcile(deprecated),
                 new Settings.Records(flag("idempotent.records.store-keys", true), flag("idempotent.records.show-keys")),
                 http(maxResult, deprecated),
+                new Settings.Replays(
+                        flag("idempotent.http.strict-replay", hasSaferDefaults),
+                        classNames("idempotent.http.repeatable-providers")),
                 suppressions("idempotent.suppress-checks"),
                 deprecated,
                 problems);
@@ -207,6 +210,17 @@ public final class SettingsReader {
                 text("idempotent.http.operators-role"),
                 deprecated.quotedKeysOnly(),
                 deprecated.tokenCallers().orElse(HttpSettings.TOKEN_CALLERS));
+    }
+
+    private Set<String> classNames(String name) {
+        List<String> names = text(name)
+                .map(list -> List.of(list.strip().replace('$', '.').split("\\s*,\\s*")))
+                .orElse(List.of());
+        if (!names.stream().allMatch(each -> each.matches("[\\p{L}\\p{N}_.]+"))) {
+            problem(name, "must be the full names of classes, separated by commas");
+            return Set.of();
+        }
+        return Set.copyOf(names);
     }
 
     private Set<Findings.Suppression> suppressions(String name) {

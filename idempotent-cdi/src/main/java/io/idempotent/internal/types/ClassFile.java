@@ -99,6 +99,7 @@ public final class ClassFile {
      * @param calls the methods that it calls, or makes references to as {@code this::pay}, and the static fields that it reads
      * @param ownCalls those of its calls whose object is {@code this}, or the one around an inner class, as far as that is evident
      * @param superCalls what it calls of a superclass, as {@code super.pay()}
+     * @param inspected the instance fields that it reads, and the types that it tests or casts to, without a name
      * @param made the classes of the objects that it makes
      * @param enclosing the classes whose object it reaches from an inner class, as {@code Desk.this}
      * @param others the classes of all other objects that it gets
@@ -111,6 +112,7 @@ public final class ClassFile {
             Set<Signature> calls,
             Set<Signature> ownCalls,
             Set<Signature> superCalls,
+            Set<Signature> inspected,
             Set<String> made,
             Set<String> enclosing,
             Set<String> others,
@@ -120,7 +122,7 @@ public final class ClassFile {
             this(
                     method,
                     isStatic,
-                    new HashSet<>(),
+                    new HashSet<>(), new HashSet<>(),
                     new HashSet<>(),
                     new HashSet<>(),
                     new HashSet<>(),
@@ -280,8 +282,18 @@ public final class ClassFile {
                     method.returned().add(field);
                 }
                 field = opcode == 0xb4 ? signature(index(instructions, i)).name() : "";
+                inspected(instructions, i).ifPresent(method.inspected()::add);
             }
         }
+    }
+
+    private Optional<Signature> inspected(ByteBuffer instructions, int position) {
+        return switch (instructions.get(position) & 0xff) {
+            case 0xb4 -> Optional.of(signature(index(instructions, position))); // getfield
+            case 0xc0, 0xc1 -> // checkcast, instanceof
+                Optional.of(new Signature(type(index(instructions, position)), "", ""));
+            default -> Optional.empty();
+        };
     }
 
     private void read(Code method, ByteBuffer instructions, int position) {

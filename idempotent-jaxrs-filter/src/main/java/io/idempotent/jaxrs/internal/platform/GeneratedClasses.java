@@ -14,6 +14,8 @@ public final class GeneratedClasses {
         String name = type.getName();
         return type.isSynthetic()
                 || name.contains("$$_Weld")
+                || name.contains("$HibernateProxy")
+                || name.contains("$$Owb")
                 || name.endsWith("_ClientProxy")
                 || name.endsWith("_Subclass");
     }

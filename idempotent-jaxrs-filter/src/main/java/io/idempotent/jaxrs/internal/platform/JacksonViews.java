@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.jaxrs.internal.platform;
 
+import java.lang.reflect.Method;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,26 +15,45 @@ public final class JacksonViews {
             "tools.jackson.jakarta.rs.cfg.ObjectWriterInjector",
             "org.glassfish.jersey.jackson.internal.jackson.jaxrs.cfg.ObjectWriterInjector");
 
-    private final List<Class<?>> injectors;
+    private final List<Injector> injectors;
+
+    /** Its methods are looked up at startup. */
+    private record Injector(Class<?> type, Method get, Method clear, Method set) {
+        static Injector of(Class<?> type) {
+            try {
+                Method get = type.getMethod("get");
+                return new Injector(
+                        type, get, type.getMethod("getAndClear"), type.getMethod("set", get.getReturnType()));
+            } catch (NoSuchMethodException changed) {
+                throw Reflection.unsupported(changed);
+            }
+        }
+    }
 
     /** Those that a class of the application can set. */
     public JacksonViews(Class<?> resource) {
         this.injectors = NAMES.stream()
                 .flatMap(name -> Reflection.type(name, resource).stream())
+                .map(Injector::of)
                 .toList();
     }
 
     /** This thread's views, by their injectors. */
     public Map<Class<?>, Object> current() {
         Map<Class<?>, Object> views = new HashMap<>();
-        injectors.forEach(injector -> views.computeIfAbsent(injector, unknown -> Reflection.call(injector, "get")));
+        injectors.forEach(
+                injector -> views.computeIfAbsent(injector.type(), type -> Reflection.invoke(injector.get(), type)));
         return views;
     }
 
     /** Leaves this thread with just these views. */
     public void restore(Map<Class<?>, Object> views) {
-        injectors.forEach(injector -> Reflection.call(injector, "getAndClear"));
-        views.forEach((injector, view) -> Reflection.call(injector, "set", view));
+        for (Injector injector : injectors) {
+            Reflection.invoke(injector.clear(), injector.type());
+            if (views.containsKey(injector.type())) {
+                Reflection.invoke(injector.set(), injector.type(), views.get(injector.type()));
+            }
+        }
     }
 
     /** A task for another thread, which takes this thread's views along. */

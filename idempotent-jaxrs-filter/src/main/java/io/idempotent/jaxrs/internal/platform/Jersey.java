@@ -3,6 +3,7 @@
 package io.idempotent.jaxrs.internal.platform;
 
 import jakarta.ws.rs.container.ContainerRequestContext;
+import jakarta.ws.rs.ext.WriterInterceptorContext;
 
 import org.jspecify.annotations.Nullable;
 
@@ -13,7 +14,7 @@ public final class Jersey {
     /** Whether an asynchronous method without a result gets 200 or 204, depending on which thread comes first. */
     @Workaround(product = "Jersey", versions = "3.1", test = "SameResponseTest#laterResult_isTheSameEachTime")
     public static boolean hasUncertainEmptyStatus(ContainerRequestContext request) {
-        return serves(request);
+        return owns(request);
     }
 
     /** Whether nothing of an entity is written now, and each chunk later, as if it were a response of its own. */
@@ -32,16 +33,23 @@ public final class Jersey {
     /** Whether form parameters are read from the body, and not from the servlet's parameters. */
     @Workaround(product = "Jersey", versions = "3.1", test = "ServerSuite#lateForm")
     public static boolean readsFormFromBody(ContainerRequestContext request) {
-        return serves(request);
+        return owns(request);
     }
 
     /** How many bytes the servlet container may miss: Jersey reads the first one of a body that arrives late. */
     @Workaround(product = "Jersey", versions = "3.1", test = "ServerSuite#lateForm")
     public static int bytesReadAhead(ContainerRequestContext request) {
-        return serves(request) ? 1 : 0;
+        return owns(request) ? 1 : 0;
     }
 
-    private static boolean serves(ContainerRequestContext request) {
-        return request.getClass().getName().startsWith("org.glassfish.jersey.");
+    /** Whether the runtime closes the body's stream after its interceptors, so that a wrapper can still write then. */
+    @Workaround(product = "Jersey", versions = "3.1", test = "ServerSuite#sameResponses")
+    public static boolean closesStreamLast(WriterInterceptorContext context) {
+        return owns(context);
+    }
+
+    @Workaround(product = "Jersey", versions = "3.1", test = "ServerSuite#sameResponses")
+    static boolean owns(Object standard) {
+        return standard.getClass().getName().startsWith("org.glassfish.jersey.");
     }
 }

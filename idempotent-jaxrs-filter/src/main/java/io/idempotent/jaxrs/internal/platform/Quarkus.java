@@ -5,12 +5,18 @@ package io.idempotent.jaxrs.internal.platform;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import jakarta.ws.rs.ext.WriterInterceptorContext;
 
-/** Workarounds for Quarkus. They use only the standard API, so they run on every runtime. */
+import org.eclipse.microprofile.config.ConfigProvider;
+
+/** Workarounds for Quarkus. They can be called on every runtime. */
 public final class Quarkus {
     /** A property of the request: its writer has sent something past the stream that was copied. */
     @Workaround(product = "Quarkus REST", versions = "3.33", test = "ServerSuite#sameResponses")
@@ -18,7 +24,25 @@ public final class Quarkus {
 
     private static final String REST_RESPONSE = "org.jboss.resteasy.reactive.RestResponse";
 
+    private static final Pattern EXPRESSION = Pattern.compile("\\$\\{([^${}:]+)(?::([^${}]*))?}");
+
     private Quarkus() {}
+
+    /** Returns the roles that a value of {@code @RolesAllowed} stands for. Quarkus expands settings in it. */
+    @Workaround(product = "Quarkus REST", versions = "3.33", test = "QuarkusIT#sameResponsesWithJackson")
+    public static Stream<String> roles(String allowed) {
+        Matcher innermost = EXPRESSION.matcher(allowed);
+        if (!innermost.find()) {
+            return Stream.of(allowed);
+        }
+        String expanded = innermost.replaceAll(found -> Matcher.quoteReplacement(ConfigProvider.getConfig()
+                .getOptionalValue(found.group(1), String.class)
+                .orElse(Objects.requireNonNullElse(found.group(2), ""))));
+        return EXPRESSION.matcher(expanded).find()
+                ? roles(expanded)
+                : Stream.of(expanded.split("(?<!\\\\),"))
+                        .map(role -> role.replace("\\,", ",").strip());
+    }
 
     /** The encoded path, relative to the application. Quarkus does not support {@code UriInfo.getPath(false)}. */
     @Workaround(product = "Quarkus REST", versions = "3.33", test = "ServerSuite#replay")
@@ -41,16 +65,7 @@ public final class Quarkus {
     /** A response as a {@code RestResponse}, if that is declared. */
     @Workaround(product = "Quarkus REST", versions = "3.33", test = "ServerSuite#sameResponses")
     public static Object declaredResponse(Response response, Type declared) {
-        if (!isRestResponse(declared)) {
-            return response;
-        }
-        Class<?> builders = Reflection.type(REST_RESPONSE + "$ResponseBuilder", (Class<?>) raw(declared))
-                .orElseThrow();
-        Object builder = Reflection.get(builders, "create", response.getStatus());
-        Reflection.call(builder, "entity", response.getEntity());
-        response.getHeaders()
-                .forEach((name, values) -> values.forEach(value -> Reflection.call(builder, "header", name, value)));
-        return Reflection.get(builder, "build");
+        return isRestResponse(declared) ? QuarkusResponse.restResponse(response) : response;
     }
 
     /** Whether one of its own annotations lets only authenticated callers in. */
@@ -75,13 +90,7 @@ public final class Quarkus {
     public static Object standardResponse(Object result) {
         for (Class<?> type = result.getClass(); type != null; type = type.getSuperclass()) {
             if (type.getName().equals(REST_RESPONSE)) {
-                try {
-                    return type.getMethod("toResponse").invoke(result);
-                } catch (ReflectiveOperationException changed) {
-                    throw new IllegalStateException(
-                            "RestResponse is not supported on this version of Quarkus REST; return a Response",
-                            changed);
-                }
+                return QuarkusResponse.standard(result);
             }
         }
         return result;

@@ -13,11 +13,15 @@ import java.util.stream.Stream;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.MultivaluedHashMap;
 import jakarta.ws.rs.core.MultivaluedMap;
-import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.ext.MessageBodyWriter;
 import jakarta.ws.rs.ext.WriterInterceptor;
 import jakarta.ws.rs.ext.WriterInterceptorContext;
 
+import org.jboss.resteasy.reactive.common.PreserveTargetException;
+import org.jboss.resteasy.reactive.server.core.ServerSerialisers;
+import org.jboss.resteasy.reactive.server.spi.ServerHttpResponse;
+import org.jboss.resteasy.reactive.server.spi.ServerMessageBodyWriter;
+import org.jboss.resteasy.reactive.server.spi.ServerRequestContext;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,30 +34,32 @@ final class QuarkusWrite {
     private static final Pattern OF_STREAMS = Pattern.compile(
             "org\\.jboss\\..*\\.(Server(File|Path)(Part)?BodyHandler|StreamingOutputMessageBodyWriter)");
 
-    private final DirectWriters response;
+    private final QuarkusResponse response;
     private final WriterInterceptorContext standard;
     private final Object original;
-    private final Client client = new Client();
+    private final LazyStream client;
 
     /** What a writer has set on the connection itself. */
     private final MultivaluedMap<String, Object> ownHeaders = new MultivaluedHashMap<>();
 
-    private volatile OutputStream body = client;
+    private volatile OutputStream body;
 
-    private QuarkusWrite(DirectWriters response, WriterInterceptorContext standard) {
+    private QuarkusWrite(QuarkusResponse response, WriterInterceptorContext standard) {
         this.response = response;
         this.standard = standard;
         this.original = standard.getEntity();
+        this.client = new LazyStream(standard::getOutputStream);
+        this.body = client;
     }
 
     /** The last interceptor of one response. */
-    record Start(DirectWriters response, WriterInterceptor observer) implements WriterInterceptor {
+    record Start(QuarkusResponse response, WriterInterceptor observer) implements WriterInterceptor {
         @Override
         public void aroundWriteTo(WriterInterceptorContext standard) throws IOException {
             List<WriterInterceptor> others = response.interceptors();
             response.setInterceptors(others);
             QuarkusWrite write = new QuarkusWrite(response, standard);
-            observer.aroundWriteTo((WriterInterceptorContext) Reflection.proxy(
+            observer.aroundWriteTo(Reflection.proxy(
                     WriterInterceptorContext.class,
                     (self, method, arguments) ->
                             others.isEmpty() ? write.alone(method, arguments) : write.labelled(method, arguments)));
@@ -68,7 +74,7 @@ final class QuarkusWrite {
     }
 
     private Optional<MediaType> mediaType() {
-        return Optional.ofNullable((MediaType) Reflection.call(response.context, "getResponseMediaType"));
+        return Optional.ofNullable(response.context().getResponseMediaType());
     }
 
     private @Nullable Object alone(Method method, Object[] arguments) {
@@ -89,12 +95,12 @@ final class QuarkusWrite {
 
     private MultivaluedMap<String, Object> headers() {
         MultivaluedMap<String, Object> all = new MultivaluedHashMap<>(ownHeaders);
-        all.putAll(((Response) Reflection.get(Reflection.get(response.context, "getResponse"), "get")).getHeaders());
+        all.putAll(response.context().getResponse().get().getHeaders());
         return all;
     }
 
     private void proceed() {
-        Reflection.set(standard, "done", true);
+        QuarkusInternals.get().markDone(standard);
         if (candidates().stream().noneMatch(this::writes)) {
             throw new jakarta.ws.rs.InternalServerErrorException(
                     "Could not find MessageBodyWriter for " + standard.getType());
@@ -112,23 +118,26 @@ final class QuarkusWrite {
         Stream<?> passedOver = all.stream()
                 .takeWhile(writer -> !writer.isWriteable(
                         standard.getType(), standard.getGenericType(), standard.getAnnotations(), mediaType));
-        return Stream.concat(passedOver, Stream.concat(Stream.of(Reflection.read(standard, "writer")), all.stream()))
+        return Stream.concat(
+                        passedOver,
+                        Stream.concat(
+                                Stream.of(QuarkusInternals.read(
+                                        QuarkusInternals.get().writer(), standard)),
+                                all.stream()))
                 .toList();
     }
 
     private boolean writes(Object writer) {
         try {
-            return (boolean) Reflection.get(
-                    response.type("core.ServerSerialisers"),
-                    "invokeWriter",
-                    response.context,
+            return ServerSerialisers.invokeWriter(
+                    response.context(),
                     standard.getEntity(),
-                    body == client ? writer : observed(writer),
-                    response.serialisers());
-        } catch (RuntimeException failure) {
+                    (MessageBodyWriter<?>) (body == client ? writer : observed(writer)),
+                    response.context().getDeployment().getSerialisers());
+        } catch (IOException | RuntimeException failure) {
             // Quarkus wraps it once more around its interceptors.
             Throwable cause = failure.getCause();
-            boolean isWrapper = failure.getClass().getSimpleName().equals("PreserveTargetException");
+            boolean isWrapper = failure instanceof PreserveTargetException;
             throw Reflection.<RuntimeException>rethrown(isWrapper && cause != null ? cause : failure);
         }
     }
@@ -136,51 +145,49 @@ final class QuarkusWrite {
     private Object observed(Object writer) {
         boolean isDirect = response.writesDirectly(writer)
                 && !OF_STREAMS.matcher(writer.getClass().getName()).matches();
-        return Reflection.proxy(
-                isDirect ? response.type("spi.ServerMessageBodyWriter") : MessageBodyWriter.class,
-                (self, method, arguments) -> {
-                    switch (method.getName()) {
-                        case "writeTo" -> {
-                            arguments[arguments.length - 1] = body;
-                            Reflection.invoke(method, writer, arguments);
-                            body.close();
-                        }
-                        case "writeResponse" -> writeResponse(method, writer, arguments);
-                        default -> {
-                            return Reflection.invoke(method, writer, arguments);
-                        }
-                    }
-                    return null;
-                });
+        Class<?> contract = isDirect ? ServerMessageBodyWriter.class : MessageBodyWriter.class;
+        return Reflection.proxy(contract, (self, method, arguments) -> {
+            switch (method.getName()) {
+                case "writeTo" -> {
+                    arguments[arguments.length - 1] = body;
+                    Reflection.invoke(method, writer, arguments);
+                    body.close();
+                }
+                case "writeResponse" -> writeResponse(method, writer, arguments);
+                default -> {
+                    return Reflection.invoke(method, writer, arguments);
+                }
+            }
+            return null;
+        });
     }
 
     private void writeResponse(Method write, Object writer, Object[] given) {
-        Object observed = Reflection.proxy(
-                response.type("spi.ServerRequestContext"), (self, method, arguments) -> switch (method.getName()) {
+        Object observed =
+                Reflection.proxy(ServerRequestContext.class, (self, method, arguments) -> switch (method.getName()) {
                     case "getOrCreateOutputStream" -> body;
-                    case "serverResponse" ->
-                        Reflection.proxy(response.type("spi.ServerHttpResponse"), this::onConnection);
-                    default -> Reflection.invoke(method, response.context, arguments);
+                    case "serverResponse" -> Reflection.proxy(ServerHttpResponse.class, this::onConnection);
+                    default -> Reflection.invoke(method, response.context(), arguments);
                 });
         try {
             Reflection.invoke(write, writer, given[0], given[1], observed);
         } catch (ClassCastException failure) {
-            if (client.isUsed) {
+            if (client.isUsed()) {
                 throw failure;
             }
             // It may need the class behind the interface.
             bypassed();
             Reflection.invoke(write, writer, given);
         }
-        if (!client.isUsed) {
+        if (!client.isUsed()) {
             bypassed();
         }
     }
 
     private @Nullable Object onConnection(Object self, Method method, Object[] arguments) throws IOException {
-        Optional<byte[]> whole = DirectWriters.wholeBody(method, arguments);
+        Optional<byte[]> whole = QuarkusResponse.wholeBody(method, arguments);
         if (whole.isPresent()) {
-            client.isMuted = true;
+            client.mute();
             body.write(whole.get());
             body.close();
         } else if (method.getName().matches("(add|set)ResponseHeader") && arguments[1] instanceof CharSequence value) {
@@ -188,49 +195,12 @@ final class QuarkusWrite {
         } else if (method.getName().matches("write|sendFile|createResponseOutputStream|setStatusCode")) {
             bypassed();
         }
-        Object connection = Reflection.get(response.context, "serverResponse");
+        Object connection = response.context().serverResponse();
         Object result = Reflection.invoke(method, connection, arguments);
         return result == connection ? self : result;
     }
 
     private void bypassed() {
         standard.setProperty(Quarkus.BYPASSED, true);
-    }
-
-    /** The stream to the client. It is opened at its first use, since a writer can also end the response without one. */
-    private final class Client extends OutputStream {
-        private volatile @Nullable OutputStream opened;
-        private volatile boolean isUsed;
-        private volatile boolean isMuted;
-
-        private OutputStream stream() {
-            isUsed = true;
-            OutputStream known = isMuted ? OutputStream.nullOutputStream() : opened;
-            if (known == null) {
-                known = standard.getOutputStream();
-                opened = known;
-            }
-            return known;
-        }
-
-        @Override
-        public void write(int octet) throws IOException {
-            stream().write(octet);
-        }
-
-        @Override
-        public void write(byte[] bytes, int offset, int length) throws IOException {
-            stream().write(bytes, offset, length);
-        }
-
-        @Override
-        public void flush() throws IOException {
-            stream().flush();
-        }
-
-        @Override
-        public void close() throws IOException {
-            stream().close();
-        }
     }
 }

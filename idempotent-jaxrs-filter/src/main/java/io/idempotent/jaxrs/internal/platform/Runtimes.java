@@ -7,21 +7,10 @@ import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-import jakarta.enterprise.inject.Any;
-import jakarta.enterprise.inject.spi.Bean;
-import jakarta.enterprise.inject.spi.CDI;
-import jakarta.ws.rs.container.ContainerRequestContext;
-import jakarta.ws.rs.container.ContainerResponseFilter;
-import jakarta.ws.rs.container.DynamicFeature;
-import jakarta.ws.rs.core.Configuration;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.ext.ContextResolver;
-import jakarta.ws.rs.ext.MessageBodyWriter;
-import jakarta.ws.rs.ext.WriterInterceptor;
 
 /** What JAX-RS has no API for, and each runtime knows in its own way. */
 @Workaround(product = "Jersey, RESTEasy, Quarkus REST", versions = "3.1, 6.2, 3.33", test = "ServerSuite#sameResponses")
@@ -30,6 +19,11 @@ public final class Runtimes {
             Pattern.compile("(java|jakarta|org\\.glassfish|org\\.jboss\\.(resteasy|weld|as\\.jaxrs)|org\\.wildfly"
                     + "|org\\.apache\\.(cxf|johnzon)|org\\.eclipse\\.(microprofile|persistence|parsson|krazo)|com\\.fasterxml|com\\.ibm\\.ws|fish\\.payara"
                     + "|tools\\.jackson|io\\.(quarkus|smallrye|helidon|openliberty|opentelemetry))\\..*");
+
+    private static final Pattern LIBRARIES =
+            Pattern.compile("(javax|sun|kotlin|tools\\.jackson|io\\.(vertx|netty|micrometer)|com\\.ibm\\.websphere"
+                    + "|org\\.(slf4j|hibernate|jboss\\.logging|eclipse\\.yasson|apache\\.(logging|openejb|tomee)))\\..*"
+                    + "|io\\.idempotent\\.(\\w+|jaxrs\\.IdempotencyExceptionMapper)");
 
     private Runtimes() {}
 
@@ -40,35 +34,14 @@ public final class Runtimes {
                 .filter(type -> !OWN_CLASSES.matcher(type.getName()).matches());
     }
 
-    /** The response filters and writer interceptors that a request may pass, and the features that may have added more. */
-    public static Stream<Class<?>> layers(ContainerRequestContext request, Configuration configuration) {
-        return DirectWriters.of(request)
-                .map(DirectWriters::layers)
-                .orElseGet(() -> registered(request, configuration)
-                        .filter(isAny(ContainerResponseFilter.class, WriterInterceptor.class, DynamicFeature.class)));
+    /** Whether a class belongs to the JDK, the server, this library or a common one, so that its code is not read. */
+    public static boolean isOfPlatform(String name) {
+        return OWN_CLASSES.matcher(name).matches() || LIBRARIES.matcher(name).matches();
     }
 
-    /** The writers, and the resolvers that configure them. On Quarkus they are beans. */
-    public static Stream<Class<?>> writers(ContainerRequestContext request, Configuration configuration) {
-        Stream<Class<?>> all = DirectWriters.areUsedBy(request)
-                ? CDI.current().getBeanContainer().getBeans(Object.class, Any.Literal.INSTANCE).stream()
-                        .map(Bean::getBeanClass)
-                : registered(request, configuration);
-        return all.filter(isAny(MessageBodyWriter.class, ContextResolver.class));
-    }
-
-    /** On Jersey a method's configuration lacks the global providers, and the request has them. */
-    private static Stream<Class<?>> registered(ContainerRequestContext request, Configuration ofMethod) {
-        return Stream.concat(
-                        Stream.of(ofMethod),
-                        read(request, List.of("getConfiguration")).map(Configuration.class::cast).stream())
-                .flatMap(known -> Stream.concat(
-                        known.getClasses().stream(),
-                        known.getInstances().stream().map(Object::getClass)));
-    }
-
-    private static Predicate<Class<?>> isAny(Class<?>... contracts) {
-        return type -> Stream.of(contracts).anyMatch(contract -> contract.isAssignableFrom(type));
+    /** Whether a JPA provider or a coverage tool has added a member to a class. */
+    public static boolean isWoven(String member) {
+        return member.startsWith("$$_hibernate") || member.startsWith("_persistence_") || member.startsWith("$jacoco");
     }
 
     /** Whether a response was built with annotations for its writer, such as a view. */
@@ -88,7 +61,7 @@ public final class Runtimes {
         return read(read(response, List.of("getContext")).orElse(response), List.of(getters));
     }
 
-    private static Optional<Object> read(Object target, List<String> getters) {
+    static Optional<Object> read(Object target, List<String> getters) {
         return Stream.of(target.getClass().getMethods())
                 .filter(method -> getters.contains(method.getName()) && method.getParameterCount() == 0)
                 .findFirst()

@@ -25,16 +25,27 @@ import jakarta.ws.rs.core.GenericEntity;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.MultivaluedHashMap;
 
+import io.idempotent.jaxrs.internal.provider.EntityGraph;
+import io.idempotent.spi.Attempts;
 import io.idempotent.spi.ResultCodec;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Turns stored bodies back into the objects that they were written from, for response filters that look at the entity's type. No
- * record names a class, so a replay needs the declared type, or one that the method has returned on this node. Thread-safe.
+ * record names a class, so a replay needs the declared type, or one that the method has returned on this node or
+ * mentions in its code. Thread-safe.
  */
 final class EntityRestorer {
     /** By their tags. */
     private final Map<String, Type> types = new ConcurrentHashMap<>();
+
+    private final Resource resource;
+    private final Attempts attempts;
+
+    EntityRestorer(Resource resource, Attempts attempts) {
+        this.resource = resource;
+        this.attempts = attempts;
+    }
 
     /** Created at its first use, since few applications need it. */
     private static final class Values {
@@ -91,6 +102,9 @@ final class EntityRestorer {
 
     /** The entity with its type, if it can be read without a loss. */
     Optional<GenericEntity<Object>> read(StoredResponse stored, Type declared, EntityWriter runtime) {
+        stored.tag()
+                .filter(tag -> !tag.equals(tag(declared)) && !types.containsKey(tag))
+                .ifPresent(this::find);
         return Stream.concat(Stream.of(declared), types.values().stream())
                 .filter(type -> stored.tag().map(tag(type)::equals).orElse(true))
                 .flatMap(type -> readAs(
@@ -103,6 +117,28 @@ final class EntityRestorer {
                         .map(read -> new GenericEntity<>(read, type))
                         .stream())
                 .findFirst();
+    }
+
+    /** After a restart, the method has returned nothing yet. */
+    private void find(String tag) {
+        Class<?> owner = resource.method().getDeclaringClass();
+        Stream.concat(
+                        Stream.of(Map.class.getName(), Object.class.getName()),
+                        attempts.usedBy(owner, resource.method().getName()::equals).stream()
+                                .map(Attempts.Member::owner))
+                .distinct()
+                .flatMap(name -> load(name, owner))
+                .flatMap(type -> Stream.<Type>of(type, new ListOf(type)))
+                .filter(type -> tag(type).equals(tag))
+                .forEach(type -> types.put(tag, type));
+    }
+
+    private static Stream<Class<?>> load(String name, Class<?> neighbour) {
+        try {
+            return Stream.of(Class.forName(name, false, neighbour.getClassLoader()));
+        } catch (ClassNotFoundException | LinkageError absent) {
+            return Stream.empty();
+        }
     }
 
     private static MediaType mediaType(StoredResponse stored) {

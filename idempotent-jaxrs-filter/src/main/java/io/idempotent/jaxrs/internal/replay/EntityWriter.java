@@ -18,6 +18,7 @@ import jakarta.ws.rs.ext.Providers;
 import io.idempotent.jaxrs.internal.platform.DirectWriters;
 import io.idempotent.jaxrs.internal.platform.JacksonViews;
 import io.idempotent.jaxrs.internal.platform.Runtimes;
+import io.idempotent.jaxrs.internal.provider.EntityGraph;
 import io.idempotent.spi.Bytes;
 
 /**

@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.jaxrs.internal.replay;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
@@ -10,10 +9,11 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 import jakarta.ws.rs.container.ContainerResponseContext;
@@ -21,21 +21,23 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.ext.WriterInterceptorContext;
 
+import io.idempotent.jaxrs.internal.platform.DirectWriters;
 import io.idempotent.jaxrs.internal.platform.Jersey;
 import io.idempotent.jaxrs.internal.platform.Quarkus;
 import io.idempotent.spi.Bytes;
-import io.idempotent.spi.PendingAnswer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The response to a request whose method runs, from the method to the last byte. A runtime can show a second response to a
  * request: it reports an error on the way to the client, and does not count.
  */
-public final class FirstResponse {
+final class FirstResponse implements Passage {
     private final Expected expected;
-    private final PendingAnswer pending;
+    private final Optional<DirectWriters> direct;
+    private final BiConsumer<Integer, Sent> listener;
     private final Runnable end;
-    private final Predicate<StoredResponse> isRecorded;
+    private final AtomicBoolean isReported = new AtomicBoolean();
+    private volatile @Nullable WireCopy wire;
     private final AtomicInteger responses = new AtomicInteger();
     private final AtomicReference<@Nullable StoredResponse> unwritten = new AtomicReference<>();
     private volatile Set<String> ownHeaders = Set.of();
@@ -45,54 +47,77 @@ public final class FirstResponse {
      *
      * @param resource the method
      * @param acceptable the content types that the client accepts
-     * @param replayStatuses the failures that are results
-     * @param statuses what statuses mean for the request's key
      * @param maxBody how many bytes are stored at most
-     *
+     * @param copiesWire whether the body is also copied behind the application's stream wrappers
+     * @param notesHeaders whether the names of all headers are stored, since a replay shows filters the whole result
      */
-    public record Expected(
-            Resource resource,
-            List<MediaType> acceptable,
-            Set<Integer> replayStatuses,
-            ResponseStatus statuses,
-            int maxBody) {}
+    record Expected(
+            Resource resource, List<MediaType> acceptable, int maxBody, boolean copiesWire, boolean notesHeaders) {}
+
+    /** What became of the response. */
+    sealed interface Sent {
+        record Copied(StoredResponse response) implements Sent {}
+
+        /** It was too large, or went past the copy. */
+        record Uncopied() implements Sent {}
+
+        /** It could not be written. */
+        record Failed() implements Sent {}
+
+        static Sent of(Optional<StoredResponse> copy) {
+            return copy.<Sent>map(response -> new Copied(response.finished())).orElseGet(Uncopied::new);
+        }
+    }
 
     /**
-     * The response to a request.
+     * Observes a response.
      *
-     * @param expected what is known of it
-     * @param pending receives it
+     * @param listener receives its status and its copy, once
      * @param end runs when nothing reads the request any more
-     * @param isRecorded whether what was stored with the commit needs no second write
      */
-    FirstResponse(Expected expected, PendingAnswer pending, Runnable end, Predicate<StoredResponse> isRecorded) {
-        this.isRecorded = isRecorded;
+    FirstResponse(Expected expected, Optional<DirectWriters> direct, BiConsumer<Integer, Sent> listener, Runnable end) {
         this.expected = expected;
-        this.pending = pending;
+        this.direct = direct;
+        this.listener = listener;
         this.end = end;
     }
 
     /** As the method, or an exception mapper, made it; before all filters. */
-    void made(ContainerResponseContext response) {
+    @Override
+    public void made(ContainerResponseContext response) {
         if (responses.incrementAndGet() == 1) {
             ownHeaders = response.getHeaders().keySet().stream()
                     .map(name -> name.toLowerCase(Locale.ROOT))
                     .collect(Collectors.toUnmodifiableSet());
+            if (expected.copiesWire() && response.hasEntity() && !Jersey.isChunkedOutput(response.getEntity())) {
+                WireCopy copy = new WireCopy(
+                        direct.map(DirectWriters::connection).orElseGet(response::getEntityStream), expected.maxBody());
+                response.setEntityStream(copy.stream());
+                wire = copy;
+            }
         }
     }
 
     /** As the application's filters have left it. A runtime's string headers can be a copy from before a filter removed one. */
-    void filtered(ContainerResponseContext response) {
+    @Override
+    public void filtered(ContainerResponseContext response) {
 
         StoredResponse stored = StoredResponse.withoutBody(
                 response.getStatus(),
                 response.hasEntity() ? null : response.getMediaType(),
                 ResponseHeaders.storable(own(ResponseHeaders.texts(response.getHeaders()))));
+        if (expected.notesHeaders()) {
+            stored = stored.noting(StoredResponse.SENT_HEADERS, ResponseHeaders.names(response.getHeaders()));
+        }
+        WireCopy copy = wire;
+        if (copy != null && direct.isPresent() && direct.get().removeIfUnwrapped(copy.stream())) {
+            wire = null;
+        }
         if (response.hasEntity()) {
             unwritten.set(responses.get() == 1 ? stored : null);
         } else {
             if (responses.get() == 1) {
-                report(stored.status(), Optional.of(stored.finished()));
+                report(stored.status(), Sent.of(Optional.of(stored)));
             }
             end.run();
         }
@@ -105,14 +130,36 @@ public final class FirstResponse {
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
+    @Override
+    public void send(WriterInterceptorContext context) throws IOException {
+        WireCopy copy = wire;
+        StoredResponse head = unwritten.get();
+        if (copy == null || head == null) {
+            context.proceed();
+            return;
+        }
+        // An interceptor can write the body itself, without the runtime's writer.
+        StoredResponse.Entity entity = StoredResponse.Entity.of(context.getEntity());
+        copy.written(Optional.of(head.with(type(context, entity), entity, Bytes.empty())));
+        try {
+            copy.send(context, sent -> report(head.status(), Sent.of(sent)));
+        } catch (IOException | RuntimeException failure) {
+            report(head.status(), new Sent.Failed());
+            throw failure;
+        } finally {
+            end.run();
+        }
+    }
+
     /** Lets the runtime write the body and copies it, as it is before gzip and the like. */
-    void write(WriterInterceptorContext context) throws IOException {
+    @Override
+    public void write(WriterInterceptorContext context) throws IOException {
         StoredResponse head = unwritten.getAndSet(null);
         try {
             if (head == null) {
                 context.proceed();
             } else if (Jersey.isChunkedOutput(context.getEntity())) {
-                report(head.status(), Optional.empty());
+                report(head.status(), new Sent.Uncopied());
                 context.proceed();
             } else {
                 write(context, head);
@@ -127,24 +174,25 @@ public final class FirstResponse {
         StoredResponse.Type type = type(context, entity);
         OutputStream client = context.getOutputStream();
         Map<String, List<Object>> before = ResponseHeaders.copied(context.getHeaders());
+        WireCopy outer = wire;
+        Consumer<Optional<StoredResponse>> written =
+                outer == null ? whole -> report(head.status(), Sent.of(whole)) : outer::written;
         BodyCopy copy = new BodyCopy(
                 client,
                 expected.maxBody(),
-                body -> report(
-                        head.status(),
-                        body.filter(any -> context.getProperty(Quarkus.BYPASSED) == null)
-                                .map(content -> head.with(type, entity, content)
-                                        .with(ResponseHeaders.texts(ResponseHeaders.ofBody(before)))
-                                        .with(ResponseHeaders.changed(before, context.getHeaders()))
-                                        .finished())));
+                body -> written.accept(body.filter(any -> context.getProperty(Quarkus.BYPASSED) == null)
+                        .map(content -> head.with(type, entity, content)
+                                .with(ResponseHeaders.texts(ResponseHeaders.ofBody(before)))
+                                .with(ResponseHeaders.changed(before, context.getHeaders())))));
         context.setOutputStream(copy);
         try {
             context.proceed();
             copy.end();
+        } catch (IOException | RuntimeException | Error failure) {
+            report(head.status(), new Sent.Failed());
+            throw failure;
         } finally {
             context.setOutputStream(client);
-            // Only the first report counts: this one does if the body could not be written.
-            report(head.status(), Optional.empty());
         }
     }
 
@@ -161,86 +209,9 @@ public final class FirstResponse {
         return new StoredResponse.Type(types.get(0).toString(), types.size() == 1);
     }
 
-    private void report(int status, Optional<StoredResponse> stored) {
-        pending.answered(
-                expected.statuses().kind(status, expected.replayStatuses()),
-                stored.filter(isRecorded.negate()).flatMap(StoredResponse::write));
-    }
-
-    /** Passes a body on and keeps a copy, also if the client has gone: it will retry. */
-    private static final class BodyCopy extends OutputStream {
-        private final ByteArrayOutputStream copy = new ByteArrayOutputStream();
-        private final OutputStream client;
-        private final int limit;
-        private final Consumer<Optional<Bytes>> whole;
-        private volatile boolean isTooLarge;
-        private volatile boolean isOver;
-        private volatile @Nullable IOException gone;
-
-        BodyCopy(OutputStream client, int limit, Consumer<Optional<Bytes>> whole) {
-            this.client = client;
-            this.limit = limit;
-            this.whole = whole;
-        }
-
-        /** Something that is passed on. */
-        @FunctionalInterface
-        private interface Step {
-            void run() throws IOException;
-        }
-
-        @Override
-        public void write(int octet) throws IOException {
-            write(new byte[] {(byte) octet}, 0, 1);
-        }
-
-        @Override
-        public void write(byte[] bytes, int offset, int length) throws IOException {
-            isTooLarge = isTooLarge || copy.size() + (long) length > limit;
-            if (isTooLarge) {
-                copy.reset();
-            } else {
-                copy.write(bytes, offset, length);
-            }
-            pass(() -> client.write(bytes, offset, length));
-        }
-
-        @Override
-        public void flush() throws IOException {
-            pass(client::flush);
-        }
-
-        private void pass(Step step) throws IOException {
-            IOException known = gone;
-            if (known == null) {
-                try {
-                    step.run();
-                } catch (IOException failure) {
-                    gone = failure;
-                    known = failure;
-                }
-            }
-            if (known != null && isTooLarge) {
-                throw known;
-            }
-        }
-
-        /** The client can see the end of a response only after this. */
-        void end() throws IOException {
-            if (!isOver) {
-                isOver = true;
-                whole.accept(isTooLarge ? Optional.empty() : Optional.of(Bytes.of(copy.toByteArray())));
-            }
-            IOException known = gone;
-            if (known != null) {
-                throw known;
-            }
-        }
-
-        @Override
-        public void close() throws IOException {
-            end();
-            client.close();
+    private void report(int status, Sent sent) {
+        if (!isReported.getAndSet(true)) {
+            listener.accept(status, sent);
         }
     }
 }

@@ -26,7 +26,6 @@ public class ReconciledResponses implements AnswerFormat {
             entity -> List.of(Resource.usual(entity)),
             Optional.empty(),
             Integer.MAX_VALUE,
-            unused -> {},
             ResponseStatus.OF_UNVERIFIED_REQUEST,
             true);
 

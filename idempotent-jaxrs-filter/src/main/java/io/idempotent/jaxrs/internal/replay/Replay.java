@@ -3,14 +3,15 @@
 package io.idempotent.jaxrs.internal.replay;
 
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Type;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
@@ -31,8 +32,8 @@ import jakarta.ws.rs.ext.WriterInterceptorContext;
 
 import io.idempotent.IdempotencyException;
 import io.idempotent.Refusal;
+import io.idempotent.jaxrs.internal.platform.DirectWriters;
 import io.idempotent.jaxrs.internal.platform.Quarkus;
-import io.idempotent.spi.Beginning;
 import io.idempotent.spi.KeyedOperation;
 import org.jspecify.annotations.Nullable;
 
@@ -40,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  * The response to a duplicate, made from what was stored of the first one. The application's response filters and writer
  * interceptors see it like any other response; what they have changed the first time is put back behind them.
  */
-public final class Replay {
+final class Replay implements Passage {
     static final String HEADER = "Idempotent-Replayed";
 
     /** Looked up once: that takes longer than to read a response. */
@@ -52,6 +53,8 @@ public final class Replay {
     private final String operation;
     private final Optional<StoredResponse> stored;
     private final Response response;
+    private final Optional<DirectWriters> direct;
+    private volatile @Nullable OutputStream client;
     private volatile Optional<MediaType> label = Optional.empty();
     private volatile Map<String, List<Object>> headers = Map.of();
     private volatile @Nullable Object unfiltered;
@@ -61,7 +64,8 @@ public final class Replay {
      * A response from what was stored.
      *
      * @param operation its operation
-     * @param beginning what was stored
+     * @param stored the stored response
+     * @param result the stored result, if there is no response
      * @param resource the method that gave the first response
      * @param acceptable the content types that the client accepts now
      * @param writing how the runtime writes entities; empty if it is not there
@@ -69,32 +73,33 @@ public final class Replay {
      */
     Replay(
             KeyedOperation operation,
-            Beginning beginning,
+            Optional<StoredResponse> stored,
+            @Nullable Object result,
             Resource resource,
             List<MediaType> acceptable,
-            Optional<ResultRenderer.Writing> writing) {
+            Optional<ResultRenderer.Writing> writing,
+            Optional<DirectWriters> direct) {
+        this.direct = direct;
         this.resource = resource;
         this.writing = writing;
         this.operation = operation.name();
         this.acceptable = acceptable;
-        if (beginning.content().isPresent()) {
-            StoredResponse recorded = StoredResponse.read(beginning.content().get())
-                    .orElseThrow(() -> IdempotencyException.of(Refusal.ANSWER_GONE, operation.name()));
-            this.stored = Optional.of(recorded);
-            this.response = built(recorded);
-        } else {
-            this.stored = Optional.empty();
-            this.response = returned(ended(beginning), operation.resultType());
-        }
+        this.stored = stored;
+        this.response = stored.isPresent() ? built(stored.get()) : returned(result, operation.resultType());
     }
 
-    /**
-     * The response, to send in the method's place.
-     *
-     * @return the response
-     */
-    public Response response() {
+    /** Returns the response to send in the method's place. */
+    Response response() {
         return response;
+    }
+
+    /** Takes the place of the response that the runtime has made of what the method's interceptor returned. */
+    void replace(ContainerResponseContext made, boolean keepsEntity) {
+        made.setStatus(response.getStatus());
+        if (!keepsEntity) {
+            made.setEntity(response.getEntity(), resource.annotations(), response.getMediaType());
+        }
+        made.getHeaders().putAll(response.getHeaders());
     }
 
     /** For the caller of a method. The entity is a string or bytes, and a type that nothing had named is left to the runtime. */
@@ -148,12 +153,9 @@ public final class Replay {
             // A filter would not recognise what it has to hide.
             throw IdempotencyException.of(Refusal.ANSWER_GONE, operation);
         }
-        boolean isJson = recorded.entity() == StoredResponse.Entity.OBJECT
-                && recorded.type()
-                        .map(type -> type.text().toLowerCase(Locale.ROOT))
-                        .filter(type -> type.matches("[^;]*[/+]json *(;.*)?"))
-                        .isPresent();
-        return isJson ? parsed(recorded).filter(this::isWritable).orElseGet(() -> body(recorded)) : body(recorded);
+        return recorded.isJson()
+                ? parsed(recorded).filter(this::isWritable).orElseGet(() -> body(recorded))
+                : body(recorded);
     }
 
     /** Some runtimes ask for a writer before they ask interceptors. */
@@ -206,15 +208,34 @@ public final class Replay {
     }
 
     /** Before the application's filters: some runtimes have labelled the response by now. */
-    void made(ContainerResponseContext given) {
+    @Override
+    public void made(ContainerResponseContext given) {
         label = Optional.ofNullable(given.getMediaType());
         headers = ResponseHeaders.copied(given.getHeaders());
         unfiltered = given.getEntity();
         given.getHeaders().putSingle(HEADER, "true");
+        if (isVerbatim() && client == null) {
+            // A wrapper can write as soon as it is created, as that of gzip does.
+            client = direct.map(DirectWriters::connection).orElseGet(given::getEntityStream);
+            given.setEntityStream(new ByteArrayOutputStream());
+        }
     }
 
-    /** Behind the application's filters. */
-    void putBack(ContainerResponseContext response) {
+    private boolean isVerbatim() {
+        return stored.flatMap(recorded -> recorded.note(StoredResponse.VERBATIM))
+                .isPresent();
+    }
+
+    @Override
+    public void filtered(ContainerResponseContext response) {
+        if (client != null) {
+            response.setEntityStream(client);
+            response.getHeaders().remove(HttpHeaders.CONTENT_ENCODING);
+            response.getHeaders().remove(HttpHeaders.CONTENT_LENGTH);
+            direct.ifPresent(DirectWriters::skipInterceptors);
+        }
+        stored.flatMap(recorded -> recorded.note(StoredResponse.SENT_HEADERS))
+                .ifPresent(sent -> ResponseHeaders.retain(response.getHeaders(), sent));
         stored.ifPresent(recorded -> putBack(recorded, response));
         response.getHeaders().putSingle(HEADER, "true");
     }
@@ -244,7 +265,8 @@ public final class Replay {
      * A response that the application's layers are done with is written as it was stored, whatever its interceptors put around
      * the entity now. Another one is written as it was stored if they change nothing, so that no value is spelled anew.
      */
-    void write(WriterInterceptorContext context) throws IOException {
+    @Override
+    public void write(WriterInterceptorContext context) throws IOException {
         if (stored.filter(recorded -> recorded.isFinished() || isUnchanged(recorded, context.getEntity()))
                 .isPresent()) {
             Quarkus.replaceEntity(context, stored.orElseThrow().body().toArray());
@@ -255,6 +277,16 @@ public final class Replay {
             context.getHeaders().putAll(ResponseHeaders.ofBody(headers));
         }
         context.proceed();
+    }
+
+    @Override
+    public void send(WriterInterceptorContext context) throws IOException {
+        if (isVerbatim() && direct.isEmpty()) {
+            writing.ifPresent(runtime -> runtime.writer().views().restore(Map.of()));
+            context.getOutputStream().write(stored.orElseThrow().body().toArray());
+        } else {
+            context.proceed();
+        }
     }
 
     /** A filter can change an entity in place, or choose a view for it. So the runtime writes one that was restored. */
@@ -279,21 +311,7 @@ public final class Replay {
         return types.size() == 1 ? builder.build() : builder.type(types.get(0)).build();
     }
 
-    /** The application's exception mappers map a listed exception, as they did the first time. */
-    private static @Nullable Object ended(Beginning beginning) {
-        try {
-            return beginning.method().call();
-        } catch (Exception rejection) {
-            throw Replay.<RuntimeException>asUnchecked(rejection);
-        }
-    }
-
     private static Type boxed(Type type) {
         return type instanceof Class<?> raw ? MethodType.methodType(raw).wrap().returnType() : type;
-    }
-
-    @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"}) // Nothing is cast: every Exception can be thrown.
-    private static <E extends Exception> E asUnchecked(Exception failure) throws E {
-        throw (E) failure;
     }
 }

@@ -16,12 +16,13 @@ import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.core.SecurityContext;
 
 import io.idempotent.jaxrs.ReplayAuthorizer;
+import io.idempotent.jaxrs.internal.platform.Quarkus;
 
 /**
  * Whether a caller may still have a response. Some servers check what a resource declares where it is called, and a duplicate
  * does not call it.
  */
-public final class ReplayAccessCheck {
+final class ReplayAccessCheck {
     private final Optional<ReplayAuthorizer> authorizer;
 
     /**
@@ -29,12 +30,12 @@ public final class ReplayAccessCheck {
      *
      * @param authorizer what the application says itself
      */
-    public ReplayAccessCheck(Optional<ReplayAuthorizer> authorizer) {
+    ReplayAccessCheck(Optional<ReplayAuthorizer> authorizer) {
         this.authorizer = authorizer;
     }
 
     /** The check with the application's authorizer, if it has one. */
-    public static ReplayAccessCheck ofApplication() {
+    static ReplayAccessCheck ofApplication() {
         Instance<ReplayAuthorizer> found = CDI.current().select(ReplayAuthorizer.class, Any.Literal.INSTANCE);
         return new ReplayAccessCheck(found.isUnsatisfied() ? Optional.empty() : Optional.of(found.get()));
     }
@@ -46,7 +47,7 @@ public final class ReplayAccessCheck {
      * @param resource the method
      * @return false for 403
      */
-    public boolean allows(ContainerRequestContext request, Resource resource) {
+    boolean allows(ContainerRequestContext request, Resource resource) {
         return resource.securedBy()
                         .filter(ReplayAccessCheck::isDecided)
                         .findFirst()
@@ -60,13 +61,17 @@ public final class ReplayAccessCheck {
     private static boolean isDecided(AnnotatedElement place) {
         return place.isAnnotationPresent(DenyAll.class)
                 || place.isAnnotationPresent(RolesAllowed.class)
-                || place.isAnnotationPresent(PermitAll.class);
+                || place.isAnnotationPresent(PermitAll.class)
+                || Arrays.stream(place.getAnnotations()).anyMatch(own -> Quarkus.requiresAuthentication(own));
     }
 
     private static boolean isAllowed(AnnotatedElement place, SecurityContext caller) {
         RolesAllowed roles = place.getAnnotation(RolesAllowed.class);
         return !place.isAnnotationPresent(DenyAll.class)
-                && (roles == null || Arrays.stream(roles.value()).anyMatch(role -> isIn(role, caller)));
+                && (roles == null
+                        || Arrays.stream(roles.value())
+                                .flatMap(value -> Quarkus.roles(value))
+                                .anyMatch(role -> isIn(role, caller)));
     }
 
     /** Every authenticated caller has the role {@code **}; not every runtime says so. */

@@ -184,6 +184,21 @@ public final class Resource {
         return isAsynchronous;
     }
 
+    /** Returns the annotations of the method and of its classes, which bind providers to it. */
+    List<Annotation> bindings() {
+        return Stream.concat(
+                        Stream.of(annotations), hierarchy(type).flatMap(owner -> Stream.of(owner.getAnnotations())))
+                .toList();
+    }
+
+    List<MediaType> producedTypes() {
+        return produced;
+    }
+
+    boolean returnsSomething() {
+        return result() != void.class && result() != Void.class;
+    }
+
     /** Whether it returns a response, now or later. */
     boolean returnsResponse() {
         return result() == Response.class || Quarkus.isRestResponse(result());

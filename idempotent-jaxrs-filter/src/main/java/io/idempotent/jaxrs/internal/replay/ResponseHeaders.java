@@ -138,4 +138,21 @@ final class ResponseHeaders {
                         header.getValue().stream().map(value -> StoredResponse.Header.sent(header.getKey(), value)))
                 .toList();
     }
+
+    static String names(Map<String, List<Object>> headers) {
+        return String.join(",", headers.keySet()).toLowerCase(Locale.ROOT);
+    }
+
+    /** Removes the headers that the first response lacked, except those that describe this transfer or mark a replay. */
+    static void retain(Map<String, List<Object>> headers, String names) {
+        List<String> sent = List.of(names.split(","));
+        for (String name : List.copyOf(headers.keySet())) {
+            String lower = name.toLowerCase(Locale.ROOT);
+            if (isStored(name)
+                    && !sent.contains(lower)
+                    && !lower.matches("vary|content-encoding|.*(replay|idempoten).*")) {
+                headers.remove(name);
+            }
+        }
+    }
 }

@@ -5,8 +5,7 @@ package io.idempotent.jaxrs.internal.replay;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Predicate;
+import java.util.function.Consumer;
 
 import jakarta.annotation.Priority;
 import jakarta.ws.rs.container.ContainerRequestContext;
@@ -15,190 +14,196 @@ import jakarta.ws.rs.container.ContainerResponseFilter;
 import jakarta.ws.rs.core.Configuration;
 import jakarta.ws.rs.core.FeatureContext;
 import jakarta.ws.rs.core.MediaType;
-import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.ext.Providers;
 import jakarta.ws.rs.ext.WriterInterceptor;
 import jakarta.ws.rs.ext.WriterInterceptorContext;
 
+import io.idempotent.jaxrs.internal.legacy.MethodAnalysis;
 import io.idempotent.jaxrs.internal.platform.DirectWriters;
+import io.idempotent.jaxrs.internal.platform.EventLoopRequest;
 import io.idempotent.jaxrs.internal.platform.JacksonViews;
 import io.idempotent.jaxrs.internal.platform.Jersey;
-import io.idempotent.jaxrs.internal.platform.Runtimes;
-import io.idempotent.spi.AnswerFormat;
-import io.idempotent.spi.Beginning;
+import io.idempotent.jaxrs.internal.platform.RegisteredProviders;
+import io.idempotent.jaxrs.internal.provider.ClassifiedProvider;
+import io.idempotent.jaxrs.internal.provider.ClassifiedProvider.Trait;
+import io.idempotent.jaxrs.internal.provider.Classifier;
+import io.idempotent.jaxrs.internal.provider.LeavesEntity;
+import io.idempotent.jaxrs.internal.provider.ProviderChain;
+import io.idempotent.spi.Attempts;
 import io.idempotent.spi.KeyedOperation;
 import io.idempotent.spi.PendingAnswer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The responses of one resource method. They pass by here three times: before all response filters of the application, after
- * them, and inside of everything that encodes a body. What is known of a response travels in a property of the request, since
- * the request scope is gone if another thread responds. Thread-safe.
+ * The responses of one resource method. They pass by here before and after the application's response filters, and
+ * outside and inside its writer interceptors. Their {@link Exchange} travels in a property of the request, since the
+ * request scope is gone if another thread responds. Thread-safe.
  */
 public final class Responses {
-    /** Holds a {@link FirstResponse}, a {@link ResultRequest} or a {@link Replay}. */
+    /** Holds the {@link Exchange}. */
     public static final String PROPERTY = "io.idempotent.jaxrs.answer";
-
-    /** Holds what the method's result was recorded as. */
-    private static final String MADE = "io.idempotent.jaxrs.made";
 
     /** Runtimes may subtract priorities, so this is not the highest number of all. */
     public static final int INNERMOST = Integer.MAX_VALUE / 2;
 
+    private static final int OUTERMOST = -1;
+
     private final Resource resource;
+    private final Attempts attempts;
+    private final Classifier classifier;
     private final int maxBody;
     private final Optional<Providers> providers;
-
     private final Configuration configuration;
     private final JacksonViews views;
-    private final EntityRestorer restorer = new EntityRestorer();
-    private volatile @Nullable Shaping shaping;
+    private final EntityRestorer restorer;
+    private volatile @Nullable Endpoint endpoint;
+
+    /** What the method's first request finds, when all providers are registered. */
+    record Endpoint(
+            ReplayPolicy policy,
+            ProviderChain chain,
+            Optional<MethodAnalysis> analysis,
+            ReplayAccessCheck rights,
+            SharedResponseCheck sharing) {}
 
     /**
-     * The responses of a method.
+     * Prepares the responses of a method.
      *
-     * @param resource the method
-     * @param maxBody how many bytes of a response are stored at most
      * @param providers finds the runtime's writers
-     * @param configuration has the application's providers
+     * @param configuration has the method's providers
      */
-    public Responses(Resource resource, int maxBody, Optional<Providers> providers, Configuration configuration) {
+    public Responses(
+            Resource resource,
+            Attempts attempts,
+            Classifier classifier,
+            Optional<Providers> providers,
+            Configuration configuration) {
         this.resource = resource;
-        this.maxBody = maxBody;
+        this.attempts = attempts;
+        this.classifier = classifier;
+        this.maxBody = attempts.settings().maxBody();
         this.providers = providers;
         this.configuration = configuration;
         this.views = new JacksonViews(resource.type());
+        this.restorer = new EntityRestorer(resource, attempts);
     }
 
-    /**
-     * Their resource method.
-     *
-     * @return the method
-     */
     public Resource resource() {
         return resource;
     }
 
-    /**
-     * Lets them pass by here.
-     *
-     * @param context the method's own
-     */
-    public void register(FeatureContext context) {
-        context.register(new Made());
-        context.register(new Filtered());
-        if (!DirectWriters.areUsedBy(context)) {
-            context.register(new Written());
-        }
+    Attempts attempts() {
+        return attempts;
     }
 
     JacksonViews views() {
         return views;
     }
 
-    /** Found at the first request, when all providers are registered. */
-    Shaping shaping(ContainerRequestContext request) {
-        Shaping known = shaping;
+    int maxBody() {
+        return maxBody;
+    }
+
+    /** Lets the responses pass by here, and logs the opaque providers that are known so far. */
+    public void register(FeatureContext context, @Nullable Configuration global) {
+        context.register(new Made());
+        context.register(new Filtered());
+        if (DirectWriters.areUsedBy(context)) {
+            DirectWriters.checkVersion();
+        } else {
+            context.register(new Sending());
+            context.register(new Written());
+        }
+        new ProviderChain(
+                        classifier,
+                        RegisteredProviders.atStartup(context, global, resource.bindings()),
+                        resource.bindings())
+                .reportOpaque();
+    }
+
+    /**
+     * Opens the exchange of a request. It must be called in a request filter.
+     *
+     * @param statuses what statuses mean for its key
+     * @param onBegin receives the attempt before the method runs
+     * @param onEnd runs when nothing reads the request any more
+     */
+    public Exchange open(
+            ContainerRequestContext request,
+            KeyedOperation operation,
+            ResponseStatus statuses,
+            Consumer<PendingAnswer> onBegin,
+            Runnable onEnd) {
+        EventLoopRequest.outliveClient(request);
+        Exchange exchange = new Exchange(request, operation, this, statuses, onBegin, onEnd);
+        request.setProperty(PROPERTY, exchange);
+        return exchange;
+    }
+
+    Endpoint endpoint(ContainerRequestContext request, KeyedOperation operation) {
+        Endpoint known = endpoint;
         if (known == null) {
-            known = Shaping.of(
-                    resource, Runtimes.layers(request, configuration), Runtimes.writers(request, configuration));
-            shaping = known;
+            ReplayPolicy policy = new ReplayPolicy(
+                    attempts.isReplayStrict(),
+                    attempts.findStoringResults(resource.method(), resource.type())
+                            .isPresent(),
+                    operation.type().isFromArguments());
+            ProviderChain chain = new ProviderChain(
+                    classifier,
+                    RegisteredProviders.of(request, configuration, resource.bindings()),
+                    resource.bindings());
+            known = new Endpoint(
+                    policy,
+                    chain,
+                    policy.isStrict() ? Optional.empty() : Optional.of(analysis(chain)),
+                    ReplayAccessCheck.ofApplication(),
+                    new SharedResponseCheck(resource, attempts));
+            endpoint = known;
         }
         return known;
     }
 
-    private Optional<ResultRenderer.Writing> writing(ContainerRequestContext request, KeyedOperation operation) {
-        Optional<DirectWriters> direct = DirectWriters.of(request);
-        return providers.map(known -> new ResultRenderer.Writing(
-                new EntityWriter(known, direct, resource, views, maxBody),
-                direct.map(DirectWriters::declaredType).orElseGet(operation::resultType),
-                shaping(request),
-                new StateSnapshot(shaping(request)),
-                restorer));
+    /** Its verdict counts only behind an opaque provider, to which any filter can pass state. */
+    private MethodAnalysis analysis(ProviderChain chain) {
+        List<Class<?>> writers = chain.writers()
+                .filter(writer -> writer.has(Trait.OPAQUE))
+                .<Class<?>>map(ClassifiedProvider::type)
+                .toList();
+        return new MethodAnalysis(
+                resource.method(),
+                Resource.hierarchy(resource.type()).findFirst().orElseThrow(),
+                chain.filters().filter(filter -> filter.has(Trait.READS_STATE)).map(ClassifiedProvider::type),
+                writers.stream());
     }
 
-    /**
-     * Makes the response to a request from the method's result.
-     *
-     * @param request the request
-     * @param operation its operation
-     * @param statuses what statuses mean for its key
-     * @return for this request alone
-     */
-    public AnswerFormat format(ContainerRequestContext request, KeyedOperation operation, ResponseStatus statuses) {
+    ResultRenderer renderer(
+            ContainerRequestContext request,
+            KeyedOperation operation,
+            ResponseStatus statuses,
+            Optional<DirectWriters> direct) {
         List<MediaType> acceptable = request.getAcceptableMediaTypes();
-        AtomicReference<@Nullable StoredResponse> made = new AtomicReference<>();
-        request.setProperty(MADE, made);
-        Optional<DirectWriters> direct = DirectWriters.of(request);
         return new ResultRenderer(
                 entity -> resource.types(acceptable, entity).stream()
                         .map(type -> direct.map(runtime -> runtime.label(type)).orElse(type))
                         .toList(),
-                writing(request, operation),
+                providers.map(known -> new ResultRenderer.Writing(
+                        new EntityWriter(known, direct, resource, views, maxBody),
+                        direct.map(DirectWriters::declaredType).orElseGet(operation::resultType),
+                        endpoint(request, operation).chain(),
+                        restorer)),
                 maxBody,
-                made::set,
                 statuses,
                 !resource.isAsynchronous() || !Jersey.hasUncertainEmptyStatus(request));
     }
 
-    /**
-     * The method is about to run.
-     *
-     * @param request its request
-     * @param operation its operation
-     * @param statuses what statuses mean for its key
-     * @param pending receives the response
-     * @param end runs when nothing reads the request any more
-     */
-    public void first(
-            ContainerRequestContext request,
-            KeyedOperation operation,
-            ResponseStatus statuses,
-            PendingAnswer pending,
-            Runnable end) {
-        request.setProperty(
-                PROPERTY,
-                new FirstResponse(
-                        new FirstResponse.Expected(
-                                resource,
-                                request.getAcceptableMediaTypes(),
-                                operation.replayStatuses(),
-                                statuses,
-                                maxBody),
-                        pending,
-                        end,
-                        isRecorded(request)));
+    Optional<Class<?>> mapper(Throwable thrown) {
+        return providers
+                .map(known -> known.getExceptionMapper(thrown.getClass()))
+                .map(Object::getClass);
     }
 
-    @SuppressWarnings("unchecked") // Nothing else is set under this name.
-    private static Predicate<StoredResponse> isRecorded(ContainerRequestContext request) {
-        var made = (AtomicReference<@Nullable StoredResponse>) request.getProperty(MADE);
-        boolean completesType = !DirectWriters.areUsedBy(request);
-        return sent -> {
-            StoredResponse recorded = made == null ? null : made.get();
-            return recorded != null
-                    && recorded.tag().isEmpty()
-                    && recorded.isSentAs(sent)
-                    && (completesType
-                            || recorded.type()
-                                    .map(StoredResponse.Type::text)
-                                    .equals(sent.type().map(StoredResponse.Type::text)));
-        };
-    }
-
-    /**
-     * Replays the stored response.
-     *
-     * @param request its request
-     * @param operation its operation
-     * @param beginning what was stored of the first response
-     * @return the response to send in the method's place
-     */
-    public Response replay(ContainerRequestContext request, KeyedOperation operation, Beginning beginning) {
-        Replay replay = new Replay(
-                operation, beginning, resource, request.getAcceptableMediaTypes(), writing(request, operation));
-        request.setProperty(PROPERTY, replay);
-        return replay.response();
+    private static Optional<Passage> passage(@Nullable Object property) {
+        return property instanceof Exchange exchange ? exchange.passage() : Optional.empty();
     }
 
     @Priority(INNERMOST)
@@ -206,31 +211,36 @@ public final class Responses {
     private static final class Made implements ContainerResponseFilter {
         @Override
         public void filter(ContainerRequestContext request, ContainerResponseContext response) {
-            if (request.getProperty(PROPERTY) instanceof ResultRequest result) {
-                result.made(response);
-            }
-            Object state = request.getProperty(PROPERTY);
-            if (state instanceof FirstResponse first) {
-                first.made(response);
-            } else if (state instanceof Replay replay) {
-                replay.made(response);
+            if (request.getProperty(PROPERTY) instanceof Exchange exchange) {
+                exchange.made(response);
             }
         }
     }
 
-    @Priority(-1)
+    @Priority(OUTERMOST)
     @LeavesEntity
     private static final class Filtered implements ContainerResponseFilter {
         @Override
         public void filter(ContainerRequestContext request, ContainerResponseContext response) {
-            Object state = request.getProperty(PROPERTY);
-            if (state instanceof FirstResponse first) {
-                first.filtered(response);
-            } else if (state instanceof Replay replay) {
-                replay.putBack(response);
-            }
-            if (state != null && response.hasEntity()) {
-                DirectWriters.of(request).ifPresent(runtime -> runtime.intercept(new Written()));
+            passage(request.getProperty(PROPERTY)).ifPresent(passage -> {
+                passage.filtered(response);
+                if (response.hasEntity()) {
+                    DirectWriters.of(request).ifPresent(runtime -> runtime.intercept(passage::send, passage::write));
+                }
+            });
+        }
+    }
+
+    @Priority(OUTERMOST)
+    @LeavesEntity
+    private static final class Sending implements WriterInterceptor {
+        @Override
+        public void aroundWriteTo(WriterInterceptorContext context) throws IOException {
+            Optional<Passage> passage = passage(context.getProperty(PROPERTY));
+            if (passage.isPresent()) {
+                passage.get().send(context);
+            } else {
+                context.proceed();
             }
         }
     }
@@ -240,11 +250,9 @@ public final class Responses {
     private static final class Written implements WriterInterceptor {
         @Override
         public void aroundWriteTo(WriterInterceptorContext context) throws IOException {
-            Object state = context.getProperty(PROPERTY);
-            if (state instanceof FirstResponse first) {
-                first.write(context);
-            } else if (state instanceof Replay replay) {
-                replay.write(context);
+            Optional<Passage> passage = passage(context.getProperty(PROPERTY));
+            if (passage.isPresent()) {
+                passage.get().write(context);
             } else {
                 context.proceed();
             }

@@ -3,17 +3,12 @@
 package io.idempotent.jaxrs.internal.replay;
 
 import java.lang.reflect.Type;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.function.Consumer;
 import java.util.function.Function;
 
 import jakarta.ws.rs.WebApplicationException;
-import jakarta.ws.rs.container.AsyncResponse;
 import jakarta.ws.rs.core.GenericEntity;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.MultivaluedHashMap;
@@ -22,6 +17,8 @@ import jakarta.ws.rs.core.Response;
 
 import io.idempotent.jaxrs.internal.platform.Quarkus;
 import io.idempotent.jaxrs.internal.platform.Runtimes;
+import io.idempotent.jaxrs.internal.provider.ClassifiedProvider.Trait;
+import io.idempotent.jaxrs.internal.provider.ProviderChain;
 import io.idempotent.spi.AnswerFormat;
 import io.idempotent.spi.Bytes;
 import io.idempotent.spi.PendingAnswer;
@@ -34,7 +31,6 @@ import org.jspecify.annotations.Nullable;
  * @param types the content types that a response can have which names none, the likeliest first
  * @param writing how the runtime writes entities; empty if it is not there
  * @param maxBody how many bytes of a body are stored at most
- * @param made receives the response
  * @param statuses what statuses mean for the request's key
  * @param isEmptyCertain whether a response to which the method gives nothing has the status 204
  */
@@ -42,7 +38,7 @@ record ResultRenderer(
         Function<StoredResponse.Entity, List<MediaType>> types,
         Optional<Writing> writing,
         int maxBody,
-        Consumer<StoredResponse> made,
+
         ResponseStatus statuses,
         boolean isEmptyCertain)
         implements AnswerFormat {
@@ -52,8 +48,7 @@ record ResultRenderer(
      *
      * @param declared the type of an entity that is not in a {@link Response}
      */
-    record Writing(
-            EntityWriter writer, Type declared, Shaping shaping, StateSnapshot snapshot, EntityRestorer restorer) {}
+    record Writing(EntityWriter writer, Type declared, ProviderChain chain, EntityRestorer restorer) {}
 
     /** An entity, and the type that the application says it has. */
     private record Source(Object entity, Type type) {
@@ -84,13 +79,26 @@ record ResultRenderer(
 
     @Override
     public Optional<Bytes> write(@Nullable Object result) {
-        Optional<StoredResponse> rendered = result == null
-                ? Optional.of(StoredResponse.withoutBody(204, null, List.of())).filter(empty -> isEmptyCertain)
+        return rendered(result).flatMap(StoredResponse::write);
+    }
+
+    Optional<StoredResponse> rendered(@Nullable Object result) {
+        return result == null
+                ? Optional.of(head(204)).filter(empty -> isEmptyCertain)
                 : Quarkus.standardResponse(result) instanceof Response response
                         ? render(response, result instanceof Response)
                         : render(result);
-        rendered.ifPresent(made);
-        return rendered.flatMap(StoredResponse::write);
+    }
+
+    /** A runtime's annotations can give a plain result another status, and headers. */
+    private StoredResponse head(int usualStatus) {
+        return writing.map(Writing::writer)
+                .flatMap(writer -> writer.direct()
+                        .map(runtime ->
+                                runtime.head(usualStatus, writer.resource().method())))
+                .map(head -> StoredResponse.withoutBody(
+                        head.getStatus(), null, ResponseHeaders.storable(head.getStringHeaders())))
+                .orElseGet(() -> StoredResponse.withoutBody(usualStatus, null, List.of()));
     }
 
     @Override
@@ -105,21 +113,9 @@ record ResultRenderer(
         return Response.ok(json, MediaType.APPLICATION_JSON_TYPE).build();
     }
 
-    @Override
-    public @Nullable Object[] watched(
-            @Nullable Object[] arguments,
-            CompletableFuture<@Nullable Object> given,
-            CompletionStage<@Nullable Object> recorded) {
-        return Arrays.stream(arguments)
-                .map(argument -> argument instanceof AsyncResponse response
-                        ? new WatchedResponse(response, given, recorded)
-                        : argument)
-                .toArray();
-    }
-
     private Optional<StoredResponse> render(Object result) {
         return render(
-                StoredResponse.withoutBody(200, null, List.of()),
+                head(200),
                 Source.of(result, writing.map(Writing::declared).orElse(result.getClass())),
                 Optional.empty());
     }
@@ -140,11 +136,10 @@ record ResultRenderer(
     }
 
     private Optional<StoredResponse> render(StoredResponse head, Source source, Optional<MediaType> named) {
-        Shaping.Kind shaping = writing.map(runtime -> runtime.snapshot().kind()).orElse(Shaping.Kind.NONE);
+        boolean isInspected = hasFilter(Trait.INSPECTS_ENTITY) || isPreparedByFilter(source);
+        boolean isFiltered = isInspected || hasFilter(Trait.REPLACES_ENTITY);
         // The runtime would write a restored entity without this thread's view.
-        boolean losesView = shaping == Shaping.Kind.REPEATABLE
-                && !writing.orElseThrow().writer().views().current().isEmpty();
-        if (shaping == Shaping.Kind.BY_METHOD || losesView) {
+        if (isFiltered && !writing.orElseThrow().writer().views().current().isEmpty()) {
             return Optional.empty();
         }
         StoredResponse.Entity entity = StoredResponse.Entity.of(source.entity());
@@ -155,10 +150,25 @@ record ResultRenderer(
                 .flatMap(type -> body(source, type, headers)
                         .map(body -> head.with(new StoredResponse.Type(type.toString(), named.isEmpty()), entity, body)
                                 .with(ResponseHeaders.texts(headers))));
-        return shaping == Shaping.Kind.NONE || entity != StoredResponse.Entity.OBJECT
-                ? rendered
-                : rendered.flatMap(stored -> writing.flatMap(runtime ->
-                        runtime.restorer().restorable(stored, source.entity(), source.type(), runtime.writer())));
+        if (!isFiltered || entity != StoredResponse.Entity.OBJECT) {
+            return rendered;
+        }
+        Writing runtime = writing.orElseThrow();
+        return rendered.flatMap(stored ->
+                        runtime.restorer().restorable(stored, source.entity(), source.type(), runtime.writer()))
+                // An envelope can also take the parsed JSON.
+                .or(() -> rendered.filter(stored -> !isInspected && stored.isJson()));
+    }
+
+    private boolean hasFilter(Trait trait) {
+        return writing.filter(runtime -> runtime.chain().hasFilter(trait)).isPresent();
+    }
+
+    /** Whether a filter may yet set what a serializer reads, so that a replay must write the entity anew. */
+    private boolean isPreparedByFilter(Source source) {
+        return hasFilter(Trait.READS_STATE)
+                && writing.orElseThrow().chain().writing(source.entity(), List.of()).stream()
+                        .anyMatch(writer -> writer.has(Trait.READS_STATE));
     }
 
     private boolean isWritable(Source source, MediaType type) {
@@ -179,12 +189,5 @@ record ResultRenderer(
     @Override
     public Object as(Object response, Type declared) {
         return Quarkus.declaredResponse((Response) response, declared);
-    }
-
-    @Override
-    public Runnable withViews(Runnable task) {
-        return writing.map(runtime -> runtime.shaping()
-                        .withThreadLocals(runtime.writer().views().movedTo(task)))
-                .orElse(task);
     }
 }

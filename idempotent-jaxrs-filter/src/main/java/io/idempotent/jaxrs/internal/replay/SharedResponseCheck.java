@@ -36,7 +36,7 @@ public final class SharedResponseCheck {
                 .flatMap(place -> Stream.of(place.getAnnotations()))
                 .anyMatch(
                         annotation -> annotation instanceof RolesAllowed || Quarkus.requiresAuthentication(annotation));
-        if (isProtected && resource.returnsResponse() && declared().whenSucceeded() == WhenSucceeded.REPLAY) {
+        if (isProtected && resource.returnsSomething() && declared().whenSucceeded() == WhenSucceeded.REPLAY) {
             warnIfShared();
         }
     }

@@ -50,7 +50,8 @@ import org.jspecify.annotations.Nullable;
  * makes no sense is no response.
  *
  * <p>A header {@code Idempotent-Replayed}, which no release replays, holds a tag: a digest of what a replay requires. That is the
- * entity's type if filters have yet to see the response, or else the only caller who may have it.
+ * entity's type if filters have yet to see the response, or else the only caller who may have it. Two more
+ * notes have names that no release replays: {@link #VERBATIM} and {@link #SENT_HEADERS}.
  *
  * @param status the status
  * @param type the content type, if it is known
@@ -61,6 +62,12 @@ import org.jspecify.annotations.Nullable;
  */
 public record StoredResponse(
         int status, Optional<Type> type, List<Header> headers, Entity entity, Bytes body, boolean isFinished) {
+    /** Marks a body that was copied behind the application's stream wrappers, and must not pass them again. */
+    static final String VERBATIM = "Proxy-Idempotent-Verbatim";
+
+    /** Lists the names of all headers that the application's filters left in the response. */
+    static final String SENT_HEADERS = "Proxy-Idempotent-Headers";
+
     private static final int VERSION = 2;
     private static final int FINISHED = 1;
     private static final int OPEN = 2;
@@ -218,19 +225,33 @@ public record StoredResponse(
     }
 
     StoredResponse tagged(String tag) {
+        return noting(Replay.HEADER, tag);
+    }
+
+    StoredResponse noting(String name, String value) {
         return new StoredResponse(
                 status,
                 type,
-                Stream.concat(headers.stream(), Stream.of(new Header(Replay.HEADER, tag)))
+                Stream.concat(headers.stream(), Stream.of(new Header(name, value)))
                         .toList(),
                 entity,
                 body,
                 isFinished);
     }
 
+    boolean isJson() {
+        return entity == Entity.OBJECT
+                && type.filter(named -> withoutParameters(named).matches(".*[/+]json *"))
+                        .isPresent();
+    }
+
     Optional<String> tag() {
+        return note(Replay.HEADER);
+    }
+
+    Optional<String> note(String name) {
         return headers.stream()
-                .filter(header -> header.name().equals(Replay.HEADER))
+                .filter(header -> header.name().equals(name))
                 .map(Header::value)
                 .findFirst();
     }

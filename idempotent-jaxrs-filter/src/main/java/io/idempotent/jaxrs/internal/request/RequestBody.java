@@ -28,7 +28,7 @@ import io.idempotent.jaxrs.internal.platform.Jersey;
 import io.idempotent.jaxrs.internal.platform.Resteasy;
 import io.idempotent.jaxrs.internal.platform.ServletBody;
 import io.idempotent.jaxrs.internal.platform.Servlets;
-import io.idempotent.jaxrs.internal.replay.LeavesEntity;
+import io.idempotent.jaxrs.internal.provider.LeavesEntity;
 import io.idempotent.jaxrs.internal.replay.Resource;
 
 /**

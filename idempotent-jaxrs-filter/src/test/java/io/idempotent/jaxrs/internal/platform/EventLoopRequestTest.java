@@ -6,6 +6,7 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 class EventLoopRequestTest {
     public static class Handler {
@@ -26,5 +27,11 @@ class EventLoopRequestTest {
     @Test
     void handlerOfOlderQuarkus_doesNotFailTheRequest() {
         assertThatNoException().isThrownBy(() -> EventLoopRequest.disableCancellation(new Object()));
+    }
+
+    /** These tests run without Quarkus. */
+    @Test
+    void missingMemberOfQuarkus_failsTheStartupCheck() {
+        assertThatThrownBy(DirectWriters::checkVersion).hasMessageContaining("IDEMPOTENT-484");
     }
 }

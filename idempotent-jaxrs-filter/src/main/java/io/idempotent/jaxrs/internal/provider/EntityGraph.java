@@ -1,15 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.jaxrs.internal.replay;
+package io.idempotent.jaxrs.internal.provider;
 
 import java.io.InputStream;
 import java.io.Reader;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Deque;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.Iterator;
 import java.util.List;
@@ -17,6 +20,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.BaseStream;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -24,14 +28,40 @@ import java.util.stream.Stream;
 import jakarta.json.JsonValue;
 import jakarta.ws.rs.core.StreamingOutput;
 
+import io.idempotent.jaxrs.internal.platform.Runtimes;
 import org.jspecify.annotations.Nullable;
 
 /** Looks into an entity by its fields, so that no getter runs and no lazy relation is loaded. */
-final class EntityGraph {
+public final class EntityGraph {
+    private static final Map<Class<?>, List<Field>> FIELDS = new ConcurrentHashMap<>();
+
     private EntityGraph() {}
 
+    /** Returns the application's classes among an entity and the parts that a serializer can write. */
+    static Set<Class<?>> classes(Object entity) {
+        Map<Class<?>, Boolean> isOfApplication = new HashMap<>();
+        Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+        Deque<Object> open = new ArrayDeque<>(List.of(entity));
+        while (!open.isEmpty()) {
+            Object value = open.remove();
+            Class<?> type = value.getClass();
+            Stream<@Nullable Object> parts = Stream.empty();
+            if (type.isArray() || isOfJdk(type)) {
+                parts = parts(value).filter(any -> seen.add(value)).orElse(List.of()).stream();
+            } else if (isOfApplication.computeIfAbsent(type, any -> !Runtimes.isOfPlatform(type.getName()))
+                    && seen.add(value)) {
+                parts = fields(type)
+                        .filter(field -> !Modifier.isTransient(field.getModifiers()))
+                        .map(field -> read(field, value));
+            }
+            parts.filter(Objects::nonNull).forEach(open::add);
+        }
+        isOfApplication.values().removeIf(Boolean.FALSE::equals);
+        return isOfApplication.keySet();
+    }
+
     /** Whether a write would use up the entity or a part of it. */
-    static boolean isWrittenOnce(Object entity) {
+    public static boolean isWrittenOnce(Object entity) {
         return entity instanceof AutoCloseable
                 || entity instanceof StreamingOutput
                 || (entity instanceof Iterable<?> && !(entity instanceof Collection<?>))
@@ -50,7 +80,7 @@ final class EntityGraph {
     }
 
     /** Whether a filter would find the same classes and values in both. */
-    static boolean areEqual(@Nullable Object first, @Nullable Object second) {
+    public static boolean areEqual(@Nullable Object first, @Nullable Object second) {
         if (first == null || second == null || first == second) {
             return first == second;
         }
@@ -69,10 +99,41 @@ final class EntityGraph {
             return false;
         }
         if (first instanceof Set<?> && second instanceof Set<?>) {
-            return ones.stream().allMatch(one -> others.stream().anyMatch(other -> areEqual(one, other)));
+            Map<Integer, List<@Nullable Object>> byHash = new HashMap<>();
+            others.forEach(other -> byHash.computeIfAbsent(hash(other), any -> new ArrayList<>())
+                    .add(other));
+            return ones.stream()
+                    .allMatch(one ->
+                            byHash.getOrDefault(hash(one), List.of()).stream().anyMatch(other -> areEqual(one, other)));
         }
         return (first.getClass() == second.getClass() || (first instanceof List<?> && second instanceof List<?>))
                 && IntStream.range(0, ones.size()).allMatch(i -> areEqual(ones.get(i), others.get(i)));
+    }
+
+    /** Agrees with {@link #areEqual}, which the application's own {@code hashCode} need not. */
+    private static int hash(@Nullable Object value) {
+        if (value == null) {
+            return 0;
+        }
+        if (value instanceof Map<?, ?> map && isOfJdk(map.getClass())) {
+            return map.entrySet().stream()
+                    .mapToInt(entry -> mixed(Objects.hashCode(entry.getKey()), hash(entry.getValue())))
+                    .sum();
+        }
+        Optional<List<@Nullable Object>> parts = parts(value);
+        if (parts.isEmpty()) {
+            // The collections of JPA would load their elements.
+            boolean isValue = isOfJdk(value.getClass()) || value instanceof JsonValue;
+            return isValue ? Arrays.deepHashCode(new Object[] {value}) : System.identityHashCode(value);
+        }
+        IntStream hashes = parts.get().stream().mapToInt(EntityGraph::hash);
+        return value instanceof Set<?>
+                ? hashes.map(each -> mixed(1, each)).sum()
+                : hashes.reduce(1, EntityGraph::mixed);
+    }
+
+    private static int mixed(int first, int second) {
+        return Long.hashCode((first * 1_000_003L + second) * 0x9E3779B97F4A7C15L);
     }
 
     /** Empty for a single value, and for the collections and proxies of JPA, which lead to a whole session. */
@@ -99,7 +160,11 @@ final class EntityGraph {
     }
 
     /** Without those that a compiler or a JPA provider has added. */
-    static Stream<Field> fields(Class<?> start) {
+    public static Stream<Field> fields(Class<?> start) {
+        return FIELDS.computeIfAbsent(start, type -> declaredFields(type).toList()).stream();
+    }
+
+    private static Stream<Field> declaredFields(Class<?> start) {
         return Stream.<Class<?>>iterate(start, type -> type != null && !isOfJdk(type), Class::getSuperclass)
                 .flatMap(type -> Stream.of(type.getDeclaredFields()))
                 .filter(field -> !Modifier.isStatic(field.getModifiers())
@@ -108,7 +173,7 @@ final class EntityGraph {
     }
 
     /** What cannot be read equals nothing. */
-    static @Nullable Object read(Field field, Object owner) {
+    public static @Nullable Object read(Field field, Object owner) {
         try {
             return field.trySetAccessible() ? field.get(owner) : new Object();
         } catch (IllegalAccessException closed) {
@@ -116,7 +181,7 @@ final class EntityGraph {
         }
     }
 
-    static boolean isOfJdk(Class<?> type) {
+    public static boolean isOfJdk(Class<?> type) {
         return type.getClassLoader() == null || type.getName().startsWith("java.");
     }
 }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.jaxrs.internal.replay;
+package io.idempotent.jaxrs.internal.provider;
 
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.jaxrs.internal.replay;
+package io.idempotent.jaxrs.internal.legacy;
 
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Field;
@@ -24,6 +24,7 @@ import jakarta.enterprise.inject.spi.InterceptionType;
 import jakarta.interceptor.Interceptors;
 
 import io.idempotent.jaxrs.internal.platform.Runtimes;
+import io.idempotent.jaxrs.internal.provider.EntityGraph;
 import io.idempotent.spi.Attempts;
 import io.idempotent.spi.Attempts.Member;
 

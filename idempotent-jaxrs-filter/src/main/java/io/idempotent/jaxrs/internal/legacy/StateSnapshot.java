@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.jaxrs.internal.replay;
+package io.idempotent.jaxrs.internal.legacy;
 
 import java.util.ArrayList;
 import java.util.Collection;
@@ -14,6 +14,7 @@ import jakarta.enterprise.inject.spi.Bean;
 import jakarta.enterprise.inject.spi.CDI;
 import jakarta.inject.Inject;
 
+import io.idempotent.jaxrs.internal.provider.EntityGraph;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,11 +31,9 @@ final class StateSnapshot {
         this.before = values(shaping);
     }
 
-    /** That of this request, once the method has returned. Another thread has nothing to compare. */
-    Shaping.Kind kind() {
-        return thread.equals(Thread.currentThread()) && !before.equals(values(shaping))
-                ? Shaping.Kind.BY_METHOD
-                : shaping.kind();
+    /** Is asked once the method has returned. Another thread has nothing to compare. */
+    boolean dependsOnMethod() {
+        return shaping.dependsOnMethod() || (thread.equals(Thread.currentThread()) && !before.equals(values(shaping)));
     }
 
     private static List<@Nullable Object> values(Shaping shaping) {

@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.jaxrs.internal.legacy;
+
+import java.lang.reflect.Method;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import jakarta.enterprise.inject.spi.Bean;
+import jakarta.enterprise.inject.spi.CDI;
+import jakarta.ws.rs.container.DynamicFeature;
+import jakarta.ws.rs.ext.WriterInterceptor;
+
+import io.idempotent.jaxrs.internal.platform.Runtimes;
+import io.idempotent.spi.Attempts;
+
+/**
+ * The state that the application's providers share with a resource method, as far as their class files show it.
+ *
+ * @param threadLocals the static ones that those providers use
+ * @param beans the request-scoped ones that they use, and that the method does not visibly use
+ */
+record Shaping(boolean dependsOnMethod, List<ThreadLocal<?>> threadLocals, List<Bean<?>> beans) {
+
+    /**
+     * Analyses one resource method.
+     *
+     * @param layers the classes of filters, interceptors and dynamic features
+     * @param writers the classes of writers and context resolvers
+     */
+    static Shaping of(Method method, Class<?> type, Stream<Class<?>> layers, Stream<Class<?>> writers) {
+        Attempts code = CDI.current().select(Attempts.class).get();
+        Function<Class<?>, Stream<String>> stateOf =
+                provider -> SharedState.ofProvider(provider, code).used();
+        Set<String> state = writers.flatMap(Runtimes::applicationClasses)
+                .flatMap(stateOf)
+                .collect(Collectors.toCollection(HashSet::new));
+        List<Class<?>> shaping = layers.flatMap(Runtimes::applicationClasses)
+                .filter(layer -> mayShape(layer, code) || stateOf.apply(layer).anyMatch(state::contains))
+                .toList();
+        shaping.stream().flatMap(stateOf).forEach(state::add);
+
+        List<ThreadLocal<?>> threadLocals = state.stream()
+                .flatMap(name -> SharedState.threadLocal(name, type).stream())
+                .toList();
+
+        if (state.isEmpty()) {
+            return new Shaping(false, List.of(), List.of());
+        }
+        SharedState ofMethod = SharedState.ofMethod(method, type, code);
+        return new Shaping(ofMethod.changed().anyMatch(state::contains), threadLocals, ofMethod.unusedBeans(state));
+    }
+
+    /** False only for a filter that evidently leaves entity and writer alone, as one for CORS does. */
+    private static boolean mayShape(Class<?> layer, Attempts code) {
+        Set<Attempts.Member> used = code.usedBy(layer, any -> true);
+        return used.isEmpty()
+                || WriterInterceptor.class.isAssignableFrom(layer)
+                || DynamicFeature.class.isAssignableFrom(layer)
+                || used.stream()
+                        .anyMatch(member -> member.name().contains("Entity")
+                                || member.owner().matches(".*(ObjectWriter|ThreadLocal).*")
+                                || member.descriptor().contains("ContainerResponseContext"));
+    }
+}

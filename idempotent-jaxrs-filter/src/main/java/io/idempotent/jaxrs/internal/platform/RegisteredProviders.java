@@ -1,0 +1,137 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.jaxrs.internal.platform;
+
+import java.lang.annotation.Annotation;
+import java.lang.reflect.Type;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+import jakarta.enterprise.inject.Any;
+import jakarta.enterprise.inject.spi.Bean;
+import jakarta.enterprise.inject.spi.CDI;
+import jakarta.ws.rs.NameBinding;
+import jakarta.ws.rs.container.ContainerRequestContext;
+import jakarta.ws.rs.container.ContainerResponseFilter;
+import jakarta.ws.rs.container.DynamicFeature;
+import jakarta.ws.rs.core.Configuration;
+import jakarta.ws.rs.core.FeatureContext;
+import jakarta.ws.rs.ext.ContextResolver;
+import jakarta.ws.rs.ext.MessageBodyWriter;
+import jakarta.ws.rs.ext.WriterInterceptor;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The classes of the providers that a resource method has. JAX-RS has no API for them.
+ *
+ * @param filters the response filters and writer interceptors
+ * @param writers the writers, and what configures them
+ */
+@Workaround(product = "Jersey, RESTEasy, Quarkus REST", versions = "3.1, 6.2, 3.33", test = "ServerSuite#sameResponses")
+public record RegisteredProviders(List<Class<?>> filters, List<Class<?>> writers) {
+
+    /**
+     * Returns those that are known at startup. A feature can add more.
+     *
+     * @param annotations those of the method and its class
+     */
+    public static RegisteredProviders atStartup(
+            FeatureContext method, @Nullable Configuration global, List<Annotation> annotations) {
+        if (DirectWriters.areUsedBy(method)) {
+            return new RegisteredProviders(
+                    declaring(beans().<Class<?>>map(Bean::getBeanClass)
+                            .filter(type -> isFilter(type) && isBound(type, annotations))),
+                    writerBeans());
+        }
+        // On Jersey a method's configuration lacks the global providers.
+        List<Class<?>> all = classes(global != null && Jersey.owns(method) ? global : method.getConfiguration())
+                .toList();
+        return of(all.stream().filter(type -> isFilter(type) && isBound(type, annotations)), all.stream());
+    }
+
+    /** Returns all that a request of the method can pass. */
+    public static RegisteredProviders of(
+            ContainerRequestContext request, Configuration method, List<Annotation> annotations) {
+        Optional<DirectWriters> quarkus = DirectWriters.of(request);
+        if (quarkus.isPresent()) {
+            return new RegisteredProviders(declaring(quarkus.get().filters()), writerBeans());
+        }
+        if (Jersey.owns(request) && get(request, "getConfiguration").orElse(null) instanceof Configuration global) {
+            // A name binding on the application's class makes a provider global.
+            Optional<List<Annotation>> bindings = get(global, "getApplication")
+                    .map(application -> Stream.concat(
+                                    annotations.stream(),
+                                    Runtimes.applicationClasses(application.getClass())
+                                            .flatMap(type -> Stream.of(type.getAnnotations())))
+                            .toList());
+            Stream<Class<?>> bound = classes(global)
+                    .filter(type -> bindings.map(known -> isBound(type, known)).orElse(true));
+            return of(Stream.concat(classes(method), bound).filter(RegisteredProviders::isFilter), classes(global));
+        }
+        Optional<Object> resteasy = get(request, "getResourceMethod");
+        List<Object> chains = Stream.of("getResponseFilters", "getWriterInterceptors")
+                .flatMap(getter -> resteasy.flatMap(invoker -> get(invoker, getter)).stream())
+                .toList();
+        return of(
+                chains.size() == 2
+                        ? chains.stream()
+                                .flatMap(chain -> Stream.of((Object[]) chain))
+                                .map(Object::getClass)
+                        : classes(method).filter(type -> isFilter(type) || DynamicFeature.class.isAssignableFrom(type)),
+                classes(method));
+    }
+
+    private static RegisteredProviders of(Stream<Class<?>> filters, Stream<Class<?>> all) {
+        return new RegisteredProviders(
+                filters.distinct().toList(),
+                all.filter(type -> MessageBodyWriter.class.isAssignableFrom(type)
+                                || ContextResolver.class.isAssignableFrom(type))
+                        .distinct()
+                        .toList());
+    }
+
+    private static Optional<Object> get(Object target, String getter) {
+        return Runtimes.read(target, List.of(getter));
+    }
+
+    private static Stream<Class<?>> classes(Configuration known) {
+        return Stream.concat(
+                known.getClasses().stream(), known.getInstances().stream().map(Object::getClass));
+    }
+
+    private static boolean isFilter(Class<?> type) {
+        return ContainerResponseFilter.class.isAssignableFrom(type) || WriterInterceptor.class.isAssignableFrom(type);
+    }
+
+    private static boolean isBound(Class<?> provider, List<Annotation> annotations) {
+        return Stream.of(provider.getAnnotations())
+                .map(Annotation::annotationType)
+                .filter(type -> type.isAnnotationPresent(NameBinding.class))
+                .allMatch(binding -> annotations.stream().anyMatch(binding::isInstance));
+    }
+
+    private static Stream<Bean<?>> beans() {
+        return CDI.current().getBeanContainer().getBeans(Object.class, Any.Literal.INSTANCE).stream();
+    }
+
+    /** On Quarkus, producers and customizers also configure the serializer. */
+    private static List<Class<?>> writerBeans() {
+        Pattern contracts = Pattern.compile(
+                "[\\w.]+\\.(MessageBodyWriter|ContextResolver|(ObjectMapper|Jsonb|JsonbConfig)(Customizer)?)(<.*)?");
+        return beans().filter(
+                        bean -> bean.getTypes().stream().map(Type::getTypeName).anyMatch(contracts.asMatchPredicate()))
+                .<Class<?>>map(Bean::getBeanClass)
+                .toList();
+    }
+
+    /** Quarkus generates a class for each method with {@code @ServerResponseFilter}. */
+    private static List<Class<?>> declaring(Stream<Class<?>> filters) {
+        return filters.<Class<?>>map(
+                        type -> Reflection.type(type.getName().replaceFirst("\\$GeneratedServer.*", ""), type)
+                                .orElse(type))
+                .toList();
+    }
+}

@@ -1,0 +1,150 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.jaxrs.internal.provider;
+
+import java.lang.invoke.MethodType;
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+import io.idempotent.jaxrs.internal.platform.Runtimes;
+import io.idempotent.spi.Attempts.Member;
+
+/** Follows some methods of a class through the application's code, in any package, and collects where they leave it. */
+final class CallGraph {
+    private static final int MOST_METHODS = 2000;
+
+    /** These are the methods and fields of the JDK, the server and its libraries that the code uses. */
+    final Set<Member> platform = new HashSet<>();
+
+    /** These calls could not be followed, for example to an interface. */
+    final Set<Member> unknown = new HashSet<>();
+
+    /** These methods of the application were followed. */
+    final Set<Member> followed = new HashSet<>();
+
+    final Set<Field> fields = new HashSet<>();
+    final Set<String> testedTypes = new HashSet<>();
+    final Class<?> start;
+
+    private final Function<Class<?>, Map<Member, Set<Member>>> files;
+    private final Deque<Member> open = new ArrayDeque<>();
+
+    CallGraph(Class<?> start, Predicate<Member> entries, Function<Class<?>, Map<Member, Set<Member>>> files) {
+        this.start = start;
+        this.files = files;
+        enter(start, entries);
+        while (!open.isEmpty() && followed.size() < MOST_METHODS) {
+            Member used = open.remove();
+            try {
+                follow(used);
+            } catch (ClassNotFoundException | LinkageError absent) {
+                unknown.add(used);
+            }
+        }
+        if (!open.isEmpty()) {
+            unreadable(start);
+        }
+    }
+
+    /** Whether all class files could be read to the end. */
+    boolean isComplete() {
+        return unknown.stream().noneMatch(member -> member.name().isEmpty());
+    }
+
+    private void unreadable(Class<?> type) {
+        unknown.add(new Member(type.getName(), "", ""));
+    }
+
+    /** Returns what the static initializer of a class uses directly. */
+    Set<Member> initializer(Class<?> type) {
+        return files.apply(type).getOrDefault(new Member(type.getName(), "<clinit>", "()V"), Set.of());
+    }
+
+    private void follow(Member used) throws ClassNotFoundException {
+        if (used.name().isEmpty()) {
+            testedTypes.add(used.owner());
+        } else if (Runtimes.isOfPlatform(used.owner())) {
+            platform.add(used);
+        } else if (!used.owner().startsWith("[") && !Runtimes.isWoven(used.name())) {
+            Class<?> owner = Class.forName(used.owner(), false, start.getClassLoader());
+            if (used.name().equals("<init>")) {
+                // The platform can call any method that a new object overrides, such as those of a stream.
+                enter(owner, method -> method.equals(used) || isCallback(owner, method));
+            } else if (used.descriptor().startsWith("(")) {
+                call(owner.isAssignableFrom(start) ? start : owner, used);
+            } else {
+                supertypes(owner)
+                        .flatMap(type -> Stream.of(type.getDeclaredFields()))
+                        .filter(field -> field.getName().equals(used.name()))
+                        .findFirst()
+                        .ifPresentOrElse(fields::add, () -> unknown.add(used));
+            }
+        }
+    }
+
+    /** A serializer calls the getters, for example those of an envelope. */
+    private static boolean isCallback(Class<?> type, Member method) {
+        return method.name().matches("(get|is)[A-Z].*")
+                || methods(type)
+                        .anyMatch(inherited -> inherited.getName().equals(method.name())
+                                && Runtimes.isOfPlatform(
+                                        inherited.getDeclaringClass().getName()));
+    }
+
+    private void call(Class<?> owner, Member called) {
+        Optional<Method> target = methods(owner)
+                .filter(method -> method.getName().equals(called.name())
+                        && MethodType.methodType(method.getReturnType(), method.getParameterTypes())
+                                .descriptorString()
+                                .equals(called.descriptor()))
+                .findFirst();
+        if (target.isEmpty() || (target.get().getModifiers() & (Modifier.ABSTRACT | Modifier.NATIVE)) != 0) {
+            if (!owner.isAnnotation()) {
+                unknown.add(called);
+            }
+        } else if (Runtimes.isOfPlatform(target.get().getDeclaringClass().getName())) {
+            platform.add(new Member(target.get().getDeclaringClass().getName(), called.name(), called.descriptor()));
+        } else {
+            enter(
+                    owner,
+                    method -> method.name().equals(called.name())
+                            && (target.get().isBridge() || method.descriptor().equals(called.descriptor())));
+        }
+    }
+
+    private void enter(Class<?> owner, Predicate<Member> methods) {
+        supertypes(owner).filter(type -> !Runtimes.isOfPlatform(type.getName())).forEach(type -> {
+            Map<Member, Set<Member>> code = files.apply(type);
+            if (code.isEmpty() && !type.isInterface()) {
+                unreadable(type);
+            }
+            code.forEach((method, used) -> {
+                if (methods.test(method) && followed.add(method)) {
+                    open.addAll(used);
+                }
+            });
+        });
+    }
+
+    static Stream<Method> methods(Class<?> owner) {
+        return supertypes(owner).flatMap(type -> Stream.of(type.getDeclaredMethods()));
+    }
+
+    /** Returns the type itself, then its superclasses, then its interfaces. */
+    static Stream<Class<?>> supertypes(Class<?> type) {
+        return Stream.concat(
+                Stream.of(type),
+                Stream.<Class<?>>concat(Stream.ofNullable(type.getSuperclass()), Stream.of(type.getInterfaces()))
+                        .flatMap(CallGraph::supertypes));
+    }
+}

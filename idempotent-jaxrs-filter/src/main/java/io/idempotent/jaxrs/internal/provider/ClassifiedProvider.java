@@ -1,0 +1,31 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.jaxrs.internal.provider;
+
+import java.lang.reflect.Field;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * A provider, serializer or entity class of the application, with what it can do to a response.
+ *
+ * @param threadLocals the static fields with thread-locals that it reaches
+ * @param called the names of the application's methods that it calls, which an entity's class can override
+ */
+public record ClassifiedProvider(Class<?> type, Set<Trait> traits, List<Field> threadLocals, Set<String> called) {
+    /** What a provider can do. */
+    public enum Trait {
+        /** It can hide something, may depend on the resource method for that, and is not declared repeatable. */
+        OPAQUE,
+
+        READS_STATE,
+        CHANGES_STATE,
+        INSPECTS_ENTITY,
+        REPLACES_ENTITY,
+        WRAPS_STREAM
+    }
+
+    public boolean has(Trait trait) {
+        return traits.contains(trait);
+    }
+}

@@ -1,0 +1,168 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.jaxrs.internal.provider;
+
+import java.lang.annotation.Annotation;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import io.idempotent.jaxrs.RepeatableProvider;
+import io.idempotent.jaxrs.internal.log.Warnings;
+import io.idempotent.jaxrs.internal.platform.Runtimes;
+import io.idempotent.jaxrs.internal.provider.ClassifiedProvider.Trait;
+import io.idempotent.spi.Attempts;
+import io.idempotent.spi.Attempts.Member;
+
+/** Classifies the providers of one application, each once, and names the opaque ones in the log. Thread-safe. */
+public final class Classifier {
+    private final Attempts attempts;
+    private final Set<String> declared;
+    private final Map<Key, ClassifiedProvider> classified = new ConcurrentHashMap<>();
+    private final Set<Class<?>> reported = ConcurrentHashMap.newKeySet();
+
+    /** The role decides which methods of a class run for a response. */
+    enum Role {
+        FILTER,
+        WRITER,
+        ENTITY
+    }
+
+    private record Key(Class<?> type, Role role, Set<String> called) {}
+
+    public Classifier(Attempts attempts) {
+        this.attempts = attempts;
+        this.declared = attempts.repeatableProviders();
+    }
+
+    /**
+     * Classifies a class, unless it belongs to the runtime or to this library.
+     *
+     * @param called the methods that providers call, if it is an entity
+     */
+    Stream<ClassifiedProvider> classify(Class<?> provider, Role role, Set<String> called) {
+        return Runtimes.applicationClasses(provider)
+                .filter(type -> !Runtimes.isOfPlatform(type.getName()))
+                .limit(1)
+                .filter(type -> !type.isAnnotationPresent(LeavesEntity.class))
+                .map(type -> classified.computeIfAbsent(new Key(type, role, called), this::read));
+    }
+
+    private ClassifiedProvider read(Key key) {
+        boolean isDeclared = key.type().isAnnotationPresent(RepeatableProvider.class)
+                || declared.contains(name(key.type()).replace('$', '.'));
+        try {
+            Map<Class<?>, Map<Member, Set<Member>>> files = new HashMap<>();
+            CallGraph graph = new CallGraph(
+                    key.type(), method -> isEntry(key, method), type -> files.computeIfAbsent(type, attempts::codeOf));
+            return new ClassifiedProvider(
+                    key.type(),
+                    traits(new ProviderCode(graph), key.role(), isDeclared),
+                    graph.fields.stream()
+                            .filter(field -> Modifier.isStatic(field.getModifiers())
+                                    && ThreadLocal.class.isAssignableFrom(field.getType()))
+                            .toList(),
+                    graph.followed.stream()
+                            .map(Member::name)
+                            .filter(name -> !name.startsWith("<"))
+                            .collect(Collectors.toSet()));
+        } catch (LinkageError | TypeNotPresentException unreadable) {
+            return new ClassifiedProvider(
+                    key.type(),
+                    isDeclared ? EnumSet.complementOf(EnumSet.of(Trait.OPAQUE)) : EnumSet.allOf(Trait.class),
+                    List.of(),
+                    Set.of());
+        }
+    }
+
+    /** A lambda has the name of the class in which it is written. */
+    private static String name(Class<?> type) {
+        return type.getName().replaceFirst("\\$\\$Lambda.*", "");
+    }
+
+    private static boolean isEntry(Key key, Member method) {
+        return switch (key.role()) {
+            case FILTER -> method.descriptor().matches(".*(ContainerResponse|WriterInterceptor|Feature)Context.*");
+            case WRITER -> !method.name().matches("readFrom|isReadable");
+            case ENTITY -> key.called().contains(method.name()) || isGetter(key.type(), method);
+        };
+    }
+
+    private static boolean isGetter(Class<?> type, Member method) {
+        return CallGraph.methods(type)
+                .filter(own -> own.getName().equals(method.name()) && !Modifier.isStatic(own.getModifiers()))
+                .filter(own -> Stream.of(own.getAnnotations())
+                        .noneMatch(annotation ->
+                                annotation.annotationType().getSimpleName().matches("JsonbTransient|JsonIgnore")))
+                .anyMatch(own -> Stream.of(own.getAnnotations()).anyMatch(Classifier::isOfSerializer)
+                        || (method.descriptor().startsWith("()")
+                                && (own.getName().matches("(get|is)[A-Z].*")
+                                        || EntityGraph.fields(type)
+                                                .anyMatch(
+                                                        field -> field.getName().equals(own.getName())))));
+    }
+
+    private static Set<Trait> traits(ProviderCode code, Role role, boolean isDeclared) {
+        boolean readsState = role == Role.ENTITY ? code.readsStaticState() : code.readsState();
+        boolean canHide = role != Role.FILTER || code.canHide();
+        Set<Trait> traits = EnumSet.allOf(Trait.class);
+        traits.removeIf(trait -> !switch (trait) {
+            case OPAQUE -> canHide && readsState && !isDeclared;
+
+            case READS_STATE -> readsState;
+            case CHANGES_STATE -> code.changesState() && !isDeclared;
+            case INSPECTS_ENTITY -> code.inspectsEntity() || (isDeclared && code.passesResponseOn());
+            case REPLACES_ENTITY -> code.replacesEntity();
+            case WRAPS_STREAM -> code.wrapsStream();
+        });
+        return traits;
+    }
+
+    /** Classifies the serializers and adapters that annotations name. */
+    Stream<ClassifiedProvider> serializers(Stream<Annotation> annotations) {
+        return annotations
+                .filter(Classifier::isOfSerializer)
+                .filter(annotation ->
+                        !annotation.annotationType().getSimpleName().matches(".*(Deserializ|View|Element).*"))
+                .flatMap(annotation -> Stream.of(annotation.annotationType().getDeclaredMethods())
+                        .filter(attribute -> attribute.getReturnType() == Class.class
+                                && attribute.getName().matches("(?i)value.*|.*(using|converter|filter)"))
+                        .<Class<?>>map(attribute -> value(annotation, attribute)))
+                .flatMap(type -> classify(type, Role.WRITER, Set.of()));
+    }
+
+    private static boolean isOfSerializer(Annotation annotation) {
+        return annotation.annotationType().getName().matches(".*\\.(jackson|json|xml)\\..*");
+    }
+
+    private static Class<?> value(Annotation annotation, Method attribute) {
+        try {
+            return (Class<?>) attribute.invoke(annotation);
+        } catch (ReflectiveOperationException absent) {
+            throw new TypeNotPresentException(attribute.toString(), absent);
+        }
+    }
+
+    void reportOpaque(Class<?> provider) {
+        if (reported.add(provider)) {
+            Warnings.log(
+                    "IDEMPOTENT-480",
+                    name(provider),
+                    "is opaque: it can change a response, and may depend on what the resource method did. After a"
+                            + " crash, and for another caller under a shared key, a duplicate "
+                            + (attempts.isReplayStrict()
+                                    ? "gets answer-gone"
+                                    : "can reveal what it hides, unless idempotent.http.strict-replay is true")
+                            + ". If it hides the same without the method, annotate it with @RepeatableProvider, or"
+                            + " list it in idempotent.http.repeatable-providers",
+                    null);
+        }
+    }
+}

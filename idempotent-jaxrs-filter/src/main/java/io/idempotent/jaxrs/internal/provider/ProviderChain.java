@@ -1,0 +1,146 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.jaxrs.internal.provider;
+
+import java.io.InputStream;
+import java.lang.annotation.Annotation;
+import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.ParameterizedType;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.StreamingOutput;
+import jakarta.ws.rs.ext.MessageBodyWriter;
+
+import io.idempotent.jaxrs.internal.platform.RegisteredProviders;
+import io.idempotent.jaxrs.internal.provider.ClassifiedProvider.Trait;
+import io.idempotent.jaxrs.internal.provider.Classifier.Role;
+
+/** The application's code that runs between one resource method and its client. Thread-safe. */
+public final class ProviderChain {
+    private final Classifier classifier;
+    private final List<ClassifiedProvider> filters;
+    private final List<ClassifiedProvider> writers;
+    private final Map<Class<?>, List<ClassifiedProvider>> byEntity = new ConcurrentHashMap<>();
+
+    /**
+     * Classifies the providers of a method.
+     *
+     * @param annotations those of the method and its class
+     */
+    public ProviderChain(Classifier classifier, RegisteredProviders registered, List<Annotation> annotations) {
+        this.classifier = classifier;
+        this.filters = registered.filters().stream()
+                .flatMap(type -> classifier.classify(type, Role.FILTER, Set.of()))
+                .toList();
+        this.writers = Stream.concat(
+                        registered.writers().stream().flatMap(type -> classifier.classify(type, Role.WRITER, Set.of())),
+                        classifier.serializers(annotations.stream()))
+                .toList();
+    }
+
+    public void reportOpaque() {
+        all().filter(provider -> provider.has(Trait.OPAQUE))
+                .forEach(provider -> classifier.reportOpaque(provider.type()));
+    }
+
+    public Stream<ClassifiedProvider> all() {
+        return Stream.concat(filters.stream(), writers.stream());
+    }
+
+    /** Returns the response filters and writer interceptors. */
+    public Stream<ClassifiedProvider> filters() {
+        return filters.stream();
+    }
+
+    public Stream<ClassifiedProvider> writers() {
+        return writers.stream();
+    }
+
+    public boolean hasFilter(Trait trait) {
+        return filters().anyMatch(filter -> filter.has(trait));
+    }
+
+    /**
+     * Returns the writers, serializers and entity classes that can take part in writing an entity.
+     *
+     * @param types the media types that it can get; empty for any
+     */
+    public List<ClassifiedProvider> writing(Object entity, List<MediaType> types) {
+        boolean isReplaced = hasFilter(Trait.REPLACES_ENTITY);
+        try {
+            Set<Class<?>> classes = entity instanceof StreamingOutput || entity instanceof InputStream
+                    ? Set.of()
+                    : EntityGraph.classes(entity);
+            return Stream.concat(
+                            writers().filter(writer -> isReplaced || takes(writer.type(), entity, types)),
+                            classes.stream().flatMap(type -> byEntity.computeIfAbsent(type, this::ofEntity).stream()))
+                    .toList();
+        } catch (RuntimeException | LinkageError unreadable) {
+            return List.of(new ClassifiedProvider(
+                    entity.getClass(), Set.of(Trait.OPAQUE, Trait.READS_STATE), List.of(), Set.of()));
+        }
+    }
+
+    /** Returns what can take part in writing the response of an exception mapper. */
+    public List<ClassifiedProvider> mapping(Class<?> mapper) {
+        return Stream.concat(writers(), classifier.classify(mapper, Role.WRITER, Set.of()))
+                .toList();
+    }
+
+    /** Whether a filter or one of these writers is opaque. The class of an entity is logged when it is first seen. */
+    public boolean isOpaque(List<ClassifiedProvider> writing) {
+        List<ClassifiedProvider> opaque = Stream.concat(filters(), writing.stream())
+                .filter(provider -> provider.has(Trait.OPAQUE))
+                .toList();
+        opaque.forEach(provider -> classifier.reportOpaque(provider.type()));
+        return !opaque.isEmpty();
+    }
+
+    private List<ClassifiedProvider> ofEntity(Class<?> type) {
+        Set<String> called =
+                all().flatMap(provider -> provider.called().stream()).collect(Collectors.toSet());
+        Stream<Annotation> annotations = Stream.<Stream<? extends AnnotatedElement>>of(
+                        CallGraph.supertypes(type), EntityGraph.fields(type), CallGraph.methods(type))
+                .flatMap(places -> places.flatMap(place -> Stream.of(place.getAnnotations())))
+                .flatMap(annotation -> Stream.concat(
+                        Stream.of(annotation),
+                        Stream.of(annotation.annotationType().getAnnotations())));
+        return Stream.concat(classifier.classify(type, Role.ENTITY, called), classifier.serializers(annotations))
+                .toList();
+    }
+
+    private static boolean takes(Class<?> writer, Object entity, List<MediaType> types) {
+        if (!MessageBodyWriter.class.isAssignableFrom(writer)) {
+            // It configures a serializer, which strings and bytes do not pass.
+            return !(entity instanceof String || entity instanceof byte[]);
+        }
+        Produces produces = writer.getAnnotation(Produces.class);
+        boolean takesType = produces == null
+                || types.isEmpty()
+                || Stream.of(produces.value())
+                        .flatMap(value -> Stream.of(value.split(",")))
+                        .anyMatch(value -> types.stream().anyMatch(MediaType.valueOf(value.strip())::isCompatible));
+        return takesType
+                && Stream.of(writer.getGenericInterfaces())
+                        .noneMatch(contract -> contract instanceof ParameterizedType generic
+                                && generic.getRawType() == MessageBodyWriter.class
+                                && generic.getActualTypeArguments()[0] instanceof Class<?> written
+                                && !written.isInstance(entity));
+    }
+
+    /** Returns the static thread-locals that the providers and the serializers so far are known to reach. */
+    public Stream<ThreadLocal<?>> threadLocals() {
+        return Stream.concat(all(), byEntity.values().stream().flatMap(List::stream))
+                .flatMap(provider -> provider.threadLocals().stream())
+                .map(field -> EntityGraph.read(field, field.getDeclaringClass()))
+                .filter(ThreadLocal.class::isInstance)
+                .<ThreadLocal<?>>map(ThreadLocal.class::cast);
+    }
+}

@@ -1,0 +1,154 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.jaxrs.internal.provider;
+
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+import io.idempotent.spi.Attempts.Member;
+
+/** Tells what the code of a provider or serializer can do. Whatever is not listed as harmless counts against it. */
+record ProviderCode(CallGraph code) {
+    /** The dots of these patterns also match the slashes of a descriptor. */
+    static final String RESPONSE_CONTEXT = ".*(ContainerResponseContext|InterceptorContext).*";
+
+    private static final String VALUE = "java.(lang.(String|CharSequence|Number|Long|Integer|Short|Byte|Double|Float"
+            + "|Character|Boolean|Class)|util.(UUID|Locale|Currency|regex.\\w+)|(nio.charset|math|text).\\w+"
+            + "|time\\..*|net.URI|security.Principal)";
+    private static final String LOGGER = "(java.lang.System.|.*\\.(logging|slf4j|log4j)\\.)(Log|Level).*";
+    private static final String API = "(jakarta.(ws.rs|json|xml.bind)|com.fasterxml|tools.jackson"
+            + "|org.eclipse.microprofile.(config|jwt))\\.(?!.*(Injector|ResourceContext|client)).*"
+            + "|jakarta.servlet.http.HttpServletRequest|.*\\.Security(Context|Identity)";
+    private static final String STATELESS = String.join("|", VALUE, LOGGER, API);
+    private static final String PURE = STATELESS + "|kotlin\\..*|java.(lang.(Object|Record|Enum|Math|System|Iterable"
+            + "|StringBuilder|Throwable|\\w*(Exception|Error)|(annotation|reflect).\\w+)|security.\\w*Digest\\w*"
+            + "|util.((stream|zip|function).)?(?!ServiceLoader)[\\w$]+|io.(?!File)\\w+|nio.\\w+Buffer"
+            + "|sql.(Date|Time\\w*)|net.URL\\w+coder|util.concurrent.TimeUnit)";
+    private static final String LOOKUP =
+            ".*#((get|has)(Propert|Attribute|Session).*|invoke|newInstance|forName|getContextResolver|register)";
+
+    /** Whether it can change what the client gets, other than by adding headers. */
+    boolean canHide() {
+        return reachesEntity()
+                || wrapsStream()
+                || calls(".*#setStatus.*")
+                || (calls(RESPONSE_CONTEXT + "#get(String)?Headers")
+                        && calls(".*(Multivalued\\w+#(remove|clear)|#(removeIf|removeAll|retainAll))"));
+    }
+
+    private boolean reachesEntity() {
+        return passesResponseOn() || replacesEntity() || choosesView() || calls(RESPONSE_CONTEXT + "#getEntity");
+    }
+
+    private boolean passesContextOn() {
+        return !code.isComplete()
+                || calls(".*#getServerRequestContext")
+                || Stream.concat(code.unknown.stream(), code.platform.stream())
+                        .anyMatch(call -> call.descriptor().matches(RESPONSE_CONTEXT))
+                || calls("jakarta.ws.rs.*#register");
+    }
+
+    /** Generic code that cannot be followed may get the response, too. */
+    boolean passesResponseOn() {
+        return passesContextOn()
+                || code.unknown.stream()
+                        .anyMatch(call -> call.descriptor().matches("\\(.*(Object|MultivaluedMap);.*\\).*"))
+                || calls("java.util.function.\\w*(Consumer|Function|Operator)#.*|.*#fire");
+    }
+
+    private boolean choosesView() {
+        return calls(".*ObjectWriterInjector#set|" + RESPONSE_CONTEXT + "#set(Annotations|MediaType)");
+    }
+
+    boolean replacesEntity() {
+        return passesResponseOn() || calls(RESPONSE_CONTEXT + "#setEntity");
+    }
+
+    /** Whether it can tell the entity from its parsed JSON, so that a replay must show it an equal object. */
+    boolean inspectsEntity() {
+        boolean looksInside = !code.unknown.isEmpty()
+                || code.testedTypes.stream().anyMatch(type -> !type.matches(STATELESS + "|\\[B|java.io.\\w+"))
+                || calls("java.lang.reflect.Field#.*|.*#(invoke|isInstance|isAssignableFrom|cast)");
+        boolean rewrites = replacesEntity()
+                && (calls(".*#(get(Entity|Generic)?(Class|Type)|toString|valueOf|replace\\w*|toJson)|.*ObjectMapper#.*")
+                        || code.platform.stream()
+                                .anyMatch(call -> call.name().equals("setEntity")
+                                        && call.descriptor().contains("Annotation")));
+        return passesContextOn()
+                || choosesView()
+                || (calls(RESPONSE_CONTEXT + "#[gs]etEntity") && (looksInside || rewrites || passesResponseOn()));
+    }
+
+    /** Whether it can change the written bytes. The JDK's compression hides nothing. */
+    boolean wrapsStream() {
+        boolean onlyCompresses = calls("java.util.zip.\\w+#<init>")
+                && code.unknown.isEmpty()
+                && !calls("java.io.\\w+#(<init>|null\\w+)|.*#write\\w*");
+        return passesResponseOn() || (calls(RESPONSE_CONTEXT + "#[gs]et(Entity|Output)Stream") && !onlyCompresses);
+    }
+
+    /** Whether a provider reads anything but request, response and constants. */
+    boolean readsState() {
+        return !code.unknown.isEmpty()
+                || readsStaticState()
+                || code.fields.stream()
+                        .anyMatch(
+                                field -> field.getDeclaringClass().isAssignableFrom(code.start) && !isConstant(field));
+    }
+
+    /** The same for the getters of an entity, whose own fields are data. */
+    boolean readsStaticState() {
+        return !code.isComplete()
+                || calls(LOOKUP)
+                || code.platform.stream().anyMatch(used -> !used.owner().matches(PURE))
+                || code.fields.stream().anyMatch(field -> isShared(field) && !isConstant(field));
+    }
+
+    private boolean isShared(Field field) {
+        Class<?> owner = field.getDeclaringClass();
+        return Modifier.isStatic(field.getModifiers()) || (owner.isEnum() && !owner.isAssignableFrom(code.start));
+    }
+
+    /** Whether running it once more could use up a flag. */
+    boolean changesState() {
+        return calls(".*(ThreadLocal|Atomic\\w+|Injector|MDC)#(set|put|remove|clear|getAnd\\w+|compareAndSet)");
+    }
+
+    private boolean isConstant(Field field) {
+        Class<?> type = field.getType();
+        boolean isFinal = Modifier.isFinal(field.getModifiers());
+        if (type.isPrimitive()
+                || type == byte[].class
+                || type.isEnum()
+                || type.getName().matches(VALUE)) {
+            boolean isInjected = Stream.of(field.getAnnotations())
+                    .anyMatch(annotation ->
+                            annotation.annotationType().getSimpleName().matches("Inject|ConfigProperty"));
+            return isFinal || isInjected;
+        }
+        return type.getName().matches(STATELESS)
+                || field.getName().startsWith("$")
+                || (isFinal && isImmutableCollection(field));
+    }
+
+    /** The field is not read, because that would initialize its class early. */
+    private boolean isImmutableCollection(Field field) {
+        return Modifier.isStatic(field.getModifiers())
+                && field.getGenericType().getTypeName().matches("java.util.(List|Set|Map)<((" + VALUE + ")(, )?)+>")
+                && code.initializer(field.getDeclaringClass()).stream()
+                        .allMatch(used -> used.owner().matches(STATELESS)
+                                || text(used).matches("java.util.(List|Set|Map)#(of.*|entry)"));
+    }
+
+    private boolean calls(String pattern) {
+        return code.platform.stream()
+                .map(ProviderCode::text)
+                .anyMatch(Pattern.compile(pattern).asMatchPredicate());
+    }
+
+    private static String text(Member member) {
+        return member.owner() + "#" + member.name();
+    }
+}

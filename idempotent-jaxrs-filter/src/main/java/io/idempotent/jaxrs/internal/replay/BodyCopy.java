@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.jaxrs.internal.replay;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+import io.idempotent.spi.Bytes;
+import org.jspecify.annotations.Nullable;
+
+/** Passes a body on and keeps a copy, also if the client has gone: it will retry. */
+final class BodyCopy extends OutputStream {
+    private final ByteArrayOutputStream copy = new ByteArrayOutputStream();
+    private final OutputStream client;
+    private final int limit;
+    private final Consumer<Optional<Bytes>> whole;
+    private volatile boolean isTooLarge;
+    private volatile boolean isOver;
+    private volatile @Nullable IOException gone;
+
+    BodyCopy(OutputStream client, int limit, Consumer<Optional<Bytes>> whole) {
+        this.client = client;
+        this.limit = limit;
+        this.whole = whole;
+    }
+
+    /** Something that is passed on. */
+    @FunctionalInterface
+    private interface Step {
+        void run() throws IOException;
+    }
+
+    @Override
+    public void write(int octet) throws IOException {
+        write(new byte[] {(byte) octet}, 0, 1);
+    }
+
+    @Override
+    public void write(byte[] bytes, int offset, int length) throws IOException {
+        isTooLarge = isTooLarge || copy.size() + (long) length > limit;
+        if (isTooLarge) {
+            copy.reset();
+        } else {
+            copy.write(bytes, offset, length);
+        }
+        pass(() -> client.write(bytes, offset, length));
+    }
+
+    @Override
+    public void flush() throws IOException {
+        pass(client::flush);
+    }
+
+    private void pass(Step step) throws IOException {
+        IOException known = gone;
+        if (known == null) {
+            try {
+                step.run();
+            } catch (IOException failure) {
+                gone = failure;
+                known = failure;
+            }
+        }
+        if (known != null && isTooLarge) {
+            throw known;
+        }
+    }
+
+    /** The client can see the end of a response only after this. */
+    void end() throws IOException {
+        if (!isOver) {
+            isOver = true;
+            whole.accept(isTooLarge ? Optional.empty() : Optional.of(Bytes.of(copy.toByteArray())));
+        }
+        IOException known = gone;
+        if (known != null) {
+            throw known;
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        end();
+        client.close();
+    }
+}

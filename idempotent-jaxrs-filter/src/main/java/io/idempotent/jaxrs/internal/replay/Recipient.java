@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.jaxrs.internal.replay;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+import jakarta.ws.rs.container.ContainerRequestContext;
+
+import io.idempotent.jaxrs.internal.replay.ReplayPolicy.Audience;
+import io.idempotent.spi.Attempts;
+
+/**
+ * The caller of a request, as the tags of stored responses name it.
+ *
+ * @param principal the tag of its name
+ * @param client the same, or for an anonymous caller the tag of its query and headers
+ */
+record Recipient(String principal, String client) {
+    /** These headers change between the attempts of one client, or only negotiate the format. */
+    private static final Pattern PER_ATTEMPT = Pattern.compile(
+            "host|date|via|te|expect|connection|keep-alive|upgrade|http2-settings|transfer-encoding|user-agent|b3"
+                    + "|baggage|forwarded|x-real-ip|x-forwarded-(for|host|port|proto|server)|cf-(ray|connecting-ip)"
+                    + "|(accept|content-|x-b3-|x-datadog-|x-envoy-).*|.*(trace|span-?id|request-?(id|start)"
+                    + "|correlation|retry|attempt|deliver|transmission|time|nonce|signature|telemetry).*");
+
+    static Recipient of(
+            ContainerRequestContext request, Map<String, List<String>> headers, String operation, Attempts attempts) {
+        String name = name(request, operation, attempts);
+        String principal = StoredResponse.tagOf("caller " + name);
+        if (!name.isEmpty()) {
+            return new Recipient(principal, principal);
+        }
+        // Any other header can be what the application tells its callers apart by.
+        Map<String, List<String>> lasting = new TreeMap<>(headers);
+        lasting.keySet().removeIf(PER_ATTEMPT.asMatchPredicate());
+        return new Recipient(
+                principal,
+                StoredResponse.tagOf(
+                        "client " + request.getUriInfo().getRequestUri().getRawQuery() + " " + lasting));
+    }
+
+    private static String name(ContainerRequestContext request, String operation, Attempts attempts) {
+        try {
+            return attempts.sender(
+                    operation, Optional.ofNullable(request.getSecurityContext().getUserPrincipal()));
+        } catch (RuntimeException anonymous) {
+            // A resolver can also fail for a request without authentication, such as a webhook.
+            return "";
+        }
+    }
+
+    String tag(Audience audience) {
+        return audience == Audience.PRINCIPAL ? principal : client;
+    }
+
+    boolean has(String tag) {
+        return tag.equals(principal) || tag.equals(client);
+    }
+}

@@ -1,0 +1,77 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.jaxrs.internal.replay;
+
+import java.lang.reflect.Type;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+import jakarta.ws.rs.container.AsyncResponse;
+
+import io.idempotent.spi.AnswerFormat;
+import io.idempotent.spi.Bytes;
+import io.idempotent.spi.PendingAnswer;
+import org.jspecify.annotations.Nullable;
+
+/** Shows the core how the response to one request is stored. */
+record RequestFormat(Exchange exchange, ResultRenderer renderer, ResponsePath path) implements AnswerFormat {
+    @Override
+    public boolean awaitsResponse(Object outcome) {
+        return exchange.ended(outcome) != ReplayPolicy.Storage.OUTCOME;
+    }
+
+    @Override
+    public Optional<Bytes> write(@Nullable Object result) {
+        return exchange.render(result);
+    }
+
+    @Override
+    public boolean needsThread(@Nullable Object outcome) {
+        return path.needsThread(outcome);
+    }
+
+    @Override
+    public Runnable withViews(Runnable task) {
+        return path.movedTo(task);
+    }
+
+    @Override
+    public boolean covers(Type declared) {
+        return renderer.covers(declared);
+    }
+
+    @Override
+    public PendingAnswer.Kind kind(Object result, Set<Integer> replayStatuses) {
+        return renderer.kind(result, replayStatuses);
+    }
+
+    @Override
+    public Optional<Object> read(Bytes content) {
+        return renderer.read(content);
+    }
+
+    @Override
+    public Object ofJson(String json) {
+        return renderer.ofJson(json);
+    }
+
+    @Override
+    public Object as(Object response, Type declared) {
+        return renderer.as(response, declared);
+    }
+
+    @Override
+    public @Nullable Object[] watched(
+            @Nullable Object[] arguments,
+            CompletableFuture<@Nullable Object> given,
+            CompletionStage<@Nullable Object> recorded) {
+        return Arrays.stream(arguments)
+                .map(argument -> argument instanceof AsyncResponse response
+                        ? new WatchedResponse(response, given, recorded)
+                        : argument)
+                .toArray();
+    }
+}

@@ -1,0 +1,162 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.jaxrs.internal.replay;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import jakarta.ws.rs.container.ContainerRequestContext;
+import jakarta.ws.rs.core.GenericEntity;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.ext.MessageBodyWriter;
+
+import io.idempotent.jaxrs.internal.legacy.MethodAnalysis;
+import io.idempotent.jaxrs.internal.platform.Quarkus;
+import io.idempotent.jaxrs.internal.provider.ClassifiedProvider;
+import io.idempotent.jaxrs.internal.provider.ClassifiedProvider.Trait;
+import io.idempotent.jaxrs.internal.provider.ProviderChain;
+import io.idempotent.jaxrs.internal.replay.ReplayPolicy.Filtering;
+import org.jspecify.annotations.Nullable;
+
+/** Finds out what lies between the outcome of one request and its client. It is created before the method runs. */
+final class ResponsePath {
+    private final ContainerRequestContext request;
+    private final Responses responses;
+    private final Responses.Endpoint endpoint;
+    private final ProviderChain chain;
+    private final Map<String, List<String>> headers;
+    private final Map<Class<?>, Object> viewsOfFilters;
+    private final BooleanSupplier dependsOnMethod;
+
+    ResponsePath(ContainerRequestContext request, Responses responses, Responses.Endpoint endpoint) {
+        this.request = request;
+        this.responses = responses;
+        this.endpoint = endpoint;
+        this.chain = endpoint.chain();
+        this.headers = headersOf(request);
+        this.viewsOfFilters = responses.views().current();
+        this.dependsOnMethod = endpoint.analysis().map(MethodAnalysis::watch).orElse(() -> false);
+    }
+
+    private static Map<String, List<String>> headersOf(ContainerRequestContext request) {
+        Map<String, List<String>> copy = new HashMap<>();
+        request.getHeaders()
+                .forEach((name, values) -> copy.put(name.toLowerCase(Locale.ROOT), new ArrayList<>(values)));
+        return copy;
+    }
+
+    /** Returns the request's headers as they were before the method. */
+    Map<String, List<String>> headers() {
+        return headers;
+    }
+
+    /** Classifies the way of what the method has just returned or thrown. */
+    Filtering of(Object outcome) {
+        if (isEmpty(outcome)) {
+            return Filtering.REPEATABLE;
+        }
+        boolean hasBody = !(outcome instanceof Throwable)
+                && entity(outcome) != null
+                && !(endpoint.policy().storesResults()
+                        && responses.resource().method().getReturnType().isPrimitive());
+        if (hasBody
+                && endpoint.policy().storesResults()
+                && !viewsOfFilters
+                        .entrySet()
+                        .containsAll(responses.views().current().entrySet())) {
+            return Filtering.DEPENDS_ON_METHOD;
+        }
+        List<ClassifiedProvider> writing = writing(outcome);
+        if (!chain.isOpaque(writing)) {
+            // A repeatable provider may read the request's headers, which the method can change.
+            return chain.all().findAny().isEmpty() || headers.equals(headersOf(request))
+                    ? Filtering.REPEATABLE
+                    : Filtering.OPAQUE;
+        }
+        // Serializing the outcome for the commit would use up what the first response needs.
+        boolean isWrittenOnce = writing.stream()
+                .anyMatch(writer ->
+                        writer.has(Trait.CHANGES_STATE) && !MessageBodyWriter.class.isAssignableFrom(writer.type()));
+        return hasBody && (isWrittenOnce || dependsOnMethod.getAsBoolean())
+                ? Filtering.DEPENDS_ON_METHOD
+                : Filtering.OPAQUE;
+    }
+
+    /** Whether a stored outcome would pass an opaque provider. */
+    boolean isOpaqueFor(@Nullable Object outcome) {
+        return outcome != null && !isEmpty(outcome) && chain.isOpaque(writing(outcome));
+    }
+
+    boolean mayWrapStream() {
+        return chain.filters().anyMatch(filter -> filter.has(Trait.WRAPS_STREAM));
+    }
+
+    boolean needsThread(@Nullable Object outcome) {
+        return Stream.concat(chain.all(), outcome == null ? Stream.empty() : writing(outcome).stream())
+                .anyMatch(provider -> provider.has(Trait.READS_STATE));
+    }
+
+    /** A bare status has nothing to hide. */
+    private static boolean isEmpty(Object outcome) {
+        return Quarkus.standardResponse(outcome) instanceof Response response
+                && response.getEntity() == null
+                && response.getHeaders().isEmpty();
+    }
+
+    private static @Nullable Object entity(Object outcome) {
+        Object entity = Quarkus.standardResponse(outcome) instanceof Response response ? response.getEntity() : outcome;
+        return entity instanceof GenericEntity<?> generic ? generic.getEntity() : entity;
+    }
+
+    private List<ClassifiedProvider> writing(Object outcome) {
+        if (outcome instanceof Throwable thrown) {
+            return responses
+                    .mapper(thrown)
+                    .map(chain::mapping)
+                    .orElseGet(() -> chain.writers().toList());
+        }
+        Object entity = entity(outcome);
+        MediaType named =
+                Quarkus.standardResponse(outcome) instanceof Response response ? response.getMediaType() : null;
+        return entity == null
+                ? List.of()
+                : chain.writing(entity, named == null ? responses.resource().producedTypes() : List.of(named));
+    }
+
+    /** Returns a task for another thread, which runs with this thread's views and known thread-locals. */
+    Runnable movedTo(Runnable task) {
+        Set<ThreadLocal<?>> locals = chain.threadLocals().collect(Collectors.toCollection(HashSet::new));
+        endpoint.analysis().ifPresent(analysis -> locals.addAll(analysis.threadLocals()));
+        Runnable wrapped = responses.views().movedTo(task);
+        for (ThreadLocal<?> local : locals) {
+            wrapped = with(local, wrapped);
+        }
+        return wrapped;
+    }
+
+    private static <T> Runnable with(ThreadLocal<T> local, Runnable task) {
+        T value = local.get();
+        Thread source = Thread.currentThread();
+        return () -> {
+            T before = local.get();
+            local.set(value);
+            try {
+                task.run();
+            } finally {
+                // A flag that a provider has used up must not come back to the thread that set it.
+                if (Thread.currentThread() != source || before != value) {
+                    local.set(before);
+                }
+            }
+        };
+    }
+}

@@ -1,0 +1,98 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.jaxrs.internal.replay;
+
+import java.io.ByteArrayInputStream;
+import java.io.FilterOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.InflaterInputStream;
+
+import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.ext.WriterInterceptorContext;
+
+import io.idempotent.jaxrs.internal.platform.Jersey;
+import io.idempotent.spi.Bytes;
+
+/** Copies a body behind the application's stream wrappers, which can mask what the writer has written. */
+final class WireCopy {
+    private final BodyCopy stream;
+    private final int limit;
+    private final AtomicReference<Consumer<Optional<Bytes>>> onEnd = new AtomicReference<>(body -> {});
+    private volatile Optional<StoredResponse> written = Optional.empty();
+
+    WireCopy(OutputStream client, int limit) {
+        this.limit = limit;
+        this.stream = new BodyCopy(client, limit, body -> onEnd.get().accept(body));
+    }
+
+    OutputStream stream() {
+        return stream;
+    }
+
+    /** Takes the response as it was before the wrappers, or nothing if that could not be copied. */
+    void written(Optional<StoredResponse> response) {
+        written = response;
+    }
+
+    /** Runs the interceptors and the writer, and reports the response when its last byte has passed. */
+    void send(WriterInterceptorContext context, Consumer<Optional<StoredResponse>> sent) throws IOException {
+        Map<String, List<Object>> before = ResponseHeaders.copied(context.getHeaders());
+        onEnd.set(body -> sent.accept(
+                written.flatMap(inner -> body.map(outer -> asSent(inner, outer, before, context.getHeaders())))));
+        context.proceed();
+        if (context.getOutputStream() == stream || !Jersey.closesStreamLast(context)) {
+            stream.end();
+            return;
+        }
+        context.setOutputStream(new FilterOutputStream(context.getOutputStream()) {
+            @Override
+            public void write(byte[] bytes, int offset, int length) throws IOException {
+                out.write(bytes, offset, length);
+            }
+
+            @Override
+            public void close() throws IOException {
+                out.close();
+                stream.end();
+            }
+        });
+    }
+
+    /** A body that the wrappers have only compressed is stored as usual, so that a retry can choose its encoding. */
+    private StoredResponse asSent(
+            StoredResponse inner, Bytes outer, Map<String, List<Object>> before, Map<String, List<Object>> headers) {
+        List<String> encoding = ResponseHeaders.texts(headers).getOrDefault(HttpHeaders.CONTENT_ENCODING, List.of());
+        Optional<Bytes> decoded = decoded(outer, String.join(",", encoding));
+        if (outer.equals(inner.body()) || decoded.equals(Optional.of(inner.body()))) {
+            return inner;
+        }
+        // The interceptors will not run for a replay.
+        Map<String, List<String>> added = ResponseHeaders.changed(before, headers);
+        added.put(HttpHeaders.CONTENT_ENCODING, decoded.isPresent() ? List.of() : encoding);
+        return inner.with(inner.type().orElseThrow(), inner.entity(), decoded.orElse(outer))
+                .with(added)
+                .noting(StoredResponse.VERBATIM, "true");
+    }
+
+    private Optional<Bytes> decoded(Bytes body, String encoding) {
+        if (!encoding.matches("gzip|deflate")) {
+            return Optional.empty();
+        }
+        InputStream packed = new ByteArrayInputStream(body.toArray());
+        try (InputStream plain =
+                encoding.equals("gzip") ? new GZIPInputStream(packed) : new InflaterInputStream(packed)) {
+            byte[] bytes = plain.readNBytes(limit);
+            return plain.read() < 0 ? Optional.of(Bytes.of(bytes)) : Optional.empty();
+        } catch (IOException otherFormat) {
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,174 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.jaxrs;
+
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
+
+import com.shop.Payroll;
+import io.idempotent.testing.Eventually;
+import net.gateway.Filters;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+
+/** A retry reveals no more than the first response, although no analysis can see how the method chose its view. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+abstract class OpaqueProvidersContract {
+    static final List<String> KEY_TYPES = List.of("header", "argument");
+
+    final LogOf log = new LogOf();
+    private final String defaults;
+    RunningServer server;
+    private List<String> atStartup;
+
+    OpaqueProvidersContract(String defaults) {
+        this.defaults = defaults;
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "entity",
+                "response",
+                "primitive",
+                "dynamic",
+                "filterStream",
+                "interceptorStream",
+                "serializer",
+                "exception"
+            })
+    void firstResponseAndRetry_areAsWithoutTheAnnotation(String method) {
+        assertThat(plain(method)).matches("(200|422).*").doesNotContain("SECRET", "5000");
+        for (String keyType : KEY_TYPES) {
+            assertThat(send(request(keyType + "/" + method, "sent")))
+                    .as(keyType)
+                    .isEqualTo(plain(method));
+            assertThat(retry(keyType + "/" + method, "sent"))
+                    .as("retry by %s", keyType)
+                    .isEqualTo(plain(method));
+        }
+    }
+
+    @Test
+    void maskedAndCompressedBody_isReplayedToAClientWithoutGzip() {
+        send(request("header/interceptorStream", "gzip").header("Accept-Encoding", "gzip"));
+
+        assertThat(retry("header/interceptorStream", "gzip")).isEqualTo(plain("interceptorStream"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"other", "own", "joined"})
+    void asynchronousResponse_isFilteredOnTheThreadThatResumes(String thread) {
+        assertThat(send(request("async/" + thread, thread))).isEqualTo(plain("entity"));
+        assertThat(retry("async/" + thread, thread)).isEqualTo(plain("entity"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"harmless", "entity", "response", "exception"})
+    void everyReplay_isAuthorized(String method) {
+        for (String keyType : KEY_TYPES) {
+            send(request(keyType + "/" + method, "revoked"));
+
+            assertThat(send(request(keyType + "/" + method, "revoked").header(RightsDesk.Authorizer.HEADER, method)))
+                    .startsWith("403");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"harmless", "wrapped", "declared"})
+    void repeatableProviders_costNoReplay(String method) {
+        for (String keyType : KEY_TYPES) {
+            assertThat(afterUnsent(keyType + "/" + method)).as(keyType).isEqualTo(plain(method));
+        }
+        assertThat(forAnotherUser(method)).isEqualTo(plain(method));
+    }
+
+    @Test
+    void startup_namesEachOpaqueProviderOnce() {
+        assertThat(atStartup)
+                .filteredOn(message -> message.startsWith("IDEMPOTENT-480") && !message.contains("$Added"))
+                .allSatisfy(message -> assertThat(message).contains("@RepeatableProvider", "repeatable-providers"))
+                .map(message -> message.substring(message.indexOf('$') + 1, message.indexOf(':')))
+                .containsExactlyInAnyOrder("Blanking", "MaskingFilter", "MaskingInterceptor");
+    }
+
+    @BeforeAll
+    void start() throws Exception {
+        server = RunningServer.with(
+                Map.of(
+                        "idempotent.defaults",
+                        defaults,
+                        "idempotent.http.repeatable-providers",
+                        "net.gateway.Filters.ListedAudit"),
+                Stream.concat(
+                                Stream.of(Filters.class.getClasses())
+                                        .filter(type -> !type.isAnnotation() && type != Filters.Added.class),
+                                Stream.of(
+                                        Payroll.Plain.class,
+                                        Payroll.ByHeader.class,
+                                        Payroll.ByArgument.class,
+                                        Payroll.Async.class,
+                                        Payroll.DeclinedMapper.class,
+                                        Bodies.Hiding.class,
+                                        TestLogin.class))
+                        .toArray(Class<?>[]::new));
+        // A servlet container can start the application at its first request.
+        plain("harmless");
+        atStartup = log.messages();
+    }
+
+    @AfterAll
+    void stop() {
+        log.close();
+        server.close();
+    }
+
+    HttpRequest.Builder anonymous(String path, String key) {
+        return server.request("payroll/" + path)
+                .header("Idempotency-Key", key)
+                .POST(HttpRequest.BodyPublishers.noBody());
+    }
+
+    HttpRequest.Builder request(String path, String key) {
+        return anonymous(path, key).header(TestLogin.HEADER, "ann");
+    }
+
+    String send(HttpRequest.Builder request) {
+        HttpResponse<byte[]> response = assertDoesNotThrow(() -> server.send(request));
+        return response.statusCode() + " " + response.headers().allValues("X-Salary") + OnServer.text(response);
+    }
+
+    String plain(String method) {
+        return send(request("plain/" + method, "none"));
+    }
+
+    String retry(String path, String key) {
+        AtomicReference<String> last = new AtomicReference<>();
+        Eventually.holds(
+                Duration.ofSeconds(30),
+                () -> !last.updateAndGet(before -> send(request(path, key))).contains("in-progress"));
+        return last.get();
+    }
+
+    String afterUnsent(String path) {
+        send(request(path, "unsent").header(Bodies.Hiding.HEADER, "1"));
+        return retry(path, "unsent");
+    }
+
+    String forAnotherUser(String method) {
+        send(request("argument/" + method, "other"));
+        return send(request("argument/" + method, "other").setHeader(TestLogin.HEADER, "bob"));
+    }
+}
