@@ -69,6 +69,10 @@ final class BodyCopy extends OutputStream {
         }
     }
 
+    boolean isOver() {
+        return isOver;
+    }
+
     /** The client can see the end of a response only after this. */
     void end() throws IOException {
         if (!isOver) {

@@ -48,7 +48,14 @@ final class WireCopy {
         onEnd.set(body -> sent.accept(
                 written.flatMap(inner -> body.map(outer -> asSent(inner, outer, before, context.getHeaders())))));
         context.proceed();
-        if (context.getOutputStream() == stream || !Jersey.closesStreamLast(context)) {
+        if (context.getOutputStream() == stream || stream.isOver()) {
+            stream.end();
+            return;
+        }
+        if (!Jersey.closesStreamLast(context)) {
+            // A wrapper can hold bytes back until it is closed, which not every runtime does.
+            context.getOutputStream().close();
+            context.setOutputStream(stream);
             stream.end();
             return;
         }
