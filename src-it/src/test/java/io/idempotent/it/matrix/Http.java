@@ -87,7 +87,13 @@ final class Http {
         return send(keyedRequest(path, key, body).header("X-Customer", customer));
     }
 
-    CompletableFuture<HttpResponse<byte[]>> callLater(String path) {
+    CompletableFuture<HttpResponse<byte[]>> callLater(String path, Map<String, String> headers) {
+HttpRequest.Builder request = request(path).POST(BodyPublishers.noBody());
+headers.forEach(request::header);
+return client.sendAsync(request.build(), BodyHandlers.ofByteArray());
+}
+
+CompletableFuture<HttpResponse<byte[]>> callLater(String path) {
         return client.sendAsync(request(path).POST(BodyPublishers.noBody()).build(), BodyHandlers.ofByteArray());
     }
 

@@ -54,8 +54,10 @@ class QuarkusIT extends ServerSuite {
                     Applications.program().all());
             Http http = new Http(jackson.address(Applications.program().scenarios()));
 
-            assertAll(
-                    () -> ResponseComparison.assertStandardShapes(http),
+            assertThat(jackson.log()).contains("IDEMPOTENT-480 net.gateway.Redactions$Blanking");
+ResponseComparison declared = new ResponseComparison(http, "declared", List.of("optional", "argument"));
+assertAll(
+                    () -> ResponseComparison.assertStandardShapes(http), () -> declared.assertSame(true, "created"), () -> declared.assertRetries("created"),
                     () -> new ResponseComparison(http, "jackson", ResponseComparison.KEY_TYPES)
                             .assertSame(true, methods),
                     () -> new ResponseComparison(http, "annotated", ResponseComparison.KEY_TYPES)

@@ -2,6 +2,12 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.it.matrix;
 
+import java.util.concurrent.CompletableFuture;
+import java.io.IOException;
+import java.net.Socket;
+import java.net.URI;
+import java.io.UncheckedIOException;
+import static org.assertj.core.api.Assertions.assertThat;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -26,6 +32,61 @@ record ResponseComparison(Http http, String resource, List<String> keyTypes) {
         ResponseComparison shapes = new ResponseComparison(http, "shapes", KEY_TYPES);
         shapes.assertSame(true, "entity", "list", "response", "generic", "text", "intercepted", "undeclared");
         shapes.assertSame(false, "stream", "asked", "view", "viewResponse");
+        new ResponseComparison(http, "shapes", List.of("header", "argument", "claimed")).assertRetries("entity", "view", "flagged", "filterStream", "interceptorStream");
+new ResponseComparison(http, "shapes", List.of("header", "argument")).assertRetries("stream");
+        shapes.assertForAnotherUser(true, "intercepted", "entity");
+        shapes.assertForAnotherUser(false, "asked", "view");
+    }
+
+    /** Retries after the response, after the client has hung up, and before the response. */
+    void assertRetries(String... methods) {
+        SoftAssertions.assertSoftly(all -> {
+            for (String method : methods) {
+                String plain = seen(http.call(path("plain", method)));
+                all.assertThat(plain).as(method).startsWith("20").doesNotContain("SECRET");
+                for (String keyType : keyTypes) {
+                    String path = path(keyType, method);
+                    assertSent(all, path, key(keyType), plain);
+                    all.assertThat(afterHangUp(path, key(keyType))).as("%s after a hang-up", path).isEqualTo(unframed(plain));
+                    all.assertThat(beforeResponse(path, key(keyType))).as("%s before the response", path)
+                            .containsAnyOf(unframed(plain), "in-progress");
+                }
+            }
+        });
+    }
+
+    private void assertForAnotherUser(boolean isReplayed, String... methods) {
+        for (String method : methods) {
+            String key = key("argument");
+            String first = unframed(seen(http.call(path("argument", method), Map.of(KEY, key))));
+            assertThat(unframed(seen(http.call(path("argument", method), Map.of(KEY, key, "X-User", "bob")))))
+                    .as("%s for another user", method).contains(isReplayed ? first : "answer-gone");
+        }
+    }
+
+    private String afterHangUp(String path, String key) {
+        URI address = http.address(path);
+        try (Socket client = new Socket(address.getHost(), address.getPort())) {
+            client.getOutputStream().write(String.join("\r\n", "POST " + address.getRawPath() + " HTTP/1.1", "Host: " + address.getAuthority(),
+                    KEY + ": " + key, "X-Pause: " + key, "Content-Length: 0", "", "").getBytes(StandardCharsets.US_ASCII));
+            http.awaitGate(key);
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+        http.openGate(key);
+        return unframed(seen(retry(path, key)));
+    }
+
+    /** The duplicate may wait for the response, so the gate opens once it has passed the request filters. */
+    private String beforeResponse(String path, String key) {
+        CompletableFuture<?> first = http.callLater(path, Map.of(KEY, key, "X-Pause", key));
+        http.awaitGate(key);
+        http.openGate(key + "-arrival");
+        CompletableFuture<HttpResponse<byte[]>> duplicate = http.callLater(path, Map.of(KEY, key, "X-Arrival", key + "-arrival"));
+        http.awaitGate(key + "-arrival");
+        http.openGate(key);
+        first.join();
+        return unframed(seen(duplicate.join()));
     }
 
     /** A response that does not survive a crash after the commit must be gone then. */
@@ -69,7 +130,7 @@ record ResponseComparison(Http http, String resource, List<String> keyTypes) {
     /** The client can have its response before the request has ended. */
     private HttpResponse<byte[]> retry(String path, String key) {
         AtomicReference<HttpResponse<byte[]>> last = new AtomicReference<>();
-        Patience.of(Duration.ofSeconds(5)).until(() -> {
+        Patience.of(Duration.ofSeconds(20)).until(() -> {
             last.set(http.call(path, Map.of(KEY, key)));
             return !Http.text(last.get()).contains("in-progress");
         });

@@ -11,13 +11,13 @@ import jakarta.enterprise.context.ApplicationScoped;
 
 /** Where executions wait until the test lets them go on. */
 @ApplicationScoped
-class Gates {
+public class Gates {
     private static final long LIMIT_SECONDS = 60;
 
     private final Map<String, Gate> gates = new ConcurrentHashMap<>();
 
     /** Waits at the key's gate, unless it was opened before. */
-    void pass(String key) {
+    public void pass(String key) {
         Gate gate = gate(key);
         gate.reached.countDown();
         try {

@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.it.scenarios;
 
+import net.gateway.Redactions;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -39,7 +40,7 @@ public class LaterResource {
      * @return the receipt, later
      */
     @POST
-    @Path("stage")
+    @Path("stage") @Redactions.OfEntity
     @Blocking
     @Idempotent(name = "stage", type = KeyType.HEADER, recovery = Recovery.RETRY)
     public CompletionStage<Receipt> stage(String body) {
@@ -54,7 +55,7 @@ public class LaterResource {
      * @param answer takes the receipt, later
      */
     @POST
-    @Path("suspended")
+    @Path("suspended") @Redactions.OfEntity
     @Idempotent(name = "suspended", type = KeyType.HEADER, durability = Durability.VOLATILE)
     public void suspended(String body, @Suspended AsyncResponse answer) {
         effects.addAlone(body);

@@ -2,6 +2,9 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.it.scenarios;
 
+import jakarta.ws.rs.container.ContainerResponseContext;
+import jakarta.ws.rs.container.ContainerResponseFilter;
+import java.util.Objects;
 import java.security.Principal;
 import java.util.Optional;
 
@@ -22,9 +25,10 @@ import io.idempotent.spi.PrincipalResolver;
 @Provider
 @ApplicationScoped
 @Priority(Priorities.AUTHENTICATION)
-public class Tester implements ContainerRequestFilter, PrincipalResolver {
+public class Tester implements ContainerRequestFilter, ContainerResponseFilter, PrincipalResolver {
     private static final String NAME = "tester";
     private static final ThreadLocal<Boolean> IS_STRANGER = new ThreadLocal<>();
+private static final ThreadLocal<String> USER = ThreadLocal.withInitial(() -> NAME);
 
     /** For the server. */
     public Tester() {
@@ -33,12 +37,13 @@ public class Tester implements ContainerRequestFilter, PrincipalResolver {
 
     @Override
     public Optional<String> principal() {
-        return Boolean.TRUE.equals(IS_STRANGER.get()) ? Optional.empty() : Optional.of(NAME);
+        return Boolean.TRUE.equals(IS_STRANGER.get()) ? Optional.empty() : Optional.of(USER.get());
     }
 
     @Override
     public void filter(ContainerRequestContext request) {
-        if (request.getHeaderString("X-Stranger") == null) {
+        USER.set(Objects.requireNonNullElse(request.getHeaderString("X-User"), NAME));
+if (request.getHeaderString("X-Stranger") == null) {
             IS_STRANGER.remove();
             request.setSecurityContext(new Login());
         } else {
@@ -46,7 +51,9 @@ public class Tester implements ContainerRequestFilter, PrincipalResolver {
         }
     }
 
-    private static final class Login implements SecurityContext {
+    @Override public void filter(ContainerRequestContext request, ContainerResponseContext response) { USER.remove(); }
+
+private static final class Login implements SecurityContext {
         @Override
         public Principal getUserPrincipal() {
             return () -> NAME;

@@ -2,10 +2,12 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.it.scenarios.shapes;
 
+import net.gateway.Redactions;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
+import org.corp.Views;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
@@ -117,7 +119,14 @@ public abstract class Shapes {
         return Response.ok(new Employee()).build();
     }
 
-    @Path("shapes/plain")
+    
+@POST @Path("flagged") @Produces("application/json") @Redactions.OfEntity public Employee flagged(@HeaderParam("Idempotency-Key") String id) { Views.CURRENT.restrict(); return new Employee(); }
+
+@POST @Path("filterStream") @Produces("application/json") @Redactions.OfFilterStream public Employee filterStream(@HeaderParam("Idempotency-Key") String id) { Views.CURRENT.restrict(); return new Employee(); }
+
+@POST @Path("interceptorStream") @Produces("application/json") @Redactions.OfInterceptorStream public Employee interceptorStream(@HeaderParam("Idempotency-Key") String id) { Views.CURRENT.restrict(); return new Employee(); }
+
+@Path("shapes/plain")
     @RequestScoped
     @Transactional
     public static class Plain extends Shapes {}
