@@ -104,7 +104,8 @@ final class OutcomeRecorder {
             case CONFIRM ->
                 attempt.state().response().response().content().isPresent()
                         || (releases(attempt, Action.CONFIRM)
-                                && attempt.childKeys().needNote()) || attempt.completion()
+                                && attempt.childKeys().needNote())
+                        || attempt.completion()
                                 .filter(written ->
                                         !withoutResponse(attempt, written).equals(written))
                                 .isPresent();

@@ -4,6 +4,7 @@ package io.idempotent.internal.call;
 
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicReference;
 
 import io.idempotent.internal.call.CallDriver.Caller;
 import io.idempotent.internal.call.Decision.Action;
@@ -23,7 +24,7 @@ public final class RequestAttempt implements PendingAnswer {
     private final OutcomeRecorder recorder;
     private final Service service;
     private final Caller caller;
-    private volatile @Nullable CompletionStage<?> recorded;
+    private final AtomicReference<@Nullable CompletionStage<?>> recorded = new AtomicReference<>();
 
     RequestAttempt(Attempt attempt, OutcomeRecorder recorder, Service service, Caller caller) {
         this.attempt = attempt;
@@ -85,18 +86,17 @@ public final class RequestAttempt implements PendingAnswer {
                             + " method: let CDI create the resource instead of 'new'.");
         }
         Response response = new Response(Optional.of(kind), content);
-        CompletionStage<?> end = recorded;
+        CompletionStage<?> end = recorded.get();
         if (end == null) {
             responded(response);
         } else {
-            // Each report waits for the one before it, because only the first counts.
-            recorded = end.thenRun(() -> responded(response));
+            end.thenRun(() -> responded(response));
         }
     }
 
     /** A response that is reported before its attempt has ended would be taken for that of a timeout. */
     void holdResponseUntil(CompletionStage<?> end) {
-        recorded = end;
+        recorded.set(end);
     }
 
     /** The request has ended, and no response will be reported. An asynchronous method that has started goes on. */

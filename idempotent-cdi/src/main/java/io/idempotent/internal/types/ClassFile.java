@@ -122,7 +122,8 @@ public final class ClassFile {
             this(
                     method,
                     isStatic,
-                    new HashSet<>(), new HashSet<>(),
+                    new HashSet<>(),
+                    new HashSet<>(),
                     new HashSet<>(),
                     new HashSet<>(),
                     new HashSet<>(),

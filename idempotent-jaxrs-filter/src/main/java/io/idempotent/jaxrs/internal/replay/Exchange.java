@@ -176,7 +176,10 @@ public final class Exchange implements ServedRequest {
 
     // A duplicate.
 
-    /** Returns what the method would return, or a response if the key came with the request. */
+    /**
+     * Returns what the method would return, or a response if the key came with the request. It logs IDEMPOTENT-481 if
+     * the outcome is withheld.
+     */
     @Override
     public @Nullable Object replay(Beginning stored) {
         Optional<StoredResponse> response =

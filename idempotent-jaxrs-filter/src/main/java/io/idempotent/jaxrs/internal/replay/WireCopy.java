@@ -10,7 +10,6 @@ import java.io.OutputStream;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.InflaterInputStream;
@@ -25,12 +24,12 @@ import io.idempotent.spi.Bytes;
 final class WireCopy {
     private final BodyCopy stream;
     private final int limit;
-    private final AtomicReference<Consumer<Optional<Bytes>>> onEnd = new AtomicReference<>(body -> {});
+    private volatile Consumer<Optional<Bytes>> onEnd = body -> {};
     private volatile Optional<StoredResponse> written = Optional.empty();
 
     WireCopy(OutputStream client, int limit) {
         this.limit = limit;
-        this.stream = new BodyCopy(client, limit, body -> onEnd.get().accept(body));
+        this.stream = new BodyCopy(client, limit, body -> onEnd.accept(body));
     }
 
     OutputStream stream() {
@@ -45,8 +44,8 @@ final class WireCopy {
     /** Runs the interceptors and the writer, and reports the response when its last byte has passed. */
     void send(WriterInterceptorContext context, Consumer<Optional<StoredResponse>> sent) throws IOException {
         Map<String, List<Object>> before = ResponseHeaders.copied(context.getHeaders());
-        onEnd.set(body -> sent.accept(
-                written.flatMap(inner -> body.map(outer -> asSent(inner, outer, before, context.getHeaders())))));
+        onEnd = body -> sent.accept(
+                written.flatMap(inner -> body.map(outer -> asSent(inner, outer, before, context.getHeaders()))));
         context.proceed();
         if (context.getOutputStream() == stream || stream.isOver()) {
             stream.end();
