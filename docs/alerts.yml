@@ -20,6 +20,16 @@ groups:
               unless idempotent_call_duration_seconds_count{idempotent_outcome="lease_lost"} offset 1h))
         labels: { severity: ticket }
         annotations: { summary: "{{ $labels.idempotent_operation }}: a call paused for longer than its lease." }
+      - alert: JobNotSucceeding
+        # The ranges bridge restarts. A job that has never succeeded counts from its first deployment.
+        # Allow more than two periods for a job that pauses, for example on weekends.
+        expr: >
+          time() - (
+            max by (idempotent_operation) (max_over_time(idempotent_job_last_success_seconds[10w]))
+            or min by (idempotent_operation) (min_over_time(timestamp(idempotent_job_period_seconds)[10w:1h])))
+          > 2 * max by (idempotent_operation) (idempotent_job_period_seconds) + 300
+        labels: { severity: ticket }
+        annotations: { summary: "{{ $labels.idempotent_operation }}: no node has completed the job for two periods." }
       - alert: RedisDown
         expr: min(idempotent_redis_up) == 0
         for: 10m

@@ -34,7 +34,7 @@ public interface IdempotencyRecords {
      *     and for keys from a request header, where an unauthenticated caller has an empty name
      * @param key the parts of the key in their order, of the types that the call has: the number 7 is another key than
      *     the string "7", but a string also finds the constant of an enum with this name. Literal text that the annotation puts
-     *     around an expression is a part, too
+     *     around an expression is a part, too. A job without a key has no parts
      * @return what is known; empty if there is no record, so that the next call runs
      */
     Optional<IdempotencyRecord> find(
@@ -65,6 +65,17 @@ public interface IdempotencyRecords {
      */
     default List<IdempotencyRecord> failed(int most) {
         throw new UnsupportedOperationException("This implementation does not list failed calls");
+    }
+
+    /**
+     * Lists the operations of this node that have a {@link Idempotent#period()}, once for each key and tenant. This
+     * can read all records: do not poll it.
+     *
+     * @param most how many at most for each operation and database, positive; those due first are chosen
+     * @return the jobs, ordered by state and name
+     */
+    default List<PeriodicJob> jobs(int most) {
+        throw new UnsupportedOperationException("This implementation does not list jobs");
     }
 
     /**

@@ -278,8 +278,11 @@ public @interface Idempotent {
 
     /**
      * Runs a scheduled method at most once per period across all nodes, whenever their timers fire. Other calls are
-     * duplicates, and do not run it. By the store's clock, runs start at least the period less a tolerance apart, and do not
-     * overlap within {@link #maximumHold()}. The tolerance, for timers that fire early, is a tenth of the period and
+     * duplicates, and do not run it. By the store's clock, runs are due at least the period less a tolerance apart, and
+     * do not overlap within {@link #maximumHold()}. A late run of an EJB timer or of Quarkus's scheduler counts from
+     * its tick, unless the timer fires more often than the period. Any other run counts from its start.
+     *
+     * <p>The tolerance, for timers that fire early, is a tenth of the period and
      * at most 15 seconds. A failed run does not count: a checked exception, too, rolls back the method's own
      * transaction, unless {@code dontRollbackOn} or {@link #replayOn()} lists it.
      *

@@ -24,7 +24,9 @@ import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 
+import io.idempotent.Idempotency;
 import io.idempotent.IdempotencyEvent.Outcome;
+import io.idempotent.IdempotentOperation;
 import io.idempotent.testing.Application;
 import io.idempotent.testing.Eventually;
 import io.idempotent.testing.RedisProcess;
@@ -214,6 +216,19 @@ class MonitoringTest {
     /** A dashboard or an alert that asks for a name that is not there stays silent for ever. */
     @Test
     void dashboardAndAlerts_askForWhatIsThere() throws Exception {
+        IdempotentOperation<Void> job = application
+                .bean(Idempotency.class)
+                .operation("collect")
+                .period(Duration.ofHours(1))
+                .build();
+        assertThatThrownBy(() -> job.key("eu").run(() -> {
+                    throw new IllegalStateException("failed");
+                }))
+                .hasMessage("failed");
+        assertThat(server.scraped())
+                .containsPattern("idempotent_job_period_seconds\\{.*collect.*} 3600")
+                .doesNotContain("idempotent_job_last_success");
+        job.key("eu").run(() -> {});
         String order = order();
         leaveInDoubt(order);
         Eventually.holds(PATIENCE, () -> server.scraped().contains("idempotent_in_doubt_age_seconds{"));

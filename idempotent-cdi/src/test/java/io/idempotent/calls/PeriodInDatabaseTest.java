@@ -2,22 +2,33 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.calls;
 
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
+import jakarta.ejb.Timer;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
 
+import io.idempotent.Idempotency;
+import io.idempotent.IdempotencyRecord;
+import io.idempotent.IdempotencyRecords;
 import io.idempotent.Idempotent;
+import io.idempotent.IdempotentOperation;
+import io.idempotent.PeriodicJob;
+import io.idempotent.TransactionBoundary;
 import io.idempotent.testing.Application;
+import io.idempotent.testing.Eventually;
 import io.idempotent.testing.OnDatabases;
 import io.idempotent.testing.OtherThread;
 import io.idempotent.testing.TestDatabase;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.AfterParameterizedClassInvocation;
 import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
@@ -26,6 +37,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** A job reuses one row. It claims the row in a caller's transaction, and reserves it otherwise. */
 @OnDatabases({TestDatabase.H2, TestDatabase.POSTGRESQL, TestDatabase.MARIADB, TestDatabase.HSQLDB})
@@ -61,6 +73,18 @@ class PeriodInDatabaseTest {
             steps.take(job);
         }
 
+        @Transactional
+        @Idempotent(name = "collect", period = "PT1H")
+        public void collect() throws Exception {
+            steps.take("collect");
+        }
+
+        @Transactional
+        @Idempotent(key = "#{job}", period = "PT1H")
+        public void timeout(String job, Timer timer) throws Exception {
+            ledger.add(job);
+        }
+
         @Transactional(rollbackOn = Exception.class)
         public void inTransaction(Steps.Step call) throws Exception {
             call.take();
@@ -70,7 +94,11 @@ class PeriodInDatabaseTest {
     @BeforeParameterizedClassInvocation(injectArguments = false)
     void start() {
         application = Application.start(
-                database, Map.of("idempotent.datasource", "default"), Jobs.class, Ledger.class, Steps.class);
+                database,
+                Map.of("idempotent.datasource", "default", "idempotent.reconcile.interval", "PT0.1S"),
+                Jobs.class,
+                Ledger.class,
+                Steps.class);
         application.execute(Ledger.table(database));
     }
 
@@ -130,6 +158,91 @@ class PeriodInDatabaseTest {
         Thread.sleep(5);
         timer(claims, call).take();
         assertThat(rows(job)).isEqualTo(3);
+    }
+
+    /** The first run is almost an hour late, so the period that it stands for ends within moments. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void lateFirstRunOfAnIntervalTimer_doesNotCostTheNextTick(boolean claims) throws Exception {
+        String job = UUID.randomUUID().toString();
+        for (long untilNext : new long[] {15_001, 3_610_000, 3_610_000}) {
+            Timer timer = (Timer) Proxy.newProxyInstance(
+                    Timer.class.getClassLoader(),
+                    new Class<?>[] {Timer.class},
+                    (proxy, method, none) -> method.getName().equals("getTimeRemaining") ? (Object) untilNext : false);
+            timer(claims, () -> jobs().timeout(job, timer)).take();
+            Thread.sleep(2);
+        }
+        assertThat(rows(job)).isEqualTo(2);
+    }
+
+    @Test
+    void operators_seeAJobInEachState_alsoAfterAPurge() throws Exception {
+        IdempotencyRecords records = application.bean(IdempotencyRecords.class);
+        Steps steps = application.bean(Steps.class);
+        assertThat(listed().state()).isEqualTo(PeriodicJob.State.UNKNOWN);
+
+        steps.on("collect", () -> {
+            steps.clear("collect");
+            assertThat(listed().state()).isEqualTo(PeriodicJob.State.RUNNING);
+            throw new Exception("failed");
+        });
+        assertThatThrownBy(jobs()::collect).hasMessage("failed");
+        assertThat(listed().state()).isEqualTo(PeriodicJob.State.OVERDUE);
+
+        jobs().collect();
+        PeriodicJob done = listed();
+        assertThat(done.state()).isEqualTo(PeriodicJob.State.WAITING);
+        assertThat(done.nextDue().orElseThrow())
+                .isAfterOrEqualTo(done.lastRun().orElseThrow().plusMillis(SPACING));
+        assertThat(records.find("collect", Optional.empty(), Optional.empty())).isEqualTo(done.record());
+        assertThat(records.runAgain(done.record().orElseThrow().id(), "olga", "new rates"))
+                .isTrue();
+        assertThat(listed().state()).isEqualTo(PeriodicJob.State.WAITING);
+        jobs().collect();
+
+        jobs().hourly("retired");
+        application.execute(
+                "UPDATE idempotency_reservation SET expires_at = reserved_at - 120000 WHERE operation = 'collect'");
+        application.execute("UPDATE idempotency_reservation SET expires_at = 1 WHERE key_text = 'retired'");
+        Eventually.holds(
+                Duration.ofMinutes(1),
+                () -> application.number("SELECT COUNT(*) FROM idempotency_reservation WHERE key_text = 'retired'")
+                        == 0);
+        assertThat(listed().state()).isEqualTo(PeriodicJob.State.OVERDUE);
+        assertThat(listed().record().orElseThrow().attempts()).isEqualTo(3);
+    }
+
+    /** Servers interrupt their workers at a shutdown. The caller's transaction makes the release wait for a permit. */
+    @Test
+    void interruptedRun_releasesItsKey() throws Exception {
+        IdempotentOperation<Void> job = application
+                .bean(Idempotency.class)
+                .operation("interrupted")
+                .period(Duration.ofHours(1))
+                .transaction(TransactionBoundary.REQUIRES_NEW)
+                .build();
+        jobs().inTransaction(() -> {
+            assertThatThrownBy(() -> job.key("eu").run(() -> {
+                        Thread.currentThread().interrupt();
+                        throw new IllegalStateException("stopped");
+                    }))
+                    .hasMessage("stopped");
+            // HSQLDB clears the flag by itself.
+            assertThat(Thread.interrupted() || database == TestDatabase.HSQLDB).isTrue();
+        });
+        assertThat(application
+                        .bean(IdempotencyRecords.class)
+                        .find("interrupted", Optional.empty(), Optional.empty(), "eu"))
+                .map(IdempotencyRecord::state)
+                .hasValue(IdempotencyRecord.State.FREE);
+    }
+
+    private PeriodicJob listed() {
+        return application.bean(IdempotencyRecords.class).jobs(1).stream()
+                .filter(job -> job.operation().equals("collect"))
+                .findFirst()
+                .orElseThrow();
     }
 
     private Steps.Step timer(boolean claims, Steps.Step call) {

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import jakarta.ejb.ScheduleExpression;
@@ -79,6 +80,12 @@ class PeriodTest {
         public CompletionStage<Void> until(CompletionStage<Void> end) {
             RUNS.incrementAndGet();
             return end;
+        }
+
+        @Scheduled(every = "${declared.interval:1h}")
+        @Idempotent(period = "PT1H")
+        public void declared() {
+            RUNS.incrementAndGet();
         }
 
         @Idempotent(period = "PT1S")
@@ -207,6 +214,71 @@ class PeriodTest {
                 assertThat(RUNS).hasValue(period);
                 TestRecords.letPass(Duration.ofSeconds(46));
             }
+        }
+
+        @Test
+        void tickAfterALateOne_runsIfTheIntervalIsDeclared() throws Exception {
+            for (int minutes : new int[] {0, 80, 40}) {
+                TestRecords.letPass(Duration.ofMinutes(minutes));
+                jobs.declared();
+            }
+            assertThat(RUNS).hasValue(3);
+        }
+
+        @Test
+        void tickAfterALateOne_warnsIfTheScheduleIsUnknown() throws Exception {
+            IdempotentOperation<Void> job = application
+                    .bean(Idempotency.class)
+                    .operation("late")
+                    .period(Duration.ofHours(1))
+                    .build();
+            try (LogBook log = LogBook.open()) {
+                for (int minutes : new int[] {0, 20, 20, 25, 15, 20, 20, 20}) {
+                    TestRecords.letPass(Duration.ofMinutes(minutes));
+                    job.key("polled").run(() -> {});
+                }
+                for (int minutes : new int[] {0, 80, 40}) {
+                    assertThat(log.warnings()).isEmpty();
+                    TestRecords.letPass(Duration.ofMinutes(minutes));
+                    job.key("hourly").run(RUNS::incrementAndGet);
+                }
+                assertThat(log.warnings()).singleElement().asString().contains("IDEMPOTENT-540");
+            }
+            assertThat(RUNS).hasValue(2);
+        }
+
+        @Test
+        void shortDay_warnsIfTheScheduleIsUnknown() throws Exception {
+            IdempotentOperation<Void> job = application
+                    .bean(Idempotency.class)
+                    .operation("daily")
+                    .period(Duration.ofDays(1))
+                    .build();
+            job.key("eu").run(() -> {});
+            TestRecords.letPass(Duration.ofHours(23));
+            try (LogBook log = LogBook.open()) {
+                job.key("eu").run(() -> {});
+                assertThat(log.warnings()).singleElement().asString().contains("IDEMPOTENT-540");
+            }
+        }
+
+        @Test
+        void stageThatTimedOut_mayStillRun_soTheNextCallSkipsWithAWarning() {
+            assertThatThrownBy(jobs.until(CompletableFuture.failedFuture(new TimeoutException()))
+                            .toCompletableFuture()::join)
+                    .hasCauseInstanceOf(TimeoutException.class);
+            try (LogBook log = LogBook.open()) {
+                assertThat(jobs.until(new CompletableFuture<>())).isCompleted();
+                assertThat(log.warnings()).singleElement().asString().contains("IDEMPOTENT-541");
+            }
+        }
+
+        @Test
+        void jobWithoutAKey_isForgottenWithoutOne() throws Exception {
+            jobs.often();
+            TestRecords.forget(Jobs.class.getName() + "#often");
+            jobs.often();
+            assertThat(RUNS).hasValue(2);
         }
 
         @Test

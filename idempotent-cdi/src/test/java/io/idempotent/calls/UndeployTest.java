@@ -9,7 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Future;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 
@@ -22,7 +24,13 @@ import jakarta.transaction.Transactional;
 
 import io.idempotent.IdempotencyEvent;
 import io.idempotent.Idempotent;
+import io.idempotent.Recovery;
+import io.idempotent.internal.cdi.IdempotencyRuntime;
+import io.idempotent.internal.memory.MemoryStore;
+import io.idempotent.testing.Application;
 import io.idempotent.testing.Eventually;
+import io.idempotent.testing.LogBook;
+import io.idempotent.testing.OtherThread;
 import io.idempotent.testing.RedisProcess;
 import org.junit.jupiter.api.Test;
 
@@ -88,6 +96,51 @@ class UndeployTest {
             outcome.complete(new Receipt(1, "any", BigDecimal.ONE));
         }
         assertThat(answers).allMatch(answer -> answer.isDone() && !answer.isCompletedExceptionally());
+    }
+
+    @Test
+    void shutdown_waitsForRunningCalls() throws Exception {
+        CompletableFuture<Receipt> outcome = new CompletableFuture<>();
+        CompletableFuture<Receipt> result;
+        try (LogBook log = LogBook.open();
+                OtherThread other = new OtherThread()) {
+            Future<Boolean> ending;
+            try (Application application = Application.start(
+                    Map.of("idempotent.store", "memory", "idempotent.shutdown-timeout", "PT1M"), Slow.class)) {
+                result = application.bean(Slow.class).until("a", outcome).toCompletableFuture();
+                ending = other.begins(() -> {
+                    Eventually.holds(PATIENCE, () -> log.said().toString().contains("The shutdown waits"));
+                    return outcome.complete(new Receipt(1, "any", BigDecimal.ONE));
+                });
+            }
+            assertThat(result).isCompleted();
+            assertThat(ending.get()).isTrue();
+            assertThat(log.warnings()).noneMatch(warning -> warning.contains("IDEMPOTENT-542"));
+        }
+    }
+
+    @Test
+    void callThatOutlastsTheTimeout_keepsItsKey() {
+        try (LogBook log = LogBook.open()) {
+            MemoryStore store;
+            try (Application application = Application.start(
+                    Map.of("idempotent.store", "memory", "idempotent.shutdown-timeout", "PT0.05S"), Slow.class)) {
+                store = application.bean(IdempotencyRuntime.class).memory().orElseThrow();
+                application.bean(Slow.class).until("a", new CompletableFuture<>());
+            }
+            List<String> locked = new ArrayList<>();
+            store.forget(origin -> locked.add(origin.operation()));
+            assertThat(locked).containsExactly("slow");
+            assertThat(log.warnings()).anyMatch(warning -> warning.matches(".*IDEMPOTENT-542.*slow.*"));
+        }
+    }
+
+    @ApplicationScoped
+    public static class Slow {
+        @Idempotent(name = "slow", key = "#{order}", recovery = Recovery.RETRY)
+        public CompletionStage<Receipt> until(String order, CompletionStage<Receipt> end) {
+            return end;
+        }
     }
 
     private static final List<String> ACTS = new CopyOnWriteArrayList<>();

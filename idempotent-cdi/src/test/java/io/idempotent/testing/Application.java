@@ -40,9 +40,17 @@ import org.jboss.weld.environment.se.WeldContainer;
 public final class Application implements AutoCloseable {
     private final TestDatabase database;
     private final AgroalDataSource source;
-    /** A busy machine may pause for longer than a caller wants to wait for Redis. */
+    /** A busy machine may pause for longer than a caller wants to wait for Redis. Some tests leave calls running. */
     private static final ConfigSource PATIENT = new PropertiesConfigSource(
-            Map.of("idempotent.redis.timeout", "PT5S", "idempotent.redis.max-durable-timeout", "PT5S"), "patient", 900);
+            Map.of(
+                    "idempotent.redis.timeout",
+                    "PT5S",
+                    "idempotent.redis.max-durable-timeout",
+                    "PT5S",
+                    "idempotent.shutdown-timeout",
+                    "PT1S"),
+            "patient",
+            900);
 
     private final SmallRyeConfig config;
     private final WeldContainer container;

@@ -7,6 +7,7 @@ import java.time.Duration;
 import jakarta.enterprise.inject.spi.CDI;
 
 import io.idempotent.internal.cdi.IdempotencyRuntime;
+import io.idempotent.internal.key.KeyCompiler;
 import io.idempotent.internal.key.KeyTemplate;
 import io.idempotent.internal.memory.MemoryStore;
 
@@ -23,10 +24,11 @@ public final class TestRecords {
      * Forgets the call with one key.
      *
      * @param operation the operation's name, as in {@code @Idempotent(name = "payment")}
-     * @param key the parts of the key, in order
+     * @param key the parts of the key, in order; none for a job without a key
      */
     public static void forget(String operation, Object... key) {
-        String text = KeyTemplate.ofValues(operation, key, new Object[0]).text();
+        String text = KeyTemplate.ofValues(operation, KeyCompiler.searched(key), new Object[0])
+                .text();
         store().forget(origin ->
                 origin.operation().equals(operation) && origin.key().equals(text));
     }

@@ -36,6 +36,7 @@ import jakarta.ws.rs.core.SecurityContext;
 import jakarta.ws.rs.core.UriInfo;
 
 import io.idempotent.IdempotencyException;
+import io.idempotent.IdempotencyRecord;
 import io.idempotent.IdempotencyRecords;
 import io.idempotent.Refusal;
 import io.idempotent.ResultNotStorableException;
@@ -99,13 +100,20 @@ public class RecordsResource {
         }
         return switch (below(path)) {
             case "" -> respond(() -> list(state == null ? "in-doubt" : state, most));
+            case "jobs" ->
+                respond(() -> RecordsJson.ofJobs(bean(IdempotencyRecords.class).jobs(count(most))));
             case "activity" -> respond(() -> RecordsJson.of(bean(Monitoring.class), CLOCK.instant()));
             default -> throw new NotFoundException();
         };
     }
 
+    /** Returns 0 for an invalid number. */
+    private static int count(@Nullable String most) {
+        return most == null ? USUAL : most.matches("[1-9][0-9]{0,8}") ? Math.min(MOST, Integer.parseInt(most)) : 0;
+    }
+
     private static JsonObject list(String state, @Nullable String most) {
-        int count = most == null ? USUAL : most.matches("[1-9][0-9]{0,8}") ? Math.min(MOST, Integer.parseInt(most)) : 0;
+        int count = count(most);
         IdempotencyRecords records = bean(IdempotencyRecords.class);
         return switch (count == 0 ? "" : state) {
             case "in-doubt" -> RecordsJson.of(records.inDoubt(count));
@@ -175,7 +183,7 @@ public class RecordsResource {
     }
 
     private static JsonObject found(JsonObject request) {
-        JsonValue key = request.getOrDefault("key", JsonValue.NULL);
+        JsonValue key = request.getOrDefault("key", JsonValue.EMPTY_JSON_ARRAY);
         if (key.getValueType() != JsonValue.ValueType.ARRAY) {
             throw new IllegalArgumentException("The request needs the key as an array of its parts.");
         }
@@ -185,11 +193,16 @@ public class RecordsResource {
         List<Optional<String>> callers = text(request, "caller")
                 .map(name -> List.of(Optional.of(name)))
                 .orElse(List.of(Optional.empty(), Optional.of("")));
-        return RecordsJson.of(RecordsJson.keys(key.asJsonArray()).stream()
+        List<IdempotencyRecord> found = RecordsJson.keys(key.asJsonArray()).stream()
                 .flatMap(parts -> callers.stream()
                         .flatMap(caller -> records.find(operation, text(request, "tenant"), caller, parts).stream()))
                 .limit(1)
-                .toList());
+                .toList();
+        if (found.isEmpty() && key.asJsonArray().isEmpty()) {
+            throw new IllegalArgumentException(
+                    "No job without a key has run under this name. Other calls need the key as an array of its parts.");
+        }
+        return RecordsJson.of(found);
     }
 
     private static JsonObject decided(String id, String decision, JsonObject request, String who) {

@@ -14,6 +14,7 @@ import java.util.TreeMap;
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
 
+import io.idempotent.Idempotency;
 import io.idempotent.spi.Attempts;
 import io.idempotent.testing.Eventually;
 import org.junit.jupiter.api.BeforeEach;
@@ -140,6 +141,28 @@ class RecordsResourceTest extends OnServer {
         leftInDoubt("refused", "order-to-free");
         assertThat(record("refused", "order-to-free").getInt("attempts")).isEqualTo(2);
         settle("refused", "order-to-free", "ask-again", "{" + WHY + "}");
+    }
+
+    @Test
+    void job_isListed_andFoundWithoutAKey() throws Exception {
+        server.bean(Idempotency.class)
+                .operation("collect")
+                .period(Duration.ofHours(1))
+                .build()
+                .key("job")
+                .run(() -> {});
+
+        JsonObject job =
+                json(get(OPERATOR, RECORDS + "/jobs")).getJsonArray("jobs").getJsonObject(0);
+
+        assertThat(job.getString("state")).isEqualTo("waiting");
+        assertThat(job.getInt("periodMillis")).isEqualTo(3_600_000);
+        assertThat(Instant.parse(job.getString("nextDue"))).isAfter(job.getString("lastRun"));
+        assertThat(json(send(posted(OPERATOR, "/search", "{\"operation\": \"collect\"}")))
+                        .getJsonArray("records"))
+                .containsExactly(job.get("record"));
+        assertThat(get(OPERATOR, RECORDS + "/jobs?most=0").statusCode()).isEqualTo(400);
+        assertThat(get("ann", RECORDS + "/jobs").statusCode()).isEqualTo(404);
     }
 
     @Test

@@ -54,10 +54,21 @@ public final class Background implements AutoCloseable {
         Executor managed = server.jndi(ExecutorService.class, MANAGED)
                 .map(found -> GlassFishExecutor.around(found, scheduler))
                 .orElse(null);
-        Executor quick = managed != null ? managed : owned(forQuickWork.apply(threads));
-        ends = new HandOffs(quick);
-        maintenance = new HandOffs(quick);
+        Executor own = owned(forQuickWork.apply(threads));
+        ends = new HandOffs(managed != null ? withFallback(managed, own) : own);
+        maintenance = new HandOffs(managed != null ? managed : own);
         reconcilers = new HandOffs(managed != null ? managed : owned(threads.unbounded()));
+    }
+
+    /** A server that is suspended or stops rejects tasks, while calls are still ending. */
+    private static Executor withFallback(Executor managed, Executor own) {
+        return task -> {
+            try {
+                managed.execute(task);
+            } catch (RejectedExecutionException stopping) {
+                own.execute(task);
+            }
+        };
     }
 
     private ExecutorService owned(ExecutorService executor) {

@@ -103,6 +103,11 @@ public final class Attempt {
         return startedAt;
     }
 
+    /** Returns when it got its key, by the {@link StoreClock}. */
+    long acquiredAt() {
+        return acquiredAt;
+    }
+
     /** A completion as the store must get it now: a period counts from the start of the run. */
     Completion asOfNow(Completion completion) {
         return call.definition()
@@ -112,7 +117,7 @@ public final class Attempt {
     }
 
     private long storeTime() {
-        return store() instanceof StoreClock clock ? clock.now() : ticker.getAsLong();
+        return StoreClock.now(store(), ticker);
     }
 
     /** Notifies the store's cache of a completion. */
@@ -152,8 +157,14 @@ public final class Attempt {
 
     /** Classifies an exception, on the thread that caught it. */
     CallState.Threw threw(Throwable failure) {
-        boolean timedOut = Thread.currentThread().isInterrupted() || TimeoutClassifier.mayStillRun(failure);
+        boolean timedOut = locksKeyAfterTimeout()
+                && (Thread.currentThread().isInterrupted() || TimeoutClassifier.mayStillRun(failure));
         return new CallState.Threw(failure, typeOf(failure), outcomes().kindOfFailure(failure), timedOut);
+    }
+
+    /** The next run of a job repeats no request, so it need not wait. But behind a stage, the job itself may go on. */
+    boolean locksKeyAfterTimeout() {
+        return !call.definition().hasPeriod() || call.operation().isStaged();
     }
 
     private FailureType typeOf(Throwable failure) {

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 
 import io.idempotent.WhenSucceeded;
+import io.idempotent.internal.platform.Schedule;
 import io.idempotent.internal.result.OutcomeFormat;
 import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Completion;
@@ -30,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  * @param earlier its fingerprints under earlier rules
  * @param origin where it comes from, for people
  * @param retention how long its outcome is retained
+ * @param schedule what is known of the timer that makes it
  * @param usableUntil until when its key may be used for the first time; empty for keys that do not expire
  * @param commitsAsync what {@link AsyncCommit} said when the call began
  * @param eventDelivery fires its events, or holds them back
@@ -42,6 +44,7 @@ public record Call(
         EarlierFingerprints earlier,
         Reservation.Origin origin,
         Duration retention,
+        Schedule schedule,
         Optional<Instant> usableUntil,
         boolean commitsAsync,
         Executor eventDelivery) {
@@ -62,6 +65,7 @@ public record Call(
                 EarlierFingerprints.NONE,
                 origin,
                 retention,
+                Schedule.UNKNOWN,
                 usableUntil,
                 operation.asyncCommit().isOn(),
                 Runnable::run);
@@ -89,6 +93,7 @@ public record Call(
                 earlier,
                 origin,
                 retention,
+                schedule,
                 usableUntil,
                 commitsAsync,
                 eventDelivery);
@@ -104,6 +109,32 @@ public record Call(
                 others,
                 origin,
                 retention,
+                schedule,
+                usableUntil,
+                commitsAsync,
+                eventDelivery);
+    }
+
+    /** Returns the same call, made by a timer. */
+    public Call on(Schedule timer) {
+        return timed(retention, timer);
+    }
+
+    /** Returns the same call with another retention. Stores need whole milliseconds, and at least one. */
+    Call retainedFor(Duration time) {
+        return timed(Duration.ofMillis(Math.max(1, time.toMillis())), schedule);
+    }
+
+    private Call timed(Duration time, Schedule timer) {
+        return new Call(
+                operation,
+                digest,
+                fingerprint,
+                fingerprintByName,
+                earlier,
+                origin,
+                time,
+                timer,
                 usableUntil,
                 commitsAsync,
                 eventDelivery);
@@ -119,6 +150,7 @@ public record Call(
                 earlier,
                 origin,
                 retention,
+                schedule,
                 usableUntil,
                 commitsAsync,
                 delivery);

@@ -10,6 +10,7 @@ import java.util.function.Supplier;
 /** The drivers of one application, which share its gate and its recorder. Thread-safe. */
 public final class Drivers {
     private final Gate gate;
+    private final RunningCalls running;
     private final SyncCall sync;
     private final AsyncCall async;
     private final HttpCall http;
@@ -35,11 +36,17 @@ public final class Drivers {
         UnreleasedKeys unreleased = new UnreleasedKeys(background, ticker);
         renewals.afterEachRound(unreleased::retry);
         OutcomeRecorder recorder = new OutcomeRecorder(renewals, background, events, unreleased);
+        this.running = recorder.running();
+        renewals.afterEachRound(running::dropAbandoned);
         this.gate = new Gate(transactions, renewals, waiting, ticker, events, recorder);
         this.sync = new SyncCall(transactions, gate, recorder, events);
         this.async = new AsyncCall(transactions, gate, recorder, events, background);
         this.http = new HttpCall(transactions, gate, recorder, events, sync, async);
         this.batches = () -> new BatchCall(transactions, gate, recorder, events, sync);
+    }
+
+    public RunningCalls running() {
+        return running;
     }
 
     public SyncCall sync() {

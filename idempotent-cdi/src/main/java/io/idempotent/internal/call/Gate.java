@@ -140,7 +140,8 @@ final class Gate {
         boolean reserves = call.definition().hasPeriod()
                 && caller == CallDriver.Caller.WITHOUT_TRANSACTION
                 && call.definition().durability() != Durability.CLAIMED;
-        return reported(call, () -> decide(call, !reserves), begin);
+        Call planned = call.definition().hasPeriod() ? recorder.ticks().plan(call) : call;
+        return reported(planned, () -> decide(planned, !reserves), begin);
     }
 
     /** The same for a call whose attempt ends later than its method, so that the method's transaction cannot carry it. */
@@ -183,6 +184,9 @@ final class Gate {
         } catch (IdempotencyException rejection) {
             events.rejected(call, rejection, begin);
             throw rejection;
+        }
+        if (decision instanceof Decision.Run run) {
+            recorder.running().add(run.attempt());
         }
         if (decision instanceof Decision.Run run && run.tookOver()) {
             events.publish(call, Outcome.TAKEN_OVER, begin);

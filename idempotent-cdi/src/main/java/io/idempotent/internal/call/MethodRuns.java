@@ -98,7 +98,7 @@ final class MethodRuns {
     }
 
     private static void threw(Attempt attempt, Throwable failure) {
-        boolean timedOut = TimeoutClassifier.mayStillRun(failure);
+        boolean timedOut = attempt.locksKeyAfterTimeout() && TimeoutClassifier.mayStillRun(failure);
         attempt.report(state -> state.methodThrew(timedOut));
     }
 }

@@ -32,6 +32,8 @@ final class OutcomeRecorder {
     private final PendingEnds ends;
     private final EventPublisher events;
     private final UnreleasedKeys unreleased;
+    private final Ticks ticks;
+    private final RunningCalls running = new RunningCalls();
     private final StageGuard stages;
 
     OutcomeRecorder(Renewals renewals, Executor background, EventPublisher events, UnreleasedKeys unreleased) {
@@ -40,6 +42,15 @@ final class OutcomeRecorder {
         this.stages = new StageGuard(background);
         this.events = events;
         this.unreleased = unreleased;
+        this.ticks = new Ticks(renewals.ticker());
+    }
+
+    Ticks ticks() {
+        return ticks;
+    }
+
+    RunningCalls running() {
+        return running;
     }
 
     UnreleasedKeys unreleased() {
@@ -142,7 +153,7 @@ final class OutcomeRecorder {
                 case SERIALIZE -> decision = serialize(attempt);
                 default -> {
                     renewals.remove(attempt);
-                    Transition sent = send(attempt, action);
+                    Transition sent = sendUninterrupted(attempt, action);
                     unreleased.replied(
                             attempt,
                             action,
@@ -171,6 +182,18 @@ final class OutcomeRecorder {
                 || action == Action.REVOKE
                 || (action == Action.CONFIRM
                         && attempt.completion().filter(Completion.FREE::equals).isPresent());
+    }
+
+    /** A server that stops interrupts its workers, and pools give no connection to an interrupted thread. */
+    private static Transition sendUninterrupted(Attempt attempt, Action action) {
+        boolean wasInterrupted = Thread.interrupted();
+        try {
+            return send(attempt, action);
+        } finally {
+            if (wasInterrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
     }
 
     private static Transition send(Attempt attempt, Action action) {
@@ -296,7 +319,11 @@ final class OutcomeRecorder {
                 : Optional.empty();
         EndingWarnings.log(attempt);
         stages.finished(attempt);
+        if (outcome == Outcome.EXECUTED && attempt.call().definition().hasPeriod()) {
+            ticks.succeeded(attempt);
+        }
         events.ended(attempt, outcome, committedType.or(() -> thrownType));
+        running.remove(attempt);
     }
 
     private static void warnOfCommittedException(Attempt attempt, String type) {

@@ -17,14 +17,43 @@ public record Period(Duration length) {
     /** More than the margin that a database may add to a retention. */
     private static final Duration MAX_TOLERANCE = Duration.ofSeconds(15);
 
-    /** The least time between the starts of two runs. */
+    /** Daylight saving time changes a day by this much. */
+    private static final Duration CLOCK_CHANGE = Duration.ofHours(1);
+
+    /** The least time between the starts of two punctual runs. */
     Duration spacing() {
         return Definition.longer(length.minus(length.dividedBy(TOLERANCE_SHARE)), length.minus(MAX_TOLERANCE));
     }
 
+    /** Returns how early a run may start. */
+    Duration tolerance() {
+        return length.minus(spacing());
+    }
+
+    /** Tells whether a measured time is this many periods. */
+    boolean fits(Duration time, long periods) {
+        return time.minus(length.multipliedBy(periods)).abs().compareTo(tolerance()) <= 0;
+    }
+
+    /** Tells whether the time until a calendar's next tick is one period, with the clocks set back in between. */
+    boolean isLongDay(Duration untilNext) {
+        return isWholeDays()
+                && untilNext.compareTo(length) > 0
+                && untilNext.compareTo(length.plus(CLOCK_CHANGE).plus(tolerance())) <= 0;
+    }
+
+    /** Tells whether a measured time is one period, with the clocks set forward in between. */
+    boolean isShortDay(Duration time) {
+        return isWholeDays() && fits(time.plus(CLOCK_CHANGE), 1);
+    }
+
+    private boolean isWholeDays() {
+        return length.equals(Duration.ofDays(length.toDays()));
+    }
+
     /** Stores count a retention from the completion, in whole milliseconds, and need a positive one. */
     Completion remainder(Completion completion, Duration sinceStart) {
-        Duration left = Duration.ofMillis(Math.max(1, spacing().toMillis() - sinceStart.toMillis()));
+        Duration left = Duration.ofMillis(Math.max(1, completion.retention().toMillis() - sinceStart.toMillis()));
         return completion
                 .outcome()
                 .map(outcome -> Completion.keep(outcome, left, completion.failure()))

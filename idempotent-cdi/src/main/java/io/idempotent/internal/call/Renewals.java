@@ -94,6 +94,10 @@ public final class Renewals implements AutoCloseable {
         return Objects.requireNonNull(counts.get(reply));
     }
 
+    LongSupplier ticker() {
+        return ticker;
+    }
+
     /** Adds a task for the clock's thread, which must not wait. */
     void afterEachRound(Runnable task) {
         afterRound.add(task);

@@ -32,6 +32,15 @@ final class SkipCheck {
         if (!(first instanceof Acquisition.InProgress)) {
             return first;
         }
+        if (call.definition().hasPeriod() && unreleased.isLeftToExpire(call.digest())) {
+            call.operation()
+                    .warnings()
+                    .each(
+                            "541",
+                            "a call is skipped, because the last run timed out and may still be running. The job runs"
+                                    + " again when its lease has expired");
+            return first;
+        }
         if (!isUnlocked) {
             return unavailable("An earlier call has failed or timed out, and its key is still locked");
         }

@@ -2,9 +2,18 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.call;
 
+import java.util.function.LongSupplier;
+
+import io.idempotent.spi.IdempotencyStore;
+
 /** A store whose clock can run ahead of this process's, because tests advance it. */
 public interface StoreClock {
 
     /** Nanoseconds since an arbitrary origin. */
     long now();
+
+    /** Reads the clock of a store, or the ticker if it has none. */
+    static long now(IdempotencyStore store, LongSupplier ticker) {
+        return store instanceof StoreClock clock ? clock.now() : ticker.getAsLong();
+    }
 }

@@ -76,6 +76,12 @@ final class UnreleasedKeys {
         };
     }
 
+    /** Tells whether a key is left locked on purpose, because its work may go on. */
+    boolean isLeftToExpire(Digest digest) {
+        Key key = keys.get(digest);
+        return key != null && key.step().isEmpty();
+    }
+
     /** Retries a key now. False if it stays locked. */
     boolean unlock(Digest digest) {
         Key key = keys.get(digest);

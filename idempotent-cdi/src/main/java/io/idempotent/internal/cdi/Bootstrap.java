@@ -61,6 +61,7 @@ import org.eclipse.microprofile.config.ConfigProvider;
  * @param numbers document numbers, if there is a database
  * @param records the records for operators, if there is a database
  * @param monitoring how the library does
+ * @param shutdown waits for running calls
  * @param resources what must be closed, in this order
  */
 record Bootstrap(
@@ -72,6 +73,7 @@ record Bootstrap(
         Optional<DocumentNumbers> numbers,
         Optional<Supplier<IdempotencyRecords>> records,
         Monitoring monitoring,
+        GracefulShutdown shutdown,
         List<AutoCloseable> resources) {
     private static final Clock CLOCK = Clock.systemUTC();
 
@@ -201,8 +203,11 @@ record Bootstrap(
                 waiting,
                 renewals,
                 stores.redis())));
+        telemetry.ifPresent(present -> resources.addAll(present.observeJobs(operations.byName())));
         Drivers drivers = new Drivers(
                 ServerTransactions.of(server), renewals, waiting, background.ends(), System::nanoTime, events);
+        GracefulShutdown shutdown = new GracefulShutdown(drivers.running(), settings.shutdownTimeout());
+        resources.add(0, shutdown);
         return Optional.of(new Bootstrap(
                 drivers,
                 operations,
@@ -212,6 +217,7 @@ record Bootstrap(
                 databases.map(all -> series -> next(all, series)),
                 databases.map(all -> all::records),
                 monitoring,
+                shutdown,
                 List.copyOf(resources)));
     }
 

@@ -65,7 +65,7 @@ final class DatabaseFactory {
         IdempotencyStore durable = withRedis
                 .map(tiered -> tiered.apply(sql, identity.orElseThrow()))
                 .orElse(sql);
-        Purge purge = SqlAdmin.of(sql).purge();
+        Purge purge = SqlAdmin.of(sql).purge().sparingJobs(operations.byName());
         return new OpenDatabase(
                 sql,
                 durable,

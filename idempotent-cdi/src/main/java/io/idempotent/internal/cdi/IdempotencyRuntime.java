@@ -12,8 +12,10 @@ import java.util.function.Supplier;
 import jakarta.annotation.PreDestroy;
 import jakarta.annotation.Priority;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.context.BeforeDestroyed;
 import jakarta.enterprise.context.Initialized;
 import jakarta.enterprise.event.Observes;
+import jakarta.enterprise.event.Shutdown;
 import jakarta.enterprise.event.Startup;
 import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.Instance;
@@ -221,6 +223,22 @@ public class IdempotencyRuntime {
             isUnused = started == null;
         }
         return Optional.ofNullable(started);
+    }
+
+    /** Runs after the application's own observers, which may tell a long job to end. */
+    void shutDown(@Observes @Priority(Integer.MAX_VALUE) Shutdown event) {
+        awaitRunningCalls();
+    }
+
+    /** See {@link ServletStartup}. It is public for the same reason as {@link #deliver}. */
+    public void awaitRunningCalls() {
+        Optional.ofNullable(started).ifPresent(library -> library.shutdown().awaitBegun());
+    }
+
+    /** By now, messaging connectors have stopped. The beans, among them datasources, are destroyed next. */
+    void beforeDestroyed(
+            @Observes @BeforeDestroyed(ApplicationScoped.class) @Priority(Integer.MAX_VALUE) Object application) {
+        Optional.ofNullable(started).ifPresent(library -> library.shutdown().awaitIdle());
     }
 
     @PreDestroy

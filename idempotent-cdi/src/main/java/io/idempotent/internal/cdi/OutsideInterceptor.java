@@ -29,6 +29,7 @@ import io.idempotent.internal.deployment.BeanMethod;
 import io.idempotent.internal.deployment.DeploymentChecks;
 import io.idempotent.internal.platform.Mutiny;
 import io.idempotent.internal.platform.ReactiveTransactions;
+import io.idempotent.internal.platform.Schedulers;
 import io.idempotent.internal.platform.Unis;
 import io.idempotent.internal.result.ResponseResults;
 import io.idempotent.spi.ServedRequest;
@@ -170,7 +171,7 @@ public class OutsideInterceptor implements Serializable {
                         : operation.withResponseFormat(
                                 new ResponseResults(served.request().format(), Integer.MAX_VALUE)))
                 .orElse(operation);
-        Call call = callers.call(rendered, invocation.getParameters());
+        Call call = scheduled(callers.call(rendered, invocation.getParameters()), invocation);
         Caller caller = invocation.getTimer() == null ? Caller.UNKNOWN : Caller.WITHOUT_TRANSACTION;
         return drivers.sync().claimsInOwnTransaction(operation)
                 ? InvocationState.proceedToClaim(runtime, invocation, call)
@@ -187,6 +188,12 @@ public class OutsideInterceptor implements Serializable {
                         return staged.proceed(attempt);
                     });
                 });
+    }
+
+    private Call scheduled(Call call, InvocationContext invocation) {
+        return call.operation().definition().hasPeriod()
+                ? call.on(Schedulers.of(invocation, runtime.application().server()))
+                : call;
     }
 
     private static void warnOfReactiveTransaction(Operation operation) {

@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.cdi;
 
+import java.util.Optional;
 import java.util.function.Consumer;
 
 import jakarta.enterprise.inject.Instance;
@@ -67,6 +68,8 @@ public final class ServletStartup {
      * {@code META-INF/idempotent.tld} after the application's own.
      */
     public static final class LastListener implements ServletContextListener {
+        private volatile @Nullable IdempotencyRuntime runtime;
+
         /** For the container. */
         public LastListener() {
             // Nothing to initialize.
@@ -74,7 +77,16 @@ public final class ServletStartup {
 
         @Override
         public void contextInitialized(ServletContextEvent event) {
-            withRuntime(IdempotencyRuntime::listenersInitialized);
+            withRuntime(found -> {
+                found.listenersInitialized();
+                runtime = found;
+            });
+        }
+
+        /** These servers destroy the EJBs, which running calls may need, before CDI reports the shutdown. */
+        @Override
+        public void contextDestroyed(ServletContextEvent event) {
+            Optional.ofNullable(runtime).ifPresent(IdempotencyRuntime::awaitRunningCalls);
         }
     }
 

@@ -47,7 +47,9 @@ public final class KeyCompiler {
     private static final Pattern TIMER = Pattern.compile("jakarta\\.ejb\\.Timeout|.*\\.Schedule[sd]?");
 
     /** Part of stored digests. */
-    private static final List<String> JOB_KEY = List.of("#{'job'}");
+    private static final String JOB = "job";
+
+    private static final List<String> JOB_KEY = List.of("#{'" + JOB + "'}");
 
     private final Method method;
     private final String place;
@@ -105,6 +107,7 @@ public final class KeyCompiler {
                     "160",
                     "the key is the same for every call, so that only the first one would ever run: "
                             + (parameters.isEmpty() ? "" : remedy("", true) + ", or ")
+                            + (isScheduled() ? "set the timer's interval, such as period = \"PT5M\", or " : "")
                             + "set whenSucceeded = RUN_AGAIN to prevent only concurrent runs, or includePrincipal ="
                             + " true to let each caller run it once");
         }
@@ -114,6 +117,11 @@ public final class KeyCompiler {
         }
         return new KeyTemplate(
                 parts, texts("payload", payload).stream().flatMap(List::stream).toList());
+    }
+
+    /** Returns the key by which a record is searched. No parts stand for a job without a key. */
+    public static @Nullable Object[] searched(@Nullable Object[] key) {
+        return key.length == 0 ? new Object[] {JOB} : key;
     }
 
     /** The same for a method with a period. It needs no key, unless it has arguments that may tell one job from another. */
@@ -130,7 +138,11 @@ public final class KeyCompiler {
      * own.
      */
     private boolean hasDistinctCalls() {
-        return !parameters.isEmpty()
+        return !parameters.isEmpty() || isScheduled();
+    }
+
+    private boolean isScheduled() {
+        return Arrays.stream(method.getParameters()).anyMatch(SchedulerArguments::isOne)
                 || (Runnable.class.isAssignableFrom(method.getDeclaringClass())
                         && method.getName().equals("run"))
                 || Arrays.stream(method.getAnnotations())

@@ -18,6 +18,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.idempotent.internal.call.JobStore;
 import io.idempotent.internal.call.StoreClock;
 import io.idempotent.internal.reconcile.InDoubtRecords;
 import io.idempotent.internal.reconcile.ReconciliationDecision;
@@ -39,7 +40,7 @@ import io.idempotent.spi.Transition;
  * Expired records are dropped when their digest is asked for again, and in a sweep now and then. Thread-safe: one lock is held
  * for each step.
  */
-public final class MemoryStore implements IdempotencyStore, InDoubtRecords, StoreClock {
+public final class MemoryStore implements IdempotencyStore, InDoubtRecords, StoreClock, JobStore {
     private static final int SWEEP_EVERY = 1024;
 
     private final Map<Digest, Entry> entries = new HashMap<>();
@@ -266,6 +267,21 @@ public final class MemoryStore implements IdempotencyStore, InDoubtRecords, Stor
      */
     public void letPass(Duration time) {
         passed.addAndGet(time.toNanos());
+    }
+
+    @Override
+    public synchronized Optional<Duration> sinceExpiry(Digest digest) {
+        return Optional.ofNullable(entries.get(digest))
+                .filter(entry -> !entry.isUnfinished())
+                .map(entry -> Duration.ofNanos(-entry.dueIn(now())));
+    }
+
+    @Override
+    public synchronized boolean expire(Hold hold) {
+        Optional.ofNullable(entries.get(hold.digest()))
+                .filter(entry -> entry.owner().equals(hold.owner()) && !entry.isUnfinished())
+                .ifPresent(entry -> entries.remove(hold.digest()));
+        return true;
     }
 
     @Override

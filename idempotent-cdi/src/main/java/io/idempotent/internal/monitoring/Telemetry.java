@@ -8,14 +8,18 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 import io.idempotent.IdempotencyEvent;
 import io.idempotent.IdempotencyEvent.Outcome;
+import io.idempotent.internal.call.Operation;
+import io.idempotent.internal.call.Period;
 import io.idempotent.internal.call.Renewals;
 import io.idempotent.internal.call.Waiters;
 import io.idempotent.internal.settings.ServerLookup;
@@ -60,6 +64,8 @@ public final class Telemetry implements Consumer<IdempotencyEvent> {
     private final DoubleHistogram durations;
     private final Tracer tracer;
     private final Clock clock;
+    private final Map<String, Instant> lastSuccess = new ConcurrentHashMap<>();
+    private volatile Map<String, Operation> operations = Map.of();
 
     private Telemetry(OpenTelemetry server, Clock clock) {
         this.meter = server.getMeter(LIBRARY);
@@ -125,12 +131,39 @@ public final class Telemetry implements Consumer<IdempotencyEvent> {
         return observed;
     }
 
+    /** Registers the instruments of the jobs among these operations, like {@link #observe}. The map may grow. */
+    public List<AutoCloseable> observeJobs(Map<String, Operation> all) {
+        operations = all;
+        return List.of(
+                meter.gaugeBuilder("idempotent.job.period")
+                        .setDescription("Period of a job")
+                        .setUnit("s")
+                        .buildWithCallback(gauge -> all.keySet()
+                                .forEach(name ->
+                                        period(name).ifPresent(period -> gauge.record(seconds(period), of(name))))),
+                meter.gaugeBuilder("idempotent.job.last_success")
+                        .ofLongs()
+                        .setDescription("Unix time at which a job last succeeded on this node")
+                        .setUnit("s")
+                        .buildWithCallback(gauge ->
+                                lastSuccess.forEach((name, time) -> gauge.record(time.getEpochSecond(), of(name)))));
+    }
+
+    private Optional<Duration> period(String operation) {
+        return Optional.ofNullable(operations.get(operation))
+                .flatMap(known -> known.definition().period())
+                .map(Period::length);
+    }
+
     @Override
     public void accept(IdempotencyEvent event) {
         Attributes attributes = of(event.operation()).toBuilder()
                 .put(OUTCOME, word(event.outcome()))
                 .build();
         durations.record(seconds(event.duration()), attributes);
+        if (event.outcome() == Outcome.EXECUTED && period(event.operation()).isPresent()) {
+            lastSuccess.put(event.operation(), clock.instant());
+        }
         if (NodeMonitoring.isCall(event)) {
             trace(event, attributes);
         }

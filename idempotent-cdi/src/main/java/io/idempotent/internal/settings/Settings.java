@@ -18,6 +18,7 @@ import io.idempotent.spi.HttpSettings;
  * @param schema what to do about our tables
  * @param schemaName the schema that has them; empty to find it
  * @param lease of operations that name none
+ * @param shutdownTimeout how long a shutdown waits for running calls
  * @param maxResult how many bytes of a result are stored at most
  * @param rollsBackInfrastructure whether a checked I/O, SQL, messaging, timeout or interruption failure rolls back
  * @param rollsBackErrorStatus whether a returned 5xx, or a status that releases the key, rolls back
@@ -41,6 +42,7 @@ public record Settings(
         SchemaMode schema,
         Optional<String> schemaName,
         Duration lease,
+        Duration shutdownTimeout,
         int maxResult,
         boolean rollsBackInfrastructure,
         boolean rollsBackErrorStatus,

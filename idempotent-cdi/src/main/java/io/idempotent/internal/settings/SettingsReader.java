@@ -127,6 +127,7 @@ public final class SettingsReader {
                         .toUpperCase(Locale.ROOT)),
                 schemaName("idempotent.sql.schema-name"),
                 duration("idempotent.lease", "PT30S", SHORTEST_LEASE, LONGEST_LEASE),
+                duration("idempotent.shutdown-timeout", "PT20S", Duration.ZERO, Duration.ofDays(1)),
                 maxResult,
                 flag("idempotent.rollback-on-infrastructure-failure", true),
                 flag("idempotent.rollback-on-error-status", hasSaferDefaults),

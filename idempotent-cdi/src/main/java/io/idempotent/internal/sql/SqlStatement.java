@@ -105,6 +105,11 @@ public enum SqlStatement implements Sql {
             UPDATE {reservation} SET state = 'R', result = NULL, {released}
             WHERE id = :id AND owner = :owner AND state NOT IN ('P', 'C', 'R', 'D')"""),
 
+    /** Releases the record of a job's late run, which may have been a claim. */
+    END_PERIOD(Locks.ONE, """
+            UPDATE {reservation} SET state = 'C', result = NULL, {released}
+            WHERE digest = :digest AND owner = :owner AND state NOT IN ('P', 'C', 'R', 'D')"""),
+
     DOUBT(Locks.ONE, """
             UPDATE {reservation}
             SET state = 'D', doubt_at = {present}, doubt_reason = :reason, ask_at = {present} + :delay
@@ -138,6 +143,9 @@ public enum SqlStatement implements Sql {
 
     /** How long a released key leaves its row: it is as good as none, but operators can inspect it. */
     public static final Duration RELEASED_RETENTION = Duration.ofMinutes(10);
+
+    /** The purge leaves the expired row of a job for at least this long. */
+    public static final Duration JOB_RETENTION = Duration.ofDays(7);
 
     /** Shortens the retention of a released row. */
     static final String RELEASED =

@@ -18,6 +18,7 @@ import io.idempotent.internal.call.AsyncCommit;
 import io.idempotent.internal.call.BatchStore;
 import io.idempotent.internal.call.ChildKeyUse;
 import io.idempotent.internal.call.HintedStore;
+import io.idempotent.internal.call.JobStore;
 import io.idempotent.internal.call.KeyHint;
 import io.idempotent.internal.call.TransactionGuard;
 import io.idempotent.internal.sql.Row.State;
@@ -38,7 +39,7 @@ import io.idempotent.spi.Transition;
  * not at all. All times are the database's. Thread-safe.
  */
 public final class SqlStore
-        implements HintedStore, AsyncCommit.Store, BatchStore, TransactionGuard.Source, ChildKeyUse.Store {
+        implements HintedStore, AsyncCommit.Store, BatchStore, JobStore, TransactionGuard.Source, ChildKeyUse.Store {
 
     private final SqlDatabase database;
     private final RecentKeys recentKeys = new RecentKeys();
@@ -253,6 +254,29 @@ public final class SqlStore
     @Override
     public Transition revoke(Hold hold) {
         return releaseWith(hold, SqlStatement.REVOKE);
+    }
+
+    @Override
+    public Optional<Duration> sinceExpiry(Digest digest) {
+        try {
+            return database.read(session -> database.dialect().read(session, digest))
+                    .filter(row -> row.state() == State.SUCCEEDED)
+                    .map(row -> Duration.ofMillis(-row.retentionLeft()));
+        } catch (Exception failure) {
+            RedactedSqlError.log(System.Logger.Level.DEBUG, "The last run of a job could not be read", failure);
+            return Optional.empty();
+        }
+    }
+
+    @Override
+    public boolean expire(Hold hold) {
+        try {
+            database.inNew(session -> session.update(SqlStatement.END_PERIOD, Row.parameters(hold)));
+            return true;
+        } catch (Exception failure) {
+            RedactedSqlError.log(System.Logger.Level.DEBUG, "The period of a job could not be ended", failure);
+            return false;
+        }
     }
 
     private Transition releaseWith(Hold hold, SqlStatement statement) {

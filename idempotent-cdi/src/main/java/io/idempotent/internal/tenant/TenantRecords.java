@@ -7,12 +7,16 @@ import java.util.Base64;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 import io.idempotent.IdempotencyRecord;
 import io.idempotent.IdempotencyRecords;
+import io.idempotent.PeriodicJob;
+import io.idempotent.internal.sql.admin.SqlJobs;
 import org.jspecify.annotations.Nullable;
 
 /** The records of all tenants' databases as one. Row ids repeat between databases, so a record's id also names its database. */
@@ -50,13 +54,41 @@ public final class TenantRecords implements IdempotencyRecords {
         return list(records -> records.failed(most), OLDEST_FIRST.reversed(), most);
     }
 
+    /** A job that has run in one database is not listed as unknown for the others. */
+    @Override
+    public List<PeriodicJob> jobs(int most) {
+        requirePositive(most);
+        List<PeriodicJob> all = databases.fromAll((tenant, database) -> database.records().jobs(most).stream()
+                .map(job -> new PeriodicJob(
+                        job.operation(),
+                        job.period(),
+                        job.state(),
+                        job.lastRun(),
+                        job.nextDue(),
+                        job.record().map(found -> in(tenant, found))))
+                .toList());
+        Set<String> known = all.stream()
+                .filter(job -> job.record().isPresent())
+                .map(PeriodicJob::operation)
+                .collect(Collectors.toSet());
+        return all.stream()
+                .filter(job -> job.record().isPresent() || !known.contains(job.operation()))
+                .distinct()
+                .sorted(SqlJobs.URGENT_FIRST)
+                .toList();
+    }
+
+    private static void requirePositive(int most) {
+        if (most < 1) {
+            throw new IllegalArgumentException("most must be positive");
+        }
+    }
+
     private List<IdempotencyRecord> list(
             Function<IdempotencyRecords, List<IdempotencyRecord>> query,
             Comparator<IdempotencyRecord> order,
             int most) {
-        if (most < 1) {
-            throw new IllegalArgumentException("most must be positive");
-        }
+        requirePositive(most);
         return databases
                 .fromAll((tenant, database) -> query.apply(database.records()).stream()
                         .map(found -> in(tenant, found))

@@ -5,6 +5,7 @@ package io.idempotent.internal.background;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -162,8 +163,13 @@ class BackgroundTest {
     void taskThatTheServerRejects_isNotWaitedFor() {
         Background background = background(true);
         serversPool.shutdownNow();
+        CompletableFuture<Boolean> recorded = new CompletableFuture<>();
+        background.ends().execute(() -> recorded.complete(true));
+        assertThat(recorded)
+                .as("the end of a call takes a thread of the library")
+                .succeedsWithin(Duration.ofMinutes(1));
         assertThatExceptionOfType(RejectedExecutionException.class)
-                .isThrownBy(() -> background.ends().execute(ended::incrementAndGet));
+                .isThrownBy(() -> background.reconcilers().execute(ended::incrementAndGet));
 
         long before = System.nanoTime();
         background.close(PATIENCE);

@@ -406,7 +406,10 @@ class KeyCompilerTest {
         assertThat(texts("nightly", "nightly"))
                 .singleElement()
                 .asString()
-                .contains("only the first one would ever run: set whenSucceeded = RUN_AGAIN");
+                .contains(
+                        "only the first one would ever run: set the timer's interval",
+                        "period = ",
+                        "set whenSucceeded = RUN_AGAIN");
         assertThat(problems("nightly", List.of("nightly"), List.of(), true)).isEmpty();
         KeyCompiler job = new KeyCompiler(Runnable.class.getMethod("run"), Runnable.class, "job");
         job.compile(List.of("nightly"), List.of(), false);

@@ -95,6 +95,9 @@ public enum AdminStatement implements Sql {
             WHERE state = :state AND expires_at <= {now} AND expires_at >= :after_time AND (expires_at > :after_time OR id > :after_id)
             ORDER BY expires_at, id {limit}"""),
 
+    EXPIRIES(Locks.NONE, """
+            SELECT id, operation, {now} - expires_at AS expired_for FROM {reservation} WHERE id IN (:ids)"""),
+
     /** Looks again, so that it removes nothing that is running or in doubt, whatever its rows were chosen by. */
     PURGE(Locks.SEVERAL, """
             DELETE FROM {reservation}

@@ -6,7 +6,9 @@ import java.sql.SQLException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 
+import io.idempotent.internal.call.Operation;
 import io.idempotent.internal.sql.Parameters;
 import io.idempotent.internal.sql.RedactedSqlError;
 import io.idempotent.internal.sql.Session;
@@ -27,15 +29,26 @@ public final class Purge {
 
     private final SqlDatabase database;
     private final int batch;
+    private final SqlJobs jobs;
 
     Purge(SqlDatabase database, int batch) {
+        this(database, batch, new SqlJobs(database, Map.of()));
+    }
+
+    private Purge(SqlDatabase database, int batch, SqlJobs jobs) {
         this.database = database;
         this.batch = batch;
+        this.jobs = jobs;
     }
 
     /** The same purge with another batch size. */
     public Purge inBatchesOf(int rows) {
-        return new Purge(database, rows);
+        return new Purge(database, rows, jobs);
+    }
+
+    /** Returns the same purge, which leaves the last runs of the jobs among these operations. The map may grow. */
+    public Purge sparingJobs(Map<String, Operation> operations) {
+        return new Purge(database, batch, new SqlJobs(database, operations));
     }
 
     /**
@@ -84,7 +97,7 @@ public final class Purge {
             int removed = 0;
             while (!states.isEmpty()) {
                 page = expired(states.getFirst(), page);
-                removed += skippingLocked(page.rows(), Purge::remove);
+                removed += skippingLocked(jobs.purgeable(page.rows()), Purge::remove);
                 if (page.rows().size() == batch) {
                     return removed;
                 }

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import io.idempotent.IdempotencyException;
 import io.idempotent.IdempotencyRecord;
 import io.idempotent.IdempotencyRecords;
+import io.idempotent.PeriodicJob;
 import io.idempotent.Refusal;
 import io.idempotent.WhenSucceeded;
 import io.idempotent.internal.call.EventPublisher;
@@ -22,6 +23,7 @@ import io.idempotent.internal.call.Operation;
 import io.idempotent.internal.call.RecordCache;
 import io.idempotent.internal.key.CanonicalValue;
 import io.idempotent.internal.key.DigestEncoder;
+import io.idempotent.internal.key.KeyCompiler;
 import io.idempotent.internal.key.KeyTemplate;
 import io.idempotent.internal.reconcile.InDoubtRecords.InDoubtRecord;
 import io.idempotent.internal.reconcile.ReconciliationDecision;
@@ -79,7 +81,9 @@ final class SqlRecords implements IdempotencyRecords {
     @Override
     public Optional<IdempotencyRecord> find(
             String operation, Optional<String> tenant, Optional<String> caller, @Nullable Object... key) {
-        return keyVariants(KeyTemplate.ofValues(operation, key, new Object[0]).parts()).stream()
+        return keyVariants(KeyTemplate.ofValues(operation, KeyCompiler.searched(key), new Object[0])
+                        .parts())
+                .stream()
                 .flatMap(parts -> find(DigestEncoder.digest(tenant, caller, operation, parts)).stream())
                 .findFirst()
                 .map(this::shown);
@@ -147,6 +151,14 @@ final class SqlRecords implements IdempotencyRecords {
                 return failed.stream().map(this::shown).toList();
             }
         }
+    }
+
+    @Override
+    public List<PeriodicJob> jobs(int most) {
+        if (most < 1) {
+            throw new IllegalArgumentException("most must be positive");
+        }
+        return orUnavailable(() -> new SqlJobs(database, operations).list(most, this::shown));
     }
 
     private List<IdempotencyRecord> oldest(State state, int most) {

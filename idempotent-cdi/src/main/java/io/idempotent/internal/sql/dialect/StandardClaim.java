@@ -91,9 +91,7 @@ class StandardClaim {
             }
             if (row.isPresent() && discard(row.get())) {
                 tookOver = row.get().state() == State.IN_PROGRESS;
-            } else if (row.isPresent()
-                    && (claim.recurs() || row.get().retentionLeft() > 0)
-                    && countsAsHeld(row.get())) {
+            } else if (row.isPresent() && isSafeFromPurge(row.get()) && countsAsHeld(row.get())) {
                 return IN_PROGRESS;
             } else if (row.isPresent()) {
                 // A purge may have the row, or have removed it. The next insert tells that from a call.
@@ -101,6 +99,10 @@ class StandardClaim {
             }
         }
         return new Acquisition.InProgress(Duration.ZERO);
+    }
+
+    private boolean isSafeFromPurge(Row row) {
+        return row.retentionLeft() > (claim.recurs() ? -SqlStatement.JOB_RETENTION.toMillis() : 0);
     }
 
     /** Whether the lock on an absent row counts as a call's. Most databases cannot tell a claim's from any other. */

@@ -30,6 +30,7 @@ import jakarta.json.JsonValue;
 
 import io.idempotent.IdempotencyRecord;
 import io.idempotent.KeyPart;
+import io.idempotent.PeriodicJob;
 import io.idempotent.jaxrs.internal.problem.ProblemDocument;
 import io.idempotent.spi.Monitoring;
 import io.idempotent.spi.Monitoring.InDoubt;
@@ -59,6 +60,26 @@ public final class RecordsJson {
                 .createObjectBuilder()
                 .add("records", array(records.stream().map(RecordsJson::of).toList()))
                 .build();
+    }
+
+    /** Writes a list of jobs. */
+    public static JsonObject ofJobs(List<PeriodicJob> jobs) {
+        return ProblemDocument.JSON
+                .createObjectBuilder()
+                .add("jobs", array(jobs.stream().map(RecordsJson::of).toList()))
+                .build();
+    }
+
+    private static JsonObject of(PeriodicJob job) {
+        JsonObjectBuilder json = ProblemDocument.JSON
+                .createObjectBuilder()
+                .add("operation", job.operation())
+                .add("periodMillis", job.period().toMillis())
+                .add("state", word(job.state()));
+        job.lastRun().ifPresent(time -> json.add("lastRun", time.toString()));
+        job.nextDue().ifPresent(time -> json.add("nextDue", time.toString()));
+        job.record().ifPresent(shown -> json.add("record", of(shown)));
+        return json.build();
     }
 
     private static JsonObject of(IdempotencyRecord shown) {

@@ -187,6 +187,27 @@ function showRecords(section, list) {
   fill(section, list, (record) => record.id, recordRow, show);
 }
 
+function showJob(row, job) {
+  row.record = job.record;
+  const [name, more, keys] = row.cells[0].children;
+  write(name, job.operation);
+  more.firstChild.className = job.state;
+  write(more.firstChild, job.state === "unknown" ? "no run in the database" : job.state);
+  const about = [
+    "every " + length(job.periodMillis).replace(" 0 min", ""),
+    job.lastRun && "last run " + exactly(job.lastRun),
+    job.nextDue && (Date.parse(job.nextDue) > serverNow() ? "next due " : "due since ") + exactly(job.nextDue),
+    job.record?.tenant && "tenant " + job.record.tenant,
+    job.record?.note,
+  ];
+  write(more.lastChild, "· " + about.filter(Boolean).join(" · "));
+  showKeys(keys, job.record ?? {});
+  const button = row.cells[1].firstChild;
+  button.hidden = job.record?.state !== "succeeded";
+  write(button, "Run again…");
+  button.setAttribute("aria-label", "Run again… " + job.operation);
+}
+
 function deployedRow() {
   const head = element("th", "", element("span", ""), element("div", "keys", element("code", "")));
   head.scope = "row";
@@ -346,6 +367,21 @@ async function loadFailed() {
   }
 }
 
+/** The server can read all records for this list, too. An application without jobs does not show it. */
+async function loadJobs() {
+  try {
+    const { jobs } = await ask("/jobs?most=" + MOST);
+    byId("jobs").hidden = jobs.length === 0;
+    fill("jobs", jobs, (job) => job.record?.id ?? job.operation, recordRow, showJob);
+    const overdue = jobs.filter((job) => job.state === "overdue").length;
+    write(byId("jobs").querySelector(".count"), overdue > 0 ? overdue + " overdue" : "");
+    write(byId("jobs-status"), "As of " + exactly(serverNow()) + ".");
+  } catch (failure) {
+    byId("jobs").hidden = false;
+    write(byId("jobs-status"), failure instanceof Rejected ? failure.message : "The server does not respond.");
+  }
+}
+
 function tickAll() {
   document.querySelectorAll(".for").forEach((time) => tick(time.closest("tr")));
   const age = Date.now() - lastResponse;
@@ -421,6 +457,7 @@ async function decide(step) {
     dialog.close();
     showRecords("search", []);
     write(byId("found"), "");
+    loadJobs();
     if (decided.state === "succeeded") {
       loadFailed();
     }
@@ -442,7 +479,8 @@ async function search(form) {
       call[name] = value(name);
     }
   }
-  const key = value("key").split("\n").map((part) => (part.trim() === "(absent)" ? null : part.trim()));
+  const parts = value("key") === "" ? [] : value("key").split("\n");
+  const key = parts.map((part) => (part.trim() === "(absent)" ? null : part.trim()));
   const found = (await ask("/search", { ...call, key })).records;
   showRecords("search", found);
   write(byId("found"), found.length > 0 ? "Found." : "No call has this key. Check each part, also the constant parts that the annotation puts into the key.");
@@ -469,8 +507,10 @@ dialog.addEventListener("click", (event) => {
 });
 byId("child-name").addEventListener("keydown", (event) => event.key === "Enter" && computeChildKey());
 byId("failed-reload").addEventListener("click", loadFailed);
+byId("jobs-reload").addEventListener("click", loadJobs);
 document.addEventListener("visibilitychange", () => document.hidden || refresh());
 
 setInterval(tickAll, 1000);
 refresh();
 loadFailed();
+loadJobs();

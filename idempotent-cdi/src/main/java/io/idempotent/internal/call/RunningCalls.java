@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.internal.call;
+
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+
+/** The attempts of this node whose end is not recorded yet. Thread-safe. */
+public final class RunningCalls {
+    private final Set<Attempt> attempts = ConcurrentHashMap.newKeySet();
+
+    RunningCalls() {}
+
+    void add(Attempt attempt) {
+        attempts.add(attempt);
+    }
+
+    void remove(Attempt attempt) {
+        attempts.remove(attempt);
+    }
+
+    /** Drops those that have lost their key, since they may never end. */
+    void dropAbandoned() {
+        attempts.removeIf(attempt -> !attempt.isRenewable());
+    }
+
+    /** Returns the operation of each running call. */
+    public List<String> operations() {
+        return attempts.stream().map(Attempt::operationName).toList();
+    }
+
+    /** Returns a view of {@link #operations} without the calls that begin from now on. */
+    public Supplier<List<String>> begunSoFar() {
+        List<Attempt> begun = List.copyOf(attempts);
+        return () -> begun.stream()
+                .filter(attempts::contains)
+                .map(Attempt::operationName)
+                .toList();
+    }
+}

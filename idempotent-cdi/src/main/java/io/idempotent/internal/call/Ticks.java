@@ -1,0 +1,163 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.internal.call;
+
+import java.time.Duration;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+
+import io.idempotent.StoreUnavailableException;
+import io.idempotent.internal.platform.Schedule;
+import io.idempotent.spi.Digest;
+import io.idempotent.spi.Hold;
+
+/**
+ * Keeps a late run of a job from costing the next tick. If the timer ticks at most once per period, the period counts
+ * from when the run was due. If that shows only at the next tick, this node then ends the period of its own run.
+ * Thread-safe.
+ */
+final class Ticks {
+    private static final int MAX_KEYS = 1000;
+
+    private final LongSupplier ticker;
+    private final long origin;
+
+    private final Map<Digest, Tick> last = Collections.synchronizedMap(new LinkedHashMap<>(16, 0.75f, true) {
+        @Override
+        protected boolean removeEldestEntry(Map.Entry<Digest, Tick> eldest) {
+            return size() > MAX_KEYS;
+        }
+    });
+
+    /**
+     * This node's last call with a key. Times count from the start of this node, by the {@link StoreClock}.
+     *
+     * @param due when it was due, if the timer's interval is the period
+     * @param next the timer's next tick
+     * @param interval the timer's interval, declared or observed
+     */
+    private record Tick(Duration due, Optional<Duration> next, Optional<Duration> interval, Optional<Run> run) {}
+
+    /** A call that has succeeded, and when its record expires. */
+    private record Run(Hold hold, Duration expiry) {}
+
+    Ticks(LongSupplier ticker) {
+        this.ticker = ticker;
+        this.origin = ticker.getAsLong();
+    }
+
+    /** Returns the call with the retention that its schedule asks for. It may wait for the store. */
+    Call plan(Call call) {
+        Period period = call.definition().period().orElseThrow();
+        Duration now = Duration.ofNanos(StoreClock.now(call.operation().store(), ticker) - origin);
+        Schedule schedule = call.schedule();
+        Optional<Tick> before = Optional.ofNullable(last.get(call.digest()));
+        Optional<Duration> next = schedule.untilNext().map(now::plus);
+        Optional<Duration> interval =
+                schedule.interval().or(() -> before.flatMap(tick -> observedInterval(tick, next, period)));
+        if (interval.filter(known -> known.compareTo(period.length()) < 0).isPresent()) {
+            last.put(call.digest(), new Tick(now, next, interval, Optional.empty()));
+            return call;
+        }
+        boolean isTimer = interval.filter(known -> next.isPresent() || known.equals(period.length()))
+                .isPresent();
+        before.ifPresent(tick -> endLatePeriod(call, period, tick, now, isTimer));
+        Duration delay = schedule.untilNext()
+                .map(untilNext -> delay(call, period, untilNext, interval.orElse(period.length())))
+                .orElseGet(() -> before.map(tick -> apparentDelay(period, now.minus(tick.due())))
+                        .orElse(Duration.ZERO));
+        Duration due = now.minus(delay);
+        last.put(call.digest(), new Tick(due, next, interval, Optional.empty()));
+        return next.isPresent() && interval.isPresent()
+                ? call.retainedFor(period.spacing().minus(delay))
+                : call;
+    }
+
+    /** Notes an attempt of a job whose success is stored. */
+    void succeeded(Attempt attempt) {
+        Run run = new Run(attempt.hold(), attempt.call().retention().plusNanos(attempt.acquiredAt() - origin));
+        last.computeIfPresent(
+                attempt.call().digest(),
+                (digest, tick) -> new Tick(tick.due(), tick.next(), tick.interval(), Optional.of(run)));
+    }
+
+    /** A retry has the same next tick, and after a pause ticks are missing. Neither shows the interval. */
+    private static Optional<Duration> observedInterval(Tick before, Optional<Duration> next, Period period) {
+        return before.next()
+                .flatMap(earlier -> next.map(later -> later.minus(earlier)))
+                .filter(step -> step.compareTo(period.tolerance()) > 0)
+                .map(step -> period.fits(step, 1) ? period.length() : step)
+                .filter(step -> step.compareTo(period.length()) <= 0)
+                .or(before::interval);
+    }
+
+    /** Returns how much earlier than now the period of this call begins. */
+    private static Duration delay(Call call, Period period, Duration untilNext, Duration interval) {
+        // A call within the tolerance of a tick is the run of that tick.
+        Duration overdue = period.tolerance().minus(untilNext);
+        Duration left = overdue.isNegative()
+                ? untilNext
+                : untilNext.plus(interval.multipliedBy(overdue.dividedBy(interval) + 1));
+        Duration delay = period.length().minus(left);
+        if (call.schedule().isCalendar()) {
+            return period.isLongDay(left) ? delay : Definition.longer(delay, Duration.ZERO);
+        }
+        if (delay.compareTo(period.tolerance().dividedBy(10)) <= 0) {
+            return Duration.ZERO;
+        }
+        // Interval timers are offset between nodes, so the tick may lie in the period of another node's run.
+        return jobStore(call)
+                .flatMap(store -> store.sinceExpiry(call.digest()))
+                .filter(since -> since.compareTo(delay) < 0)
+                .map(since -> Definition.longer(since, Duration.ZERO))
+                .orElse(delay);
+    }
+
+    /** Without a scheduler, a call that comes more than a period after the last one looks late by the rest. */
+    private static Duration apparentDelay(Period period, Duration sinceLast) {
+        long periods = sinceLast.plus(period.tolerance()).dividedBy(period.length());
+        return periods < 1 || period.fits(sinceLast, periods)
+                ? Duration.ZERO
+                : sinceLast.minus(period.length().multipliedBy(periods));
+    }
+
+    /** Acts if the record of this node's last run reaches into this call's period, because that run was late. */
+    private static void endLatePeriod(Call call, Period period, Tick before, Duration now, boolean isTimer) {
+        Duration sinceDue = now.minus(before.due());
+        boolean isNextPeriod = sinceDue.compareTo(period.spacing()) >= 0
+                || (period.isShortDay(sinceDue) && call.schedule().interval().isEmpty());
+        if (before.run().isEmpty() || !isNextPeriod) {
+            return;
+        }
+        Run run = before.run().get();
+        boolean blocks = run.expiry().compareTo(now) > 0;
+        boolean delays = run.expiry().compareTo(before.due().plus(period.length())) > 0;
+        if (isTimer
+                && (blocks || delays)
+                && jobStore(call).filter(store -> store.expire(run.hold())).isPresent()) {
+            return;
+        }
+        if (blocks && (isTimer || period.fits(sinceDue, 1) || period.isShortDay(sinceDue))) {
+            call.operation()
+                    .warnings()
+                    .each(
+                            "540",
+                            "a punctual call is skipped, because the last run started late, or the clocks changed."
+                                    + " Put @Idempotent on the method that has @Schedule or @Scheduled, or shorten"
+                                    + " 'period' by the longest delay");
+        }
+    }
+
+    private static Optional<JobStore> jobStore(Call call) {
+        try {
+            return LayeredStore.innermost(call.operation().store()) instanceof JobStore store
+                    ? Optional.of(store)
+                    : Optional.empty();
+        } catch (StoreUnavailableException unopened) {
+            return Optional.empty();
+        }
+    }
+}

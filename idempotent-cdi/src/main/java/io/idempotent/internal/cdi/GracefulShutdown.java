@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.internal.cdi;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
+
+import io.idempotent.internal.call.RunningCalls;
+import io.idempotent.internal.settings.Problem;
+import io.idempotent.internal.settings.Warnings;
+
+/**
+ * Waits for running calls at each step of a shutdown. All steps share one timeout. It releases no key, and rejects no
+ * call: a consumer would send a rejected message to its dead letter queue. Thread-safe.
+ */
+final class GracefulShutdown implements AutoCloseable {
+    private static final System.Logger LOG = System.getLogger("io.idempotent");
+    private static final Duration PAUSE = Duration.ofMillis(10);
+
+    private final RunningCalls running;
+    private final AtomicLong nanosLeft;
+
+    GracefulShutdown(RunningCalls running, Duration timeout) {
+        this.running = running;
+        this.nanosLeft = new AtomicLong(timeout.toNanos());
+    }
+
+    /** Waits for the calls that run now. Consumers have not stopped yet, so the node may never be idle. */
+    void awaitBegun() {
+        await(running.begunSoFar());
+    }
+
+    /** Waits until no call runs. */
+    void awaitIdle() {
+        await(running::operations);
+    }
+
+    private void await(Supplier<List<String>> calls) {
+        List<String> first = calls.get();
+        if (first.isEmpty() || nanosLeft.get() <= 0) {
+            return;
+        }
+        LOG.log(System.Logger.Level.INFO, "The shutdown waits for running calls of " + new TreeSet<>(first));
+        long deadline = System.nanoTime() + nanosLeft.get();
+        while (!calls.get().isEmpty()
+                && deadline - System.nanoTime() > 0
+                && !Thread.currentThread().isInterrupted()) {
+            LockSupport.parkNanos(PAUSE.toNanos());
+        }
+        nanosLeft.set(deadline - System.nanoTime());
+    }
+
+    @Override
+    public void close() {
+        awaitIdle();
+        List<String> left = running.operations();
+        if (!left.isEmpty()) {
+            Warnings.log(new Problem(
+                    "542",
+                    "shutdown",
+                    "The application stops during calls of " + new TreeSet<>(left) + ". Their keys stay locked until"
+                            + " their leases expire. Raise idempotent.shutdown-timeout above the longest call."));
+        }
+    }
+}

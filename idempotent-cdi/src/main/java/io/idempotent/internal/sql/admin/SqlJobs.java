@@ -1,0 +1,124 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.internal.sql.admin;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+import io.idempotent.IdempotencyRecord;
+import io.idempotent.PeriodicJob;
+import io.idempotent.PeriodicJob.State;
+import io.idempotent.internal.call.Operation;
+import io.idempotent.internal.sql.Parameters;
+import io.idempotent.internal.sql.Row;
+import io.idempotent.internal.sql.Sql;
+import io.idempotent.internal.sql.Sql.Locks;
+import io.idempotent.internal.sql.SqlDatabase;
+import io.idempotent.internal.sql.SqlStatement;
+
+/** Reads the rows of periodic jobs. A job reuses one row for each key, which tells of its last run. Thread-safe. */
+public final class SqlJobs {
+    public static final Comparator<PeriodicJob> URGENT_FIRST =
+            Comparator.comparing(PeriodicJob::state).thenComparing(PeriodicJob::operation);
+
+    private static final Duration GRACE = Duration.ofMinutes(1);
+
+    /** Startup runs every {@link AdminStatement}, and this one can read the whole table. */
+    private static final Sql OF_OPERATION = Sql.of(Locks.NONE, """
+            SELECT {record} WHERE r.operation IN (:operation) ORDER BY r.expires_at, r.id {limit}""");
+
+    private final SqlDatabase database;
+    private final Map<String, Operation> operations;
+
+    SqlJobs(SqlDatabase database, Map<String, Operation> operations) {
+        this.database = database;
+        this.operations = operations;
+    }
+
+    private List<Operation> periodic() {
+        return operations.values().stream()
+                .filter(operation -> operation.definition().hasPeriod())
+                .toList();
+    }
+
+    List<PeriodicJob> list(int most, Function<RecordRow, IdempotencyRecord> shown) throws Exception {
+        List<PeriodicJob> jobs = new ArrayList<>();
+        for (Operation operation : periodic()) {
+            Duration period = operation.definition().period().orElseThrow().length();
+            Parameters filter = Parameters.of("operation", database.spellings(operation.name()))
+                    .and("limit", most);
+            List<RecordRow> rows = database
+                    .inNew(session -> session.find(
+                            OF_OPERATION, new SqlInDoubtRecords(database).ifReadable(RecordRow::read), filter))
+                    .stream()
+                    .flatMap(Optional::stream)
+                    .toList();
+            rows.forEach(row -> jobs.add(job(row, period, shown.apply(row))));
+            if (rows.isEmpty()) {
+                jobs.add(new PeriodicJob(
+                        operation.name(), period, State.UNKNOWN, Optional.empty(), Optional.empty(), Optional.empty()));
+            }
+        }
+        return jobs.stream().sorted(URGENT_FIRST).toList();
+    }
+
+    private static PeriodicJob job(RecordRow row, Duration period, IdempotencyRecord shown) {
+        Instant due = switch (row.state()) {
+            case SUCCEEDED -> row.expiresAt();
+            case IN_PROGRESS -> row.heldUntil();
+            case RELEASED, RELEASED_BY_COMMIT, IN_DOUBT -> row.since();
+        };
+        State state = state(row, period, Duration.between(due, row.expiresAt().minus(row.retentionLeft())));
+        return new PeriodicJob(
+                shown.operation(),
+                period,
+                state,
+                Optional.of(row.attempt().reservedAt()),
+                state == State.RUNNING ? Optional.empty() : Optional.of(due),
+                Optional.of(shown));
+    }
+
+    private static State state(RecordRow row, Duration period, Duration sinceDue) {
+        if (row.state() == Row.State.IN_PROGRESS) {
+            return sinceDue.isNegative() ? State.RUNNING : State.OVERDUE;
+        }
+        // Only an operator's release leaves a note.
+        boolean hasFailed = row.state() == Row.State.RELEASED && row.note().isEmpty();
+        return hasFailed || sinceDue.compareTo(GRACE) > 0 || sinceDue.compareTo(period) > 0
+                ? State.OVERDUE
+                : State.WAITING;
+    }
+
+    /**
+     * Returns the expired rows that the purge may lock. A job's row expires just before its next run, which would take
+     * the lock for that of another run. And operators need the row most when the job has stopped.
+     */
+    List<Long> purgeable(List<Long> expired) throws Exception {
+        if (expired.isEmpty() || periodic().isEmpty()) {
+            return expired;
+        }
+        return database
+                .inNew(session -> session.find(
+                        AdminStatement.EXPIRIES,
+                        row -> isRetained(Row.string(row, "operation"), Duration.ofMillis(row.getLong("expired_for")))
+                                ? Optional.<Long>empty()
+                                : Optional.of(row.getLong("id")),
+                        Parameters.of("ids", expired)))
+                .stream()
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    private boolean isRetained(String name, Duration sinceExpiry) {
+        return Optional.ofNullable(operations.get(name))
+                .flatMap(operation -> operation.definition().period())
+                .filter(period -> sinceExpiry.compareTo(SqlStatement.JOB_RETENTION.plus(period.length())) < 0)
+                .isPresent();
+    }
+}
