@@ -85,6 +85,19 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <!-- The test of shutdowns packs some of these classes. -->
+    <dependency>
+      <groupId>io.idempotent</groupId>
+      <artifactId>scenarios</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
 
     <!-- What is laid over the sample compiles against it; the sample brings its own. -->
     <dependency>
@@ -139,6 +152,11 @@
     <dependency>
       <groupId>jakarta.interceptor</groupId>
       <artifactId>jakarta.interceptor-api</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>jakarta.jms</groupId>
+      <artifactId>jakarta.jms-api</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

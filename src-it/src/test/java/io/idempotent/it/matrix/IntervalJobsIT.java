@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.it.matrix;
 
+import java.net.http.HttpResponse;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
@@ -12,11 +13,19 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 
 import io.idempotent.it.Patience;
+import io.idempotent.it.matrix.shop.HeldConsumer;
+import io.idempotent.it.matrix.shop.HeldObserver;
+import io.idempotent.it.matrix.shop.HeldTimer;
 import io.idempotent.it.matrix.shop.IntervalTimer;
 import io.idempotent.it.matrix.shop.MigratingSingleton;
+import io.idempotent.it.scenarios.Database;
+import io.idempotent.it.scenarios.ShutdownResource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -46,7 +55,9 @@ class IntervalJobsIT {
         try (Statement statement = database.createStatement()) {
             // Flyway needs the default schema empty.
             statement.execute("CREATE SCHEMA jobs");
-            statement.execute("CREATE TABLE jobs.run (node VARCHAR(10), started_at BIGINT, state CHAR(1))");
+            statement.execute(
+                    "CREATE TABLE jobs.run (node VARCHAR(10), started_at BIGINT, state CHAR(1), job VARCHAR(10))");
+            statement.execute("CREATE TABLE jobs.gate (name VARCHAR(20))");
         }
     }
 
@@ -63,6 +74,7 @@ class IntervalJobsIT {
             play(
                     node -> new QuarkusServer("Quarkus interval " + node, Jdk.from(17)),
                     Applications.program().scenarios(),
+                    "delayed",
                     Map.of(
                             "IDEMPOTENT_REDIS_ADDRESS",
                             redis.address(),
@@ -82,59 +94,174 @@ class IntervalJobsIT {
     }
 
     @Test
-    void ejbTimer() {
+    void payara() {
         play(
-                node -> new PayaraMicroServer("Payara interval " + node, "payara-micro", Jdk.from(17)),
-                new ShopWar("interval", "idempotent.schema=create")
-                        .onDatabase(h2.url())
-                        .with(MigratingSingleton.class, IntervalTimer.class)
-                        .write(),
+                node -> new PayaraAutodeployServer("Payara interval " + node),
+                war().with(HeldObserver.class).write(),
+                "collect",
                 Map.of());
     }
 
-    private void play(Function<String, ServerUnderTest> servers, Deployment application, Map<String, String> settings) {
+    @Test
+    void wildFly() {
+        play(
+                node -> new WildFlyServer("WildFly interval " + node, "wildfly", Jdk.from(17)),
+                war().with(HeldConsumer.class, HeldConsumer.Sender.class).write(),
+                "collect",
+                Map.of());
+    }
+
+    private ShopWar war() {
+        return new ShopWar("interval", "idempotent.schema=create")
+                .onDatabase(h2.url())
+                .withHttpModule()
+                .with(
+                        MigratingSingleton.class,
+                        IntervalTimer.class,
+                        IntervalTimer.Delay.class,
+                        IntervalTimer.Delayed.class)
+                .with(HeldTimer.class, ShutdownResource.class, ShutdownResource.Start.class, Database.class);
+    }
+
+    /** The first node gets SIGTERM. The second undeploys the application, if its server can. */
+    private void play(
+            Function<String, ServerProcess> servers,
+            Deployment application,
+            String delayedJob,
+            Map<String, String> settings) {
         Map<String, String> environment = new HashMap<>(settings);
-        try (ServerUnderTest second = servers.apply("second")) {
-            try (ServerUnderTest first = servers.apply("first")) {
+        environment.put("IDEMPOTENT_SHUTDOWN_TIMEOUT", "PT1H");
+        environment.put("IDEMPOTENT_LEASE", "PT9S");
+        try (ServerProcess second = servers.apply("second")) {
+            try (ServerProcess first = servers.apply("first")) {
                 environment.put("NODE", "first");
                 first.start(environment, List.of(application));
-                awaitMoreRuns(1, first);
-
+                awaitTickAfterALateOne(delayedJob, first);
                 environment.put("NODE", "second");
                 second.start(environment, List.of(application));
+                awaitTickAfterALateOne("calendar", second);
                 awaitMoreRuns(4, second);
                 assertThat(first.log() + second.log())
-                        .doesNotContain("OperationInProgressException", "TransactionLostException", "IDEMPOTENT-44");
+                        .doesNotContain(
+                                "OperationInProgressException",
+                                "TransactionLostException",
+                                "IDEMPOTENT-44",
+                                "IDEMPOTENT-54");
+                stopDuringCalls("first", first, application, () -> {
+                    first.processes().forEach(ProcessHandle::destroy);
+                    await("the node ends", first, () -> !first.isAlive());
+                });
             }
+            HttpResponse<byte[]> retry =
+                    new Http(second.address(application)).keyed("shutdown/request/first", "first", "");
+            assertThat(Http.text(retry)).isEqualTo("done");
             awaitMoreRuns(2, second);
+            if (second instanceof DroppingServer server) {
+                stopDuringCalls("second", server, application, () -> server.undeploy(application));
+            }
         }
+        assertThat(runs("collect")).extracting(Run::node).startsWith("first").endsWith("second");
+        List.of("collect", "calendar", delayedJob).forEach(job -> assertOncePerPeriod(runs(job)));
+    }
 
-        List<Run> runs = runs();
-        assertThat(runs).extracting(Run::node).startsWith("first").endsWith("second");
+    /** A run is less than a period late, so any series of runs is at most one period shorter than on time. */
+    private static void assertOncePerPeriod(List<Run> runs) {
         assertThat(runs).extracting(Run::state).as("each run holds a lease").containsOnly("P");
-        for (int i = 1; i < runs.size(); i++) {
-            assertThat(runs.get(i).startedAt() - runs.get(i - 1).startedAt())
-                    .as("milliseconds before run %d of %s", i, runs)
-                    .isGreaterThanOrEqualTo(PERIOD_LESS_TOLERANCE_MILLIS);
+        for (int from = 0; from < runs.size(); from++) {
+            for (int to = from + 1; to < runs.size(); to++) {
+                assertThat(runs.get(to).startedAt() - runs.get(from).startedAt())
+                        .as("milliseconds from run %d to %d of %s", from, to, runs)
+                        .isGreaterThanOrEqualTo((to - from - 1) * PERIOD_LESS_TOLERANCE_MILLIS);
+            }
         }
     }
 
-    private void awaitMoreRuns(int more, ServerUnderTest server) {
-        int wanted = runs().size() + more;
-        assertThat(Patience.of(LIMIT).until(() -> runs().size() >= wanted))
-                .withFailMessage(() -> "The job does not run:\n" + server.log())
+    /** Of two jobs, two requests and two messages, one of each fails. */
+    private void stopDuringCalls(String node, ServerProcess server, Deployment application, Runnable stop) {
+        Http http = new Http(server.address(application));
+        List<CompletableFuture<?>> requests = new ArrayList<>();
+        for (String key : List.of(node, node + "-fails")) {
+            assertThat(http.call("shutdown/background/" + key).statusCode()).isEqualTo(204);
+            requests.add(http.keyedLater("shutdown/request/" + key, key, ""));
+        }
+        await("six calls run", server, () -> states(node).equals("PPPPPP"));
+
+        CompletableFuture<Void> stopped = CompletableFuture.runAsync(stop);
+        // After SIGTERM, the JVM closes the log of Payara Micro. WildFly first waits for its consumers by itself.
+        BooleanSupplier waits = () -> server.log().contains("The shutdown waits") || !server.answers(application);
+        await("the shutdown begins", server, () -> server.log().contains("Suspending server") || waits.getAsBoolean());
+        openGates("message-" + node);
+        await("the messages end", server, () -> states(node).matches("PSPP.P") && waits.getAsBoolean());
+        String lease = "SELECT MAX(lease_until) FROM idempotency_lease";
+        List<Long> before = query(lease, row -> row.getLong(1));
+        await(
+                "leases are renewed",
+                server,
+                () -> !query(lease, row -> row.getLong(1)).equals(before));
+        assertThat(states(node)).matches("PSPP.P");
+        openGates(node);
+
+        await("the calls are recorded or released", server, () -> states(node).equals("SSSRRR"));
+        stopped.join();
+        requests.forEach(request -> request.cancel(true));
+        assertThat(server.log()).doesNotContainPattern("IDEMPOTENT-(172|364|366|542)");
+    }
+
+    private void openGates(String name) {
+        query(
+                "SELECT * FROM FINAL TABLE (INSERT INTO jobs.gate VALUES ('%1$s'), ('%1$s-fails'))".formatted(name),
+                row -> true);
+    }
+
+    /** Returns the states of the job, the message and the request that succeed, and then of those that fail. */
+    private String states(String node) {
+        return String.join(
+                "",
+                query(
+                        "SELECT state FROM idempotency_reservation WHERE key_text LIKE '" + node
+                                + "%' ORDER BY key_text, operation",
+                        row -> row.getString(1)));
+    }
+
+    private void awaitTickAfterALateOne(String job, ServerProcess server) {
+        int earlier = runs(job).size();
+        await("a tick runs soon after a late one", server, () -> {
+            List<Run> runs = runs(job);
+            return IntStream.range(earlier + 1, runs.size())
+                    .anyMatch(
+                            i -> runs.get(i).startedAt() - runs.get(i - 1).startedAt() < PERIOD_LESS_TOLERANCE_MILLIS);
+        });
+    }
+
+    private void awaitMoreRuns(int more, ServerProcess server) {
+        int wanted = runs("collect").size() + more;
+        await("the job runs", server, () -> runs("collect").size() >= wanted);
+    }
+
+    private static void await(String what, ServerProcess server, BooleanSupplier condition) {
+        assertThat(Patience.of(LIMIT).until(condition))
+                .withFailMessage(() -> "Expected that " + what + ":\n" + server.log())
                 .isTrue();
     }
 
-    private List<Run> runs() {
+    private List<Run> runs(String job) {
+        return query(
+                "SELECT node, started_at, state FROM jobs.run WHERE job = '" + job + "' ORDER BY started_at",
+                row -> new Run(row.getString(1), row.getLong(2), row.getString(3)));
+    }
+
+    private interface Mapper<T> {
+        T map(ResultSet row) throws SQLException;
+    }
+
+    private <T> List<T> query(String sql, Mapper<T> mapper) {
         try (Statement statement = database.createStatement();
-                ResultSet rows =
-                        statement.executeQuery("SELECT node, started_at, state FROM jobs.run ORDER BY started_at")) {
-            List<Run> runs = new ArrayList<>();
+                ResultSet rows = statement.executeQuery(sql)) {
+            List<T> all = new ArrayList<>();
             while (rows.next()) {
-                runs.add(new Run(rows.getString(1), rows.getLong(2), rows.getString(3)));
+                all.add(mapper.map(rows));
             }
-            return runs;
+            return all;
         } catch (SQLException failure) {
             throw new IllegalStateException(failure);
         }

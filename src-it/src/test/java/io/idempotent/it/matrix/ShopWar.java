@@ -57,12 +57,21 @@ final class ShopWar {
         migration("flyway.location", "");
         migration("V1__ledger.sql", "CREATE TABLE ledger (text VARCHAR(100));");
         with(Shop.class, Ledger.class);
+        library("idempotent-cdi");
+        files.put("WEB-INF/lib/flyway.jar", jarOf(Flyway.class));
+    }
+
+    ShopWar withHttpModule() {
+        return library("idempotent-jaxrs-filter");
+    }
+
+    private ShopWar library(String module) {
         Ear.libraries("WEB-INF/lib/").forEach((path, jar) -> {
-            if (path.contains("idempotent-cdi")) {
+            if (path.contains(module)) {
                 files.put(path, jar);
             }
         });
-        files.put("WEB-INF/lib/flyway.jar", jarOf(Flyway.class));
+        return this;
     }
 
     ShopWar onDatabase(String url) {

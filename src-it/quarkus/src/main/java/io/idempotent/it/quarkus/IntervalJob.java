@@ -9,6 +9,7 @@ import jakarta.transaction.Transactional;
 import io.idempotent.Idempotent;
 import io.idempotent.it.scenarios.Database;
 import io.quarkus.scheduler.Scheduled;
+import io.quarkus.scheduler.ScheduledExecution;
 
 /** Each node counts the interval from its own start. A run copies its record. */
 @ApplicationScoped
@@ -21,8 +22,28 @@ public class IntervalJob {
     @Transactional
     @Idempotent(name = "collect", period = "PT2S")
     public void collect() {
+        copy("collect");
+    }
+
+    @Scheduled(every = "2s", executionMaxDelay = "1500ms")
+    @Transactional
+    @Idempotent(name = "delayed", period = "PT2S")
+    public void delayed(ScheduledExecution execution) {
+        copy("delayed");
+    }
+
+    @Scheduled(cron = "*/2 * * * * ?", executionMaxDelay = "1500ms")
+    @Transactional
+    @Idempotent(name = "calendar", period = "PT2S")
+    public void calendar() {
+        copy("calendar");
+    }
+
+    private void copy(String job) {
         database.update(
-                "INSERT INTO jobs.run SELECT ?, reserved_at, state FROM idempotency_reservation WHERE operation = 'collect'",
-                System.getenv("NODE"));
+                "INSERT INTO jobs.run SELECT ?, reserved_at, state, operation FROM idempotency_reservation"
+                        + " WHERE operation = ?",
+                System.getenv("NODE"),
+                job);
     }
 }

@@ -2,21 +2,31 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.it.matrix.shop;
 
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import javax.sql.DataSource;
 
 import jakarta.annotation.PostConstruct;
+import jakarta.annotation.Priority;
 import jakarta.annotation.Resource;
 import jakarta.ejb.DependsOn;
 import jakarta.ejb.EJBException;
+import jakarta.ejb.Lock;
+import jakarta.ejb.LockType;
+import jakarta.ejb.Schedule;
 import jakarta.ejb.Singleton;
 import jakarta.ejb.Startup;
 import jakarta.ejb.Timeout;
 import jakarta.ejb.Timer;
 import jakarta.ejb.TimerConfig;
 import jakarta.ejb.TimerService;
+import jakarta.interceptor.AroundTimeout;
+import jakarta.interceptor.Interceptor;
+import jakarta.interceptor.InterceptorBinding;
+import jakarta.interceptor.InvocationContext;
 
 import io.idempotent.Idempotent;
 
@@ -24,6 +34,8 @@ import io.idempotent.Idempotent;
 @Singleton
 @Startup
 @DependsOn("MigratingSingleton")
+@Lock(LockType.READ)
+@IntervalTimer.Delayed
 public class IntervalTimer {
 
     @Resource(lookup = Shop.DATASOURCE)
@@ -40,10 +52,38 @@ public class IntervalTimer {
     @Timeout
     @Idempotent(name = "collect", period = "PT2S")
     public void collect(Timer timer) {
+        copy("collect");
+    }
+
+    @Schedule(hour = "*", minute = "*", second = "*/2", persistent = false)
+    @Idempotent(name = "calendar", period = "PT2S")
+    public void calendar() {
+        copy("calendar");
+    }
+
+    @InterceptorBinding
+    @Retention(RetentionPolicy.RUNTIME)
+    public @interface Delayed {}
+
+    /** Delays the ticks in every other two seconds, as a busy pool does. */
+    @Delayed
+    @Interceptor
+    @Priority(Interceptor.Priority.PLATFORM_BEFORE)
+    public static class Delay {
+        @AroundTimeout
+        Object delay(InvocationContext timeout) throws Exception {
+            Thread.sleep(System.currentTimeMillis() / 2000 % 2 * 900);
+            return timeout.proceed();
+        }
+    }
+
+    private void copy(String job) {
         try (Connection connection = database.getConnection();
                 PreparedStatement insert = connection.prepareStatement(
-                        "INSERT INTO jobs.run SELECT ?, reserved_at, state FROM idempotency_reservation WHERE operation = 'collect'")) {
+                        "INSERT INTO jobs.run SELECT ?, reserved_at, state, operation FROM idempotency_reservation"
+                                + " WHERE operation = ?")) {
             insert.setString(1, System.getenv("NODE"));
+            insert.setString(2, job);
             insert.executeUpdate();
         } catch (SQLException failure) {
             throw new EJBException(failure);

@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.it.matrix;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+import io.idempotent.it.PayaraMicro;
+
+/** Payara Micro with its applications in the autodeploy directory, so that they can be undeployed. */
+final class PayaraAutodeployServer extends DroppingServer {
+    PayaraAutodeployServer(String name) {
+        super(name, Installed.version("payara-micro"), Jdk.from(17));
+    }
+
+    @Override
+    ProcessBuilder program(List<Deployment> deployments) throws IOException {
+        Files.createDirectories(drop());
+        dropAll(deployments);
+        return new ProcessBuilder(
+                PayaraMicro.command(jdk().home(), Installed.file("payara-micro.jar"), directory(), port(), List.of()));
+    }
+
+    @Override
+    Path drop() {
+        return directory().resolve("root/autodeploy");
+    }
+}
