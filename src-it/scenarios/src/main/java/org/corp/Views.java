@@ -9,7 +9,9 @@ public enum Views {
 
     private final ThreadLocal<Boolean> isRestricted = ThreadLocal.withInitial(() -> false);
 
-    public void restrict() { isRestricted.set(true); }
+    public void restrict() {
+        isRestricted.set(true);
+    }
 
     /** The response that asks uses the flag up. */
     public boolean take() {

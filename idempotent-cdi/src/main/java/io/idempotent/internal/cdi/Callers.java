@@ -167,7 +167,7 @@ final class Callers {
     private static void rejectNameless(Warnings warnings, Principal principal) {
         warnings.reject(
                 "520",
-                "the request is rejected, because its principal has no name, so all users would share their keys."
+                "the request gets no keys of its own, because its principal has no name, and users would share them."
                         + " Return the user's id from getName() of "
                         + principal.getClass().getName()
                         + ", or from a PrincipalResolver bean. For a guest, return null from getUserPrincipal()");

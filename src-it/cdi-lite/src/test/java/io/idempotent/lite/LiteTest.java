@@ -63,12 +63,14 @@ class LiteTest {
         }
     }
 
-    @Test void alternativeThatExtendsItsBean_isIntercepted() {
-LiteBuild.into(folder, MEMORY, Program.OtherDesk.class, Program.Desk.class, Program.Entrance.class);
-try (LiteApplication application = LiteApplication.start(folder, MEMORY)) {
-assertThat(List.of(call(application, "book A-1 5"), call(application, "book A-1 5"))).containsOnly("Receipt[number=A-1, amount=5, execution=1]");
-}
-}
+    @Test
+    void alternativeThatExtendsItsBean_isIntercepted() {
+        LiteBuild.into(folder, MEMORY, Program.OtherDesk.class, Program.Desk.class, Program.Entrance.class);
+        try (LiteApplication application = LiteApplication.start(folder, MEMORY)) {
+            assertThat(List.of(call(application, "book A-1 5"), call(application, "book A-1 5")))
+                    .containsOnly("Receipt[number=A-1, amount=5, execution=1]");
+        }
+    }
 
     @Test
     void unusedBeans_areRemoved_unlessTheLibraryLooksThemUp() {

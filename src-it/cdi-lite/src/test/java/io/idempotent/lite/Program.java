@@ -2,14 +2,14 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.lite;
 
-import jakarta.annotation.Priority;
-import jakarta.enterprise.inject.Alternative;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
+import jakarta.annotation.Priority;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.Alternative;
 import jakarta.enterprise.inject.spi.CDI;
 import jakarta.inject.Inject;
 
@@ -115,8 +115,11 @@ public final class Program {
         }
     }
 
-/** Replaces its superclass. */
-@Alternative @Priority(1) @ApplicationScoped public static class OtherDesk extends Desk {}
+    /** Replaces its superclass. */
+    @Alternative
+    @Priority(1)
+    @ApplicationScoped
+    public static class OtherDesk extends Desk {}
     /** Only the library uses it. */
     @ApplicationScoped
     public static class Tenant implements TenantResolver {

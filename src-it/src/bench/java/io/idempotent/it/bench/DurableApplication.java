@@ -20,8 +20,13 @@ import org.jboss.weld.environment.se.Weld;
 /** An application in Weld without Redis. The library and its hand-written rivals share its pool and transaction manager. */
 final class DurableApplication implements AutoCloseable {
     /** {@link ScalePart} runs the purge itself, to know when it begins and ends. */
-    private static final Map<String, String> SETTINGS =
-            Map.of("idempotent.datasource", "default", "idempotent.sql.auto-commit-reservation", "true", "idempotent.sql.purge-interval", "PT24H");
+    private static final Map<String, String> SETTINGS = Map.of(
+            "idempotent.datasource",
+            "default",
+            "idempotent.sql.auto-commit-reservation",
+            "true",
+            "idempotent.sql.purge-interval",
+            "PT24H");
 
     private final AgroalDataSource pool;
     private final SeContainer container;

@@ -104,20 +104,22 @@ class RollingUpgradeIT {
         serveTogether();
 
         assertOneEffectAndOneResponseEach();
-for (Node old : oldNodes) { runOnceBehindAnOpaqueProvider(old, current); }
-}
+        for (Node old : oldNodes) {
+            runOnceBehindAnOpaqueProvider(old, current);
+        }
+    }
 
-private void runOnceBehindAnOpaqueProvider(Node old, Node current) throws Exception {
-String ofOld = "old-" + old.name();
-String ofCurrent = "current-" + old.name();
-String receipt = shoppers.sendAudited(ofOld, old).body();
-assertThat(shoppers.sendAudited(ofOld, current).body()).isEqualTo(receipt);
+    private void runOnceBehindAnOpaqueProvider(Node old, Node current) throws Exception {
+        String ofOld = "old-" + old.name();
+        String ofCurrent = "current-" + old.name();
+        String receipt = shoppers.sendAudited(ofOld, old).body();
+        assertThat(shoppers.sendAudited(ofOld, current).body()).isEqualTo(receipt);
 
-receipt = shoppers.sendAudited(ofCurrent, current).body();
-assertThat(shoppers.sendAudited(ofCurrent, old).body()).contains("answer-gone");
-assertThat(shoppers.sendAudited(ofCurrent, current).body()).isEqualTo(receipt);
-assertThat(strings("SELECT payment FROM booking")).containsOnlyOnce(ofOld, ofCurrent);
-}
+        receipt = shoppers.sendAudited(ofCurrent, current).body();
+        assertThat(shoppers.sendAudited(ofCurrent, old).body()).contains("answer-gone");
+        assertThat(shoppers.sendAudited(ofCurrent, current).body()).isEqualTo(receipt);
+        assertThat(strings("SELECT payment FROM booking")).containsOnlyOnce(ofOld, ofCurrent);
+    }
 
     /** An old node must neither replay a marker's missing result, nor take its fingerprint for a reused key. */
     private void askTheDatabaseDespiteAMarker(Node old, Node current) throws Exception {

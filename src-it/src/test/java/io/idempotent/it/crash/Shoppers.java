@@ -120,12 +120,18 @@ final class Shoppers implements AutoCloseable {
     }
 
     /** Pays behind an opaque provider, and does not retry. */
-HttpResponse<String> sendAudited(String id, Node node) throws IOException, InterruptedException {
-return client.send(HttpRequest.newBuilder(node.address().resolve("api/payments/audited")).timeout(LIMIT).header("Content-Type", "application/json")
-.POST(BodyPublishers.ofString("{\"id\": \"%s\", \"articles\": [], \"amount\": 1}".formatted(id))).build(), BodyHandlers.ofString());
-}
+    HttpResponse<String> sendAudited(String id, Node node) throws IOException, InterruptedException {
+        return client.send(
+                HttpRequest.newBuilder(node.address().resolve("api/payments/audited"))
+                        .timeout(LIMIT)
+                        .header("Content-Type", "application/json")
+                        .POST(BodyPublishers.ofString(
+                                "{\"id\": \"%s\", \"articles\": [], \"amount\": 1}".formatted(id)))
+                        .build(),
+                BodyHandlers.ofString());
+    }
 
-private HttpResponse<String> send(HttpRequest.Builder request) throws IOException, InterruptedException {
+    private HttpResponse<String> send(HttpRequest.Builder request) throws IOException, InterruptedException {
         Patience patience = Patience.of(LIMIT);
         while (true) {
             HttpResponse<String> response = client.send(request.timeout(LIMIT).build(), BodyHandlers.ofString());

@@ -45,6 +45,8 @@ final class GuaranteeWar {
                 <jta-data-source>%s</jta-data-source>
                 <properties>
                   <property name="wildfly.jpa.twophasebootstrap" value="false"/>
+                  <property name="hibernate.boot.allow_jdbc_metadata_access" value="false"/>
+                  <property name="hibernate.dialect" value="org.hibernate.dialect.%sDialect"/>
                 </properties>
               </persistence-unit>
             </persistence>
@@ -54,8 +56,12 @@ final class GuaranteeWar {
     private final Map<String, String> settings = new LinkedHashMap<>();
     private final String datasource;
 
+    /** Hibernate cannot read MariaDB's metadata through MySQL's driver. */
+    private final String dialect;
+
     GuaranteeWar(ServerProcess server, Pool pool) {
         datasource = server.provide(pool);
+        dialect = pool.url().startsWith("jdbc:postgresql:") ? "PostgreSQL" : "MySQL";
         settings.put("idempotent.datasource", datasource);
         // WildFly shows an application a driver only on request.
         text(
@@ -72,7 +78,7 @@ final class GuaranteeWar {
 
     /** Adds the application of the {@link Route}s. */
     GuaranteeWar withCallers() throws IOException {
-        text(CLASSES + "META-INF/persistence.xml", UNIT.formatted(datasource));
+        text(CLASSES + "META-INF/persistence.xml", UNIT.formatted(datasource, dialect));
         return with(
                 Installed.program("scenarios/target/classes"), ".*/scenarios/(callers/.*|(Database|Scenarios).class)");
     }

@@ -88,12 +88,12 @@ final class Http {
     }
 
     CompletableFuture<HttpResponse<byte[]>> callLater(String path, Map<String, String> headers) {
-HttpRequest.Builder request = request(path).POST(BodyPublishers.noBody());
-headers.forEach(request::header);
-return client.sendAsync(request.build(), BodyHandlers.ofByteArray());
-}
+        HttpRequest.Builder request = request(path).POST(BodyPublishers.noBody());
+        headers.forEach(request::header);
+        return client.sendAsync(request.build(), BodyHandlers.ofByteArray());
+    }
 
-CompletableFuture<HttpResponse<byte[]>> callLater(String path) {
+    CompletableFuture<HttpResponse<byte[]>> callLater(String path) {
         return client.sendAsync(request(path).POST(BodyPublishers.noBody()).build(), BodyHandlers.ofByteArray());
     }
 

@@ -55,9 +55,11 @@ class QuarkusIT extends ServerSuite {
             Http http = new Http(jackson.address(Applications.program().scenarios()));
 
             assertThat(jackson.log()).contains("IDEMPOTENT-480 net.gateway.Redactions$Blanking");
-ResponseComparison declared = new ResponseComparison(http, "declared", List.of("optional", "argument"));
-assertAll(
-                    () -> ResponseComparison.assertStandardShapes(http), () -> declared.assertSame(true, "created"), () -> declared.assertRetries("created"),
+            ResponseComparison declared = new ResponseComparison(http, "declared", List.of("optional", "argument"));
+            assertAll(
+                    () -> ResponseComparison.assertStandardShapes(http),
+                    () -> declared.assertSame(true, "created"),
+                    () -> declared.assertRetries("created"),
                     () -> new ResponseComparison(http, "jackson", ResponseComparison.KEY_TYPES)
                             .assertSame(true, methods),
                     () -> new ResponseComparison(http, "annotated", ResponseComparison.KEY_TYPES)

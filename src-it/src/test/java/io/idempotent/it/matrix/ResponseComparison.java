@@ -2,12 +2,10 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.it.matrix;
 
-import java.util.concurrent.CompletableFuture;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.Socket;
 import java.net.URI;
-import java.io.UncheckedIOException;
-import static org.assertj.core.api.Assertions.assertThat;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -15,11 +13,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 
 import io.idempotent.it.Patience;
 import org.assertj.core.api.SoftAssertions;
+
+import static org.assertj.core.api.Assertions.assertThat;
 
 /** Compares the responses of the same methods with and without the annotation: status, headers and bytes. */
 record ResponseComparison(Http http, String resource, List<String> keyTypes) {
@@ -32,8 +33,9 @@ record ResponseComparison(Http http, String resource, List<String> keyTypes) {
         ResponseComparison shapes = new ResponseComparison(http, "shapes", KEY_TYPES);
         shapes.assertSame(true, "entity", "list", "response", "generic", "text", "intercepted", "undeclared");
         shapes.assertSame(false, "stream", "asked", "view", "viewResponse");
-        new ResponseComparison(http, "shapes", List.of("header", "argument", "claimed")).assertRetries("entity", "view", "flagged", "filterStream", "interceptorStream");
-new ResponseComparison(http, "shapes", List.of("header", "argument")).assertRetries("stream");
+        new ResponseComparison(http, "shapes", List.of("header", "argument", "claimed"))
+                .assertRetries("entity", "view", "flagged", "filterStream", "interceptorStream");
+        new ResponseComparison(http, "shapes", List.of("header", "argument")).assertRetries("stream");
         shapes.assertForAnotherUser(true, "intercepted", "entity");
         shapes.assertForAnotherUser(false, "asked", "view");
     }
@@ -47,8 +49,11 @@ new ResponseComparison(http, "shapes", List.of("header", "argument")).assertRetr
                 for (String keyType : keyTypes) {
                     String path = path(keyType, method);
                     assertSent(all, path, key(keyType), plain);
-                    all.assertThat(afterHangUp(path, key(keyType))).as("%s after a hang-up", path).isEqualTo(unframed(plain));
-                    all.assertThat(beforeResponse(path, key(keyType))).as("%s before the response", path)
+                    all.assertThat(afterHangUp(path, key(keyType)))
+                            .as("%s after a hang-up", path)
+                            .isEqualTo(unframed(plain));
+                    all.assertThat(beforeResponse(path, key(keyType)))
+                            .as("%s before the response", path)
                             .containsAnyOf(unframed(plain), "in-progress");
                 }
             }
@@ -60,15 +65,25 @@ new ResponseComparison(http, "shapes", List.of("header", "argument")).assertRetr
             String key = key("argument");
             String first = unframed(seen(http.call(path("argument", method), Map.of(KEY, key))));
             assertThat(unframed(seen(http.call(path("argument", method), Map.of(KEY, key, "X-User", "bob")))))
-                    .as("%s for another user", method).contains(isReplayed ? first : "answer-gone");
+                    .as("%s for another user", method)
+                    .contains(isReplayed ? first : "answer-gone");
         }
     }
 
     private String afterHangUp(String path, String key) {
         URI address = http.address(path);
         try (Socket client = new Socket(address.getHost(), address.getPort())) {
-            client.getOutputStream().write(String.join("\r\n", "POST " + address.getRawPath() + " HTTP/1.1", "Host: " + address.getAuthority(),
-                    KEY + ": " + key, "X-Pause: " + key, "Content-Length: 0", "", "").getBytes(StandardCharsets.US_ASCII));
+            client.getOutputStream()
+                    .write(String.join(
+                                    "\r\n",
+                                    "POST " + address.getRawPath() + " HTTP/1.1",
+                                    "Host: " + address.getAuthority(),
+                                    KEY + ": " + key,
+                                    "X-Pause: " + key,
+                                    "Content-Length: 0",
+                                    "",
+                                    "")
+                            .getBytes(StandardCharsets.US_ASCII));
             http.awaitGate(key);
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
@@ -82,7 +97,8 @@ new ResponseComparison(http, "shapes", List.of("header", "argument")).assertRetr
         CompletableFuture<?> first = http.callLater(path, Map.of(KEY, key, "X-Pause", key));
         http.awaitGate(key);
         http.openGate(key + "-arrival");
-        CompletableFuture<HttpResponse<byte[]>> duplicate = http.callLater(path, Map.of(KEY, key, "X-Arrival", key + "-arrival"));
+        CompletableFuture<HttpResponse<byte[]>> duplicate =
+                http.callLater(path, Map.of(KEY, key, "X-Arrival", key + "-arrival"));
         http.awaitGate(key + "-arrival");
         http.openGate(key);
         first.join();

@@ -10,6 +10,8 @@ import java.util.regex.Pattern;
 
 import jakarta.ws.rs.container.ContainerRequestContext;
 
+import io.idempotent.IdempotencyException;
+import io.idempotent.Refusal;
 import io.idempotent.jaxrs.internal.replay.ReplayPolicy.Audience;
 import io.idempotent.spi.Attempts;
 
@@ -29,27 +31,29 @@ record Recipient(String principal, String client) {
 
     static Recipient of(
             ContainerRequestContext request, Map<String, List<String>> headers, String operation, Attempts attempts) {
-        String name = name(request, operation, attempts);
-        String principal = StoredResponse.tagOf("caller " + name);
-        if (!name.isEmpty()) {
+        Optional<String> name = name(request, operation, attempts);
+        String principal = StoredResponse.tagOf("caller " + name.orElse(""));
+        if (!name.orElse("").isEmpty()) {
             return new Recipient(principal, principal);
         }
         // Any other header can be what the application tells its callers apart by.
         Map<String, List<String>> lasting = new TreeMap<>(headers);
         lasting.keySet().removeIf(PER_ATTEMPT.asMatchPredicate());
-        return new Recipient(
-                principal,
-                StoredResponse.tagOf(
-                        "client " + request.getUriInfo().getRequestUri().getRawQuery() + " " + lasting));
+        String client = StoredResponse.tagOf(
+                "client " + request.getUriInfo().getRequestUri().getRawQuery() + " " + lasting);
+        return new Recipient(name.isPresent() ? principal : client, client);
     }
 
-    private static String name(ContainerRequestContext request, String operation, Attempts attempts) {
+    /** Returns "" for an anonymous caller, and nothing for a user without a name, who is not one of those. */
+    private static Optional<String> name(ContainerRequestContext request, String operation, Attempts attempts) {
         try {
-            return attempts.sender(
-                    operation, Optional.ofNullable(request.getSecurityContext().getUserPrincipal()));
+            return Optional.of(attempts.sender(
+                    operation, Optional.ofNullable(request.getSecurityContext().getUserPrincipal())));
+        } catch (IdempotencyException rejection) {
+            return rejection.refusal() == Refusal.INVALID_OPERATION ? Optional.empty() : Optional.of("");
         } catch (RuntimeException anonymous) {
             // A resolver can also fail for a request without authentication, such as a webhook.
-            return "";
+            return Optional.of("");
         }
     }
 

@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.it.scenarios;
 
-import net.gateway.Redactions;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -20,6 +19,7 @@ import io.idempotent.Idempotent;
 import io.idempotent.KeyType;
 import io.idempotent.Recovery;
 import io.smallrye.common.annotation.Blocking;
+import net.gateway.Redactions;
 
 /** Calls that are answered by another thread: the effect is there at once, the response when the gate is open. */
 @Path("later")
@@ -40,7 +40,8 @@ public class LaterResource {
      * @return the receipt, later
      */
     @POST
-    @Path("stage") @Redactions.OfEntity
+    @Path("stage")
+    @Redactions.OfEntity
     @Blocking
     @Idempotent(name = "stage", type = KeyType.HEADER, recovery = Recovery.RETRY)
     public CompletionStage<Receipt> stage(String body) {
@@ -55,7 +56,8 @@ public class LaterResource {
      * @param answer takes the receipt, later
      */
     @POST
-    @Path("suspended") @Redactions.OfEntity
+    @Path("suspended")
+    @Redactions.OfEntity
     @Idempotent(name = "suspended", type = KeyType.HEADER, durability = Durability.VOLATILE)
     public void suspended(String body, @Suspended AsyncResponse answer) {
         effects.addAlone(body);

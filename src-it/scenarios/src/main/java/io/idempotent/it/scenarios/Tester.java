@@ -2,10 +2,8 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.it.scenarios;
 
-import jakarta.ws.rs.container.ContainerResponseContext;
-import jakarta.ws.rs.container.ContainerResponseFilter;
-import java.util.Objects;
 import java.security.Principal;
+import java.util.Objects;
 import java.util.Optional;
 
 import jakarta.annotation.Priority;
@@ -13,6 +11,8 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.ws.rs.Priorities;
 import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.container.ContainerRequestFilter;
+import jakarta.ws.rs.container.ContainerResponseContext;
+import jakarta.ws.rs.container.ContainerResponseFilter;
 import jakarta.ws.rs.core.SecurityContext;
 import jakarta.ws.rs.ext.Provider;
 
@@ -28,7 +28,7 @@ import io.idempotent.spi.PrincipalResolver;
 public class Tester implements ContainerRequestFilter, ContainerResponseFilter, PrincipalResolver {
     private static final String NAME = "tester";
     private static final ThreadLocal<Boolean> IS_STRANGER = new ThreadLocal<>();
-private static final ThreadLocal<String> USER = ThreadLocal.withInitial(() -> NAME);
+    private static final ThreadLocal<String> USER = ThreadLocal.withInitial(() -> NAME);
 
     /** For the server. */
     public Tester() {
@@ -43,7 +43,7 @@ private static final ThreadLocal<String> USER = ThreadLocal.withInitial(() -> NA
     @Override
     public void filter(ContainerRequestContext request) {
         USER.set(Objects.requireNonNullElse(request.getHeaderString("X-User"), NAME));
-if (request.getHeaderString("X-Stranger") == null) {
+        if (request.getHeaderString("X-Stranger") == null) {
             IS_STRANGER.remove();
             request.setSecurityContext(new Login());
         } else {
@@ -51,9 +51,12 @@ if (request.getHeaderString("X-Stranger") == null) {
         }
     }
 
-    @Override public void filter(ContainerRequestContext request, ContainerResponseContext response) { USER.remove(); }
+    @Override
+    public void filter(ContainerRequestContext request, ContainerResponseContext response) {
+        USER.remove();
+    }
 
-private static final class Login implements SecurityContext {
+    private static final class Login implements SecurityContext {
         @Override
         public Principal getUserPrincipal() {
             return () -> NAME;

@@ -2,12 +2,10 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.it.scenarios.shapes;
 
-import net.gateway.Redactions;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-import org.corp.Views;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
@@ -21,6 +19,8 @@ import jakarta.ws.rs.core.Response;
 import io.idempotent.Durability;
 import io.idempotent.Idempotent;
 import io.idempotent.KeyType;
+import net.gateway.Redactions;
+import org.corp.Views;
 
 /** The same methods without the annotation, and with each type of key. */
 public abstract class Shapes {
@@ -119,14 +119,34 @@ public abstract class Shapes {
         return Response.ok(new Employee()).build();
     }
 
-    
-@POST @Path("flagged") @Produces("application/json") @Redactions.OfEntity public Employee flagged(@HeaderParam("Idempotency-Key") String id) { Views.CURRENT.restrict(); return new Employee(); }
+    @POST
+    @Path("flagged")
+    @Produces("application/json")
+    @Redactions.OfEntity
+    public Employee flagged(@HeaderParam("Idempotency-Key") String id) {
+        Views.CURRENT.restrict();
+        return new Employee();
+    }
 
-@POST @Path("filterStream") @Produces("application/json") @Redactions.OfFilterStream public Employee filterStream(@HeaderParam("Idempotency-Key") String id) { Views.CURRENT.restrict(); return new Employee(); }
+    @POST
+    @Path("filterStream")
+    @Produces("application/json")
+    @Redactions.OfFilterStream
+    public Employee filterStream(@HeaderParam("Idempotency-Key") String id) {
+        Views.CURRENT.restrict();
+        return new Employee();
+    }
 
-@POST @Path("interceptorStream") @Produces("application/json") @Redactions.OfInterceptorStream public Employee interceptorStream(@HeaderParam("Idempotency-Key") String id) { Views.CURRENT.restrict(); return new Employee(); }
+    @POST
+    @Path("interceptorStream")
+    @Produces("application/json")
+    @Redactions.OfInterceptorStream
+    public Employee interceptorStream(@HeaderParam("Idempotency-Key") String id) {
+        Views.CURRENT.restrict();
+        return new Employee();
+    }
 
-@Path("shapes/plain")
+    @Path("shapes/plain")
     @RequestScoped
     @Transactional
     public static class Plain extends Shapes {}

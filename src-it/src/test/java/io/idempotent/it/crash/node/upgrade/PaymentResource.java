@@ -69,10 +69,16 @@ public class PaymentResource {
         return created(payments.book(payment));
     }
 
-    @POST @Path("audited") @Audit.Audited @Transactional(rollbackOn = Exception.class) @Idempotent(name = "audited", key = "#{payment.id}")
-public Receipt audited(Payment payment) throws SQLException { return payments.book(payment); }
+    @POST
+    @Path("audited")
+    @Audit.Audited
+    @Transactional(rollbackOn = Exception.class)
+    @Idempotent(name = "audited", key = "#{payment.id}")
+    public Receipt audited(Payment payment) throws SQLException {
+        return payments.book(payment);
+    }
 
-private static Response created(Receipt receipt) {
+    private static Response created(Receipt receipt) {
         return Response.created(URI.create("https://shop.example/entries/" + receipt.entry()))
                 .entity(receipt)
                 .build();
