@@ -8,28 +8,50 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.idempotent.internal.background.DaemonThreads;
 
-/** Finds out what the resolver returns if no tenant is set, by asking it once on a new thread. Thread-safe. */
+/** Finds out what the resolver returns if no tenant is set, by asking it on a new thread. Thread-safe. */
 final class DefaultTenant {
     /** The resolver may need a lock that the calling thread holds. */
     private static final int WAIT_SECONDS = 2;
 
     private final DaemonThreads threads = new DaemonThreads("default-tenant");
-    private final AtomicBoolean isStarted = new AtomicBoolean();
-    private final FutureTask<Optional<String>> lookup;
+    private final Callable<Optional<String>> resolver;
+    private volatile Knowledge knowledge = new Undecided(Optional.empty());
+
+    private sealed interface Knowledge {}
+
+    /** Both threads have seen this tenant. Either it is the default, or all threads share their tenant. */
+    private record Undecided(Optional<String> seen) implements Knowledge {}
+
+    private record Decided(Optional<String> fallback) implements Knowledge {}
 
     DefaultTenant(Callable<Optional<String>> resolver) {
-        this.lookup = new FutureTask<>(resolver);
+        this.resolver = resolver;
     }
 
-    /** The result is empty if the resolver has no default, or cannot tell on such a thread. */
+    /** Returns nothing unless the default is proven. */
     Optional<String> get() {
-        if (isStarted.compareAndSet(false, true)) {
-            threads.newThread(lookup).start();
+        return knowledge instanceof Decided decided ? decided.fallback() : Optional.empty();
+    }
+
+    /** A default is proven if a new thread gets it while the calling thread has another tenant. */
+    void learn(String ofThisThread) {
+        Optional<String> own = Optional.of(ofThisThread);
+        if (knowledge instanceof Undecided earlier && !earlier.seen().equals(own)) {
+            Optional<String> other = ofNewThread();
+            if (earlier.seen().isPresent()) {
+                knowledge = new Decided(other.filter(earlier.seen().get()::equals));
+            } else {
+                knowledge = other.equals(own) ? new Undecided(own) : new Decided(other);
+            }
         }
+    }
+
+    private Optional<String> ofNewThread() {
+        FutureTask<Optional<String>> lookup = new FutureTask<>(resolver);
+        threads.newThread(lookup).start();
         try {
             return lookup.get(WAIT_SECONDS, TimeUnit.SECONDS);
         } catch (InterruptedException interrupted) {

@@ -54,9 +54,9 @@ final class TenantCheck {
 
     /** Runs an item of a batch, which can still roll back if the item turns out to have set another tenant. */
     <E> void runItem(Call call, ItemAction<E> work, E item) throws Exception {
-        Optional<String> cleared = whenCleared(call);
+        current().ifPresent(defaultTenant::learn);
         work.run(item);
-        if (!current().equals(cleared)) {
+        if (!current().equals(whenCleared(call))) {
             requireSame(call);
         }
     }
