@@ -96,9 +96,11 @@ final class RedisSender implements AutoCloseable {
 
     /** Sends a step. If its future is not {@link #settled}, it may end without a reply. */
     CompletableFuture<@Nullable List<?>> send(Step step) {
-        SharedConnection connection = connection(step);
-        CompletableFuture<@Nullable List<?>> shared = connection == null ? null : connection.send(step);
-        return shared == null ? byScript(step) : shared;
+        return withoutThreadLocals(() -> {
+            SharedConnection connection = connection(step);
+            CompletableFuture<@Nullable List<?>> shared = connection == null ? null : connection.send(step);
+            return shared == null ? byScript(step) : shared;
+        });
     }
 
     /** Retries a step through RScript if the shared connection gave no clear reply. */
@@ -126,16 +128,12 @@ final class RedisSender implements AutoCloseable {
     /** Redisson connects at the first command, on the caller's thread, and may swallow its interrupt flag then. */
     CompletableFuture<@Nullable List<?>> byScript(Step step) {
         boolean interrupted = Thread.currentThread().isInterrupted();
-        boolean usedNetty = usesNetty();
         try {
-            return retryOnNoScript(() -> eval(step)).thenApply(reply -> {
+            return withoutThreadLocals(() -> retryOnNoScript(() -> eval(step))).thenApply(reply -> {
                 isConnected = true;
                 return step.checked(reply);
             });
         } finally {
-            if (!usedNetty) {
-                FastThreadLocal.removeAll();
-            }
             if (interrupted) {
                 Thread.currentThread().interrupt();
             }
@@ -147,8 +145,15 @@ final class RedisSender implements AutoCloseable {
      * whose classes it would hold. Those caches can only be removed together with the application's own thread locals,
      * so they stay if the thread had any before.
      */
-    private static boolean usesNetty() {
-        return Thread.currentThread() instanceof FastThreadLocalThread || FastThreadLocal.size() > 0;
+    private static <T> T withoutThreadLocals(Supplier<T> sending) {
+        boolean hadSome = Thread.currentThread() instanceof FastThreadLocalThread || FastThreadLocal.size() > 0;
+        try {
+            return sending.get();
+        } finally {
+            if (!hadSome) {
+                FastThreadLocal.removeAll();
+            }
+        }
     }
 
     /**

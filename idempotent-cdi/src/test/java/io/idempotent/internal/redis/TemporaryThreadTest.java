@@ -39,6 +39,9 @@ class TemporaryThreadTest {
             Hold wanted = new Hold(Samples.digest(), Samples.FINGERPRINT, Owner.fresh(), OptionalLong.empty());
             assertThat(leftBy(() -> backend.store().acquire(Samples.reservation(wanted))))
                     .isFalse();
+            assertThat(leftBy(() -> backend.store().acquire(Samples.reservation(wanted))))
+                    .as("the second call opens the shared connection")
+                    .isFalse();
 
             own.set("of the application");
             other.store().acquire(Samples.reservation(wanted));
