@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
+import jakarta.enterprise.inject.Specializes;
 import jakarta.enterprise.inject.spi.Bean;
 import jakarta.enterprise.inject.spi.BeanContainer;
 import jakarta.enterprise.inject.spi.InjectionPoint;
@@ -131,6 +132,13 @@ public final class SharedOperations {
     /** Whether the two compete for the same injection points, so that the container chooses one for all. */
     private static boolean replaces(Bean<?> later, Bean<?> earlier) {
         boolean isSubclass = earlier.getBeanClass().isAssignableFrom(later.getBeanClass());
+        // Payara also reports a bean that is specialized.
+        if (isSubclass
+                && DeclaredTypes.superclasses(later.getBeanClass()).stream()
+                        .takeWhile(type -> type != earlier.getBeanClass())
+                        .allMatch(type -> type.isAnnotationPresent(Specializes.class))) {
+            return true;
+        }
         boolean isChosen = (later.isAlternative() && (isSubclass || earlier.isAlternative()))
                 || Quarkus.isDefaultBean(earlier.getBeanClass());
         // Two subclasses that give a generic base different arguments do not compete.
