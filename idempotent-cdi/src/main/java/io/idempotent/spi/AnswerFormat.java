@@ -101,7 +101,7 @@ public interface AnswerFormat {
      * Whether a retry needs the response as it is sent. The library asks this before it serializes the outcome.
      *
      * @param outcome what the method has just returned or thrown
-     * @return true behind an opaque provider
+     * @return true behind an opaque provider, and for a stream
      */
     default boolean awaitsResponse(Object outcome) {
         return false;

@@ -514,8 +514,9 @@ public final class OutcomeFormat {
         if (outcome.isWithheld()) {
             warnings.accept(
                     "482",
-                    "a retry gets answer-gone, because the first response was never sent, and an opaque provider"
-                            + " could have hidden a part of it. Declare the providers that warning 480 names repeatable,"
+                    "a retry gets answer-gone, because the first response was never sent, or was too large. It is a"
+                            + " stream, or an opaque provider could have hidden a part of it."
+                            + " Declare the providers that warning 480 names repeatable,"
                             + " if they do not depend on the method");
         }
         return beginning(outcome.unfiltered());

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 record RequestFormat(Exchange exchange, ResultRenderer renderer, ResponsePath path) implements AnswerFormat {
     @Override
     public boolean awaitsResponse(Object outcome) {
-        return exchange.ended(outcome) != ReplayPolicy.Storage.OUTCOME;
+        return exchange.ended(outcome) != ReplayPolicy.Storage.OUTCOME || path.isStreamed(outcome);
     }
 
     @Override

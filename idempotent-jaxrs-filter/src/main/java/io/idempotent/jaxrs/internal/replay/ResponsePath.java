@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.jaxrs.internal.replay;
 
+import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -17,6 +18,7 @@ import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.core.GenericEntity;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.StreamingOutput;
 import jakarta.ws.rs.ext.MessageBodyWriter;
 
 import io.idempotent.jaxrs.internal.legacy.MethodAnalysis;
@@ -94,6 +96,13 @@ final class ResponsePath {
     /** Whether a stored outcome would pass an opaque provider. */
     boolean isOpaqueFor(@Nullable Object outcome) {
         return outcome != null && !isEmpty(outcome) && chain.isOpaque(writing(outcome));
+    }
+
+    /** A stream cannot be stored with the commit, so its request is in progress until it has been sent. */
+    boolean isStreamed(Object outcome) {
+        return (entity(outcome) instanceof StreamingOutput || entity(outcome) instanceof InputStream)
+                && !endpoint.policy().storesResults()
+                && !responses.resource().isAsynchronous();
     }
 
     boolean mayWrapStream() {
