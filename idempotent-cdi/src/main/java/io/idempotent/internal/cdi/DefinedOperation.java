@@ -82,6 +82,7 @@ final class DefinedOperation<T> implements IdempotentOperation<T> {
             AtomicBoolean ran = new AtomicBoolean();
             AtomicReference<@Nullable Exception> skipped = new AtomicReference<>();
             T value = (T) runtime.<@Nullable Object>separated(
+                    operation.warnings(),
                     operation.transaction(),
                     () -> runOnce(identified(), skipped::set, () -> {
                         ran.set(true);
@@ -171,6 +172,7 @@ final class DefinedOperation<T> implements IdempotentOperation<T> {
         boolean joins = operation.transaction() != TransactionBoundary.REQUIRES_NEW;
         TransactionBoundary boundary = joins ? TransactionBoundary.REQUIRED : TransactionBoundary.REQUIRES_NEW;
         return runtime.separated(
+                operation.warnings(),
                 boundary,
                 () -> new Batch<E>(runtime, operation, items, key, work)
                         .runAll(batch -> within(boundary, batch), joins));
@@ -182,6 +184,7 @@ final class DefinedOperation<T> implements IdempotentOperation<T> {
             throws Exception {
         requireNoResult("runEach()");
         return runtime.separated(
+                operation.warnings(),
                 TransactionBoundary.REQUIRED,
                 () -> new Batch<E>(runtime, operation, items, key, work)
                         .runEach(batch -> within(TransactionBoundary.REQUIRED, batch)));

@@ -40,6 +40,7 @@ import io.idempotent.internal.memory.MemoryStore;
 import io.idempotent.internal.platform.GlassFish;
 import io.idempotent.internal.platform.Quarkus;
 import io.idempotent.internal.settings.ServerLookup;
+import io.idempotent.internal.settings.Warnings;
 import io.idempotent.internal.tx.CallingComponent;
 import io.idempotent.internal.tx.ContainerTransactions;
 import io.idempotent.internal.tx.OwnTransactions;
@@ -156,7 +157,15 @@ public class IdempotencyRuntime {
      * Runs a call apart from what its caller has left on the thread. Narayana would let {@code REQUIRED} join a transaction
      * that has committed, so the call of an {@code AFTER_SUCCESS} observer would run without one.
      */
-    <T extends @Nullable Object> T separated(TransactionBoundary boundary, Callable<T> call) throws Exception {
+    <T extends @Nullable Object> T separated(Warnings warnings, TransactionBoundary boundary, Callable<T> call)
+            throws Exception {
+        if (CallingComponent.leavesConnectionBehind(boundary)) {
+            warnings.once(
+                    "460",
+                    "its caller has an open connection, which stays in the caller's transaction. If the call writes"
+                            + " through it, a rollback there loses work that is recorded as done. Let the call get"
+                            + " its own connection from the DataSource; if it does, or uses JPA, nothing is wrong");
+        }
         return CallingComponent.around(
                 boundary,
                 () -> boundary == TransactionBoundary.REQUIRED

@@ -86,7 +86,7 @@ public class OutsideInterceptor implements Serializable {
                 library.operations().of(method, target == null ? method.getDeclaringClass() : target.getClass());
         try {
             return runtime.<@Nullable Object>separated(
-                    operation.transaction(), () -> call(library, operation, invocation));
+                    operation.warnings(), operation.transaction(), () -> call(library, operation, invocation));
         } catch (IdempotencyException rejection) {
             if (Mutiny.returnsUni(method)) {
                 return Unis.failed(rejection);

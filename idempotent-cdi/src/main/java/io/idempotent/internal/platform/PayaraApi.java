@@ -81,7 +81,7 @@ public final class PayaraApi {
     }
 
     @SuppressWarnings("unchecked") // The elements are only moved between such lists.
-    List<Object> connections(Object component) {
+    public List<Object> connections(Object component) {
         return (List<Object>) Objects.requireNonNull(call(connections, manager, call(instance, component), component));
     }
 

@@ -24,9 +24,17 @@ public final class CallingComponent {
     /** Runs an idempotent call. If that suspends the caller's transaction, the caller's connections stay there. */
     public static <T extends @Nullable Object> T around(TransactionBoundary boundary, Callable<T> call)
             throws Exception {
-        boolean suspends =
-                boundary == TransactionBoundary.REQUIRES_NEW || boundary == TransactionBoundary.NOT_SUPPORTED;
-        return suspends && SERVER.isInTransaction() ? apart(call) : joined(call);
+        return suspends(boundary) ? apart(call) : joined(call);
+    }
+
+    /** Returns whether a call would leave an open connection of its caller in the suspended transaction. */
+    public static boolean leavesConnectionBehind(TransactionBoundary boundary) throws Exception {
+        return suspends(boundary) && SERVER.hasOpenConnection();
+    }
+
+    private static boolean suspends(TransactionBoundary boundary) throws Exception {
+        return (boundary == TransactionBoundary.REQUIRES_NEW || boundary == TransactionBoundary.NOT_SUPPORTED)
+                && SERVER.isInTransaction();
     }
 
     /** Runs the application's code with its connections in the thread's transaction. */
@@ -77,6 +85,10 @@ public final class CallingComponent {
     }
 
     sealed interface Server permits Unseparated, PayaraComponents {
+        default boolean hasOpenConnection() {
+            return false;
+        }
+
         default boolean isInTransaction() throws Exception {
             return false;
         }

@@ -45,6 +45,12 @@ final class PayaraComponents implements CallingComponent.Server {
     }
 
     @Override
+    public boolean hasOpenConnection() {
+        Object component = api.currentComponent();
+        return component != null && !api.connections(component).isEmpty();
+    }
+
+    @Override
     public boolean isInTransaction() throws SystemException {
         return ofThread() != null;
     }

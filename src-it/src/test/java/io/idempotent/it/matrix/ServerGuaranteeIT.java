@@ -19,6 +19,7 @@ import static io.idempotent.it.matrix.ServerLimit.NO_JPA;
 import static io.idempotent.it.matrix.ServerLimit.OBSERVER_JOINS_ENDED_TRANSACTION;
 import static io.idempotent.testing.TestDatabase.MARIADB;
 import static io.idempotent.testing.TestDatabase.POSTGRESQL;
+import static org.assertj.core.api.Assertions.assertThat;
 
 /** The generated test of the guarantee inside real servers: in full on Payara 6 and WildFly, and a sample on the others. */
 @Tag("matrix")
@@ -28,7 +29,11 @@ class ServerGuaranteeIT {
 
     @Test
     void payara6() throws Exception {
-        inFull(onPayara(new PayaraMicroServer("Payara Micro 6 guarantee", "payara-micro", Jdk.from(17))));
+        ServerProcess server = new PayaraMicroServer("Payara Micro 6 guarantee", "payara-micro", Jdk.from(17));
+        inFull(onPayara(server));
+        assertThat(server.log().contains("IDEMPOTENT-460"))
+                .as("the warning of an open connection")
+                .isTrue();
     }
 
     @Test
