@@ -79,10 +79,7 @@ public final class GoldenServer implements AutoCloseable {
         }
         Application application = (Application)
                 loader.loadClass("Listed").getConstructor(Set.class).newInstance(components(classes, loader));
-        SeBootstrap.Configuration loopback =
-                SeBootstrap.Configuration.builder().host("127.0.0.1").port(0).build();
-        SeBootstrap.Instance server =
-                SeBootstrap.start(application, loopback).toCompletableFuture().get(240, TimeUnit.SECONDS);
+        SeBootstrap.Instance server = RunningServer.listen(application);
         cleanup.push(() -> server.stop()
                 .toCompletableFuture()
                 .orTimeout(240, TimeUnit.SECONDS)

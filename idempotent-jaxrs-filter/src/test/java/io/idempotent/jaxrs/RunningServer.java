@@ -21,6 +21,8 @@ import jakarta.ws.rs.SeBootstrap;
 import jakarta.ws.rs.core.Application;
 import jakarta.ws.rs.ext.RuntimeDelegate;
 
+import io.idempotent.testing.Loopback;
+
 /** A real JAX-RS runtime with CDI behind a real socket on loopback. */
 final class RunningServer implements AutoCloseable {
     /** Not HTTP/2: asked to upgrade, the embedded server forgets the Content-Type of its response. */
@@ -51,14 +53,22 @@ final class RunningServer implements AutoCloseable {
     static RunningServer started(Map<String, String> settings, Class<?>... classes) throws Exception {
         settings.forEach(System::setProperty);
         Optional<SeContainer> container = container();
-        SeBootstrap.Configuration loopback =
-                SeBootstrap.Configuration.builder().host("127.0.0.1").port(0).build();
-        return new RunningServer(
-                container,
-                SeBootstrap.start(new Listed(Set.of(classes)), loopback)
-                        .toCompletableFuture()
-                        .get(240, TimeUnit.SECONDS),
-                settings);
+        try {
+            return new RunningServer(container, listen(new Listed(Set.of(classes))), settings);
+        } catch (Exception | Error failure) {
+            // Every later server of this process would join this container.
+            container.ifPresent(SeContainer::close);
+            throw failure;
+        }
+    }
+
+    /** With port 0, Jersey would choose one that the system may give to a client while the application deploys. */
+    static SeBootstrap.Instance listen(Application application) throws Exception {
+        SeBootstrap.Configuration loopback = SeBootstrap.Configuration.builder()
+                .host(Loopback.HOST)
+                .port(isOnJersey() ? Loopback.freePort() : 0)
+                .build();
+        return SeBootstrap.start(application, loopback).toCompletableFuture().get(240, TimeUnit.SECONDS);
     }
 
     static boolean isOnJersey() {

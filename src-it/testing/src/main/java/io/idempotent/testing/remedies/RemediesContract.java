@@ -104,7 +104,7 @@ public abstract class RemediesContract {
         assertTrue(
                 observed.messages().stream().anyMatch(text -> words.stream().allMatch(text::contains)),
                 () -> "No message has " + words + ": " + observed.messages() + "; the deployment threw "
-                        + observed.failure().map(Object::getClass));
+                        + observed.failure());
     }
 
     private static void assertWorks(Program program, Observed observed) {
