@@ -3,8 +3,6 @@
 package io.idempotent.internal.call;
 
 import java.time.Duration;
-import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
@@ -25,12 +23,7 @@ final class Ticks {
     private final LongSupplier ticker;
     private final long origin;
 
-    private final Map<Digest, Tick> last = Collections.synchronizedMap(new LinkedHashMap<>(16, 0.75f, true) {
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<Digest, Tick> eldest) {
-            return size() > MAX_KEYS;
-        }
-    });
+    private final Map<Digest, Tick> last = LruMaps.create(MAX_KEYS);
 
     /**
      * This node's last call with a key. Times count from the start of this node, by the {@link StoreClock}.

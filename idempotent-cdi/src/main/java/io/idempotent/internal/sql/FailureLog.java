@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 
+import io.idempotent.internal.call.LruMaps;
 import io.idempotent.internal.call.MisconfiguredStoreException;
 import io.idempotent.internal.platform.ServerNames;
 import io.idempotent.internal.settings.Problem;
@@ -32,7 +33,7 @@ final class FailureLog {
             "the transaction already uses another datasource, and XA is required for two; name that one in"
                     + " idempotent.datasource, or make both XA");
 
-    private final Map<String, Long> loggedAt = SqlStore.lastUsed(MAX_CAUSES);
+    private final Map<String, Long> loggedAt = LruMaps.create(MAX_CAUSES);
     private final LongSupplier ticker;
 
     FailureLog(LongSupplier ticker) {

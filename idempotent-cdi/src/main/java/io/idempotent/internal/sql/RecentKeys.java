@@ -5,6 +5,7 @@ package io.idempotent.internal.sql;
 import java.util.Map;
 
 import io.idempotent.internal.call.KeyHint;
+import io.idempotent.internal.call.LruMaps;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Digest;
 
@@ -12,7 +13,7 @@ import io.idempotent.spi.Digest;
 final class RecentKeys {
     private static final int MAX_KEYS = 10_000;
 
-    private final Map<Digest, Boolean> hasRow = SqlStore.lastUsed(MAX_KEYS);
+    private final Map<Digest, Boolean> hasRow = LruMaps.create(MAX_KEYS);
     private volatile boolean lastWasDuplicate;
 
     /** Duplicates come in runs, for example while a consumer reads a topic again. */

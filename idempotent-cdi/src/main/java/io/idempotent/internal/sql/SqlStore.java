@@ -5,8 +5,6 @@ package io.idempotent.internal.sql;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,6 +18,7 @@ import io.idempotent.internal.call.ChildKeyUse;
 import io.idempotent.internal.call.HintedStore;
 import io.idempotent.internal.call.JobStore;
 import io.idempotent.internal.call.KeyHint;
+import io.idempotent.internal.call.LruMaps;
 import io.idempotent.internal.call.TransactionGuard;
 import io.idempotent.internal.sql.Row.State;
 import io.idempotent.spi.Acquisition;
@@ -46,21 +45,11 @@ public final class SqlStore
     private final LongAdder acquiredKeys = new LongAdder();
 
     /** Hands over what a takeover has read, since the public {@link Acquisition} has no place for it. */
-    private final Map<Owner, ChildKeyUse> earlierUses = lastUsed(10_000);
+    private final Map<Owner, ChildKeyUse> earlierUses = LruMaps.create(10_000);
 
     /** A store on a database that has the tables. */
     public SqlStore(SqlDatabase database) {
         this.database = database;
-    }
-
-    /** An LRU map. Thread-safe. */
-    public static <K, V> Map<K, V> lastUsed(int most) {
-        return Collections.synchronizedMap(new LinkedHashMap<>(16, 0.75f, true) {
-            @Override
-            protected boolean removeEldestEntry(Map.Entry<K, V> eldest) {
-                return size() > most;
-            }
-        });
     }
 
     @Override

@@ -13,6 +13,7 @@ import java.util.function.Supplier;
 
 import io.idempotent.DocumentNumbers;
 import io.idempotent.DocumentNumbersUnavailableException;
+import io.idempotent.internal.call.LruMaps;
 import io.idempotent.internal.key.CanonicalValue;
 import io.idempotent.internal.key.DigestEncoder;
 import io.idempotent.internal.sql.Dialect.Fault;
@@ -20,7 +21,6 @@ import io.idempotent.internal.sql.Parameters;
 import io.idempotent.internal.sql.Row;
 import io.idempotent.internal.sql.Session;
 import io.idempotent.internal.sql.SqlDatabase;
-import io.idempotent.internal.sql.SqlStore;
 import io.idempotent.spi.Digest;
 
 /**
@@ -51,7 +51,7 @@ public final class SqlDocumentNumbers implements DocumentNumbers {
         this.database = database;
         this.tenant = tenant;
         this.block = block;
-        this.blocks = SqlStore.lastUsed(series);
+        this.blocks = LruMaps.create(series);
     }
 
     @Override

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Calls the classes of a runtime, on which this library does not depend. What they throw passes unchanged. */
 @Workaround(product = "Quarkus REST", versions = "3.33", test = "ServerSuite#sameResponses")
-final class Reflection {
+public final class Reflection {
     private Reflection() {}
 
     static @Nullable Object invoke(Method method, Object target, @Nullable Object... arguments) {
@@ -40,7 +40,7 @@ final class Reflection {
     }
 
     @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"}) // Nothing is cast: everything can be thrown.
-    static <E extends Throwable> E rethrown(Throwable failure) throws E {
+    public static <E extends Throwable> E rethrown(Throwable failure) throws E {
         throw (E) failure;
     }
 

@@ -100,13 +100,14 @@ final class ResponsePath {
 
     /** A stream cannot be stored with the commit, so its request is in progress until it has been sent. */
     boolean isStreamed(Object outcome) {
-        return (entity(outcome) instanceof StreamingOutput || entity(outcome) instanceof InputStream)
+        Object entity = entity(outcome);
+        return (entity instanceof StreamingOutput || entity instanceof InputStream)
                 && !endpoint.policy().storesResults()
                 && !responses.resource().isAsynchronous();
     }
 
     boolean mayWrapStream() {
-        return chain.filters().anyMatch(filter -> filter.has(Trait.WRAPS_STREAM));
+        return chain.hasFilter(Trait.WRAPS_STREAM);
     }
 
     boolean needsThread(@Nullable Object outcome) {

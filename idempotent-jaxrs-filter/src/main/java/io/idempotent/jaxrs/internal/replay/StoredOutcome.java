@@ -3,6 +3,7 @@
 package io.idempotent.jaxrs.internal.replay;
 
 import io.idempotent.IdempotencyException;
+import io.idempotent.jaxrs.internal.platform.Reflection;
 import io.idempotent.spi.Beginning;
 import org.jspecify.annotations.Nullable;
 
@@ -31,13 +32,8 @@ sealed interface StoredOutcome {
     /** Ends as the method did, so that the application's mappers see a listed exception again. */
     default @Nullable Object get() {
         if (this instanceof Thrown thrown) {
-            throw StoredOutcome.<RuntimeException>asUnchecked(thrown.value());
+            throw Reflection.<RuntimeException>rethrown(thrown.value());
         }
         return value();
-    }
-
-    @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"}) // Nothing is cast: every Exception can be thrown.
-    private static <E extends Exception> E asUnchecked(Exception failure) throws E {
-        throw (E) failure;
     }
 }
