@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.idempotent.internal.settings.Message;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -21,8 +22,7 @@ class MessagesPageTest {
     private static final Path ROOT = Path.of(System.getProperty("basedir", ".")).resolve("..");
     private static final Pattern ROW = Pattern.compile("(?m)^\\| (\\d{3}) \\| (.*?) \\|.*\\|$");
 
-    /** As an argument of its own in one module, and within a string in the other. */
-    private static final Pattern NUMBER = Pattern.compile("\"([1-5]\\d{2})\"|IDEMPOTENT-(\\d{3})");
+    private static final Pattern NUMBER = Pattern.compile("\"(?:IDEMPOTENT-|(?=\\d{3}\"))(\\d{3})");
 
     private static final Pattern JOINED = Pattern.compile("\"\\s*\\+\\s*\"");
 
@@ -63,14 +63,38 @@ class MessagesPageTest {
                 .toList();
     }
 
-    @Test
-    void everyNumberOfTheCode_isOnThePage_andNoOther() {
-        Stream<String> numbers = Stream.concat(
-                NUMBER.matcher(CODE).results().map(found -> found.group(1) == null ? found.group(2) : found.group(1)),
-                NUMBER.matcher(HTTP_CODE).results().map(found -> found.group(2)).filter(number -> number != null));
+    private static Stream<String> found(Pattern pattern, String text) {
+        return pattern.matcher(text).results().map(match -> match.group(1));
+    }
 
-        assertThat(rows().stream().map(Row::number).collect(Collectors.toSet()))
-                .containsExactlyInAnyOrderElementsOf(numbers.collect(Collectors.toSet()));
+    @Test
+    void page_hasEachNumberOfTheCatalogue_andNoOther() {
+        assertThat(Arrays.stream(Message.values()).map(Message::number))
+                .doesNotHaveDuplicates()
+                .hasSameElementsAs(rows().stream().map(Row::number).toList());
+    }
+
+    @Test
+    void page_listsTheErrorsThatCanBeSuppressed() {
+        Stream<String> listed = found(
+                        Pattern.compile("So can the errors ([^.]*)"), text(ROOT.resolve("docs/messages.md")))
+                .flatMap(sentence -> found(Pattern.compile("(\\d{3})"), sentence));
+
+        assertThat(Arrays.stream(Message.values())
+                        .filter(message -> message.severity() == Message.Severity.SUPPRESSIBLE_ERROR)
+                        .map(Message::number))
+                .hasSameElementsAs(listed.toList());
+    }
+
+    @Test
+    void code_usesEachMessageOfTheCatalogue_andNoOther() {
+        Stream<String> named = found(Pattern.compile("\\bMessage\\.([A-Z_]+)\\b"), CODE)
+                .map(name -> Message.valueOf(name).number());
+
+        assertThat(found(NUMBER, CODE)).isEmpty();
+        assertThat(Arrays.stream(Message.values()).map(Message::number))
+                .hasSameElementsAs(
+                        Stream.concat(named, found(NUMBER, HTTP_CODE)).toList());
     }
 
     @Test

@@ -10,6 +10,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 
 import io.idempotent.Idempotent;
 import io.idempotent.internal.settings.Findings;
+import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.settings.SettingsReader;
 import io.idempotent.testing.Application;
@@ -96,7 +97,7 @@ class SuppressedChecksTest {
                     "operation 'orders:pay'",
                     "shop.Desk2#pay()",
                     "shop.Desk2#pay()")) {
-                findings.warn(new Problem("180", place, "risky"));
+                findings.warn(new Problem(Message.UNUSED_OVERRIDE, place, "risky"));
             }
             assertThat(log.warnings()).containsExactly("IDEMPOTENT-180 shop.Desk2#pay(): risky");
         }

@@ -22,6 +22,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 import io.idempotent.internal.platform.GlassFishExecutor;
+import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.settings.ServerLookup;
 import io.idempotent.internal.settings.Warnings;
@@ -164,7 +165,7 @@ public final class Background implements AutoCloseable {
         owned.forEach(ExecutorService::shutdownNow);
         if (left > 0) {
             Warnings.log(new Problem(
-                    "364",
+                    Message.OUTCOME_NOT_RECORDED,
                     "shutdown",
                     "The application stopped before the outcomes of " + left
                             + " calls were recorded; their keys are released, or in doubt, when their leases expire."));

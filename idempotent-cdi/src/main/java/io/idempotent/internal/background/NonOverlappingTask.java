@@ -5,6 +5,7 @@ package io.idempotent.internal.background;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 
+import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.settings.Warnings;
 
@@ -80,6 +81,6 @@ public final class NonOverlappingTask {
     }
 
     private void warn(String what, Throwable cause) {
-        Warnings.log(new Problem("367", "background work", name + " " + what), cause);
+        Warnings.log(new Problem(Message.BACKGROUND_WORK_FAILED, "background work", name + " " + what), cause);
     }
 }

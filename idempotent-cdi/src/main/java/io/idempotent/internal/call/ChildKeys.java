@@ -8,6 +8,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import io.idempotent.KeyReusedException;
 import io.idempotent.WhenSucceeded;
 import io.idempotent.internal.key.DigestEncoder;
+import io.idempotent.internal.settings.Message;
 import io.idempotent.spi.EarlierFingerprints;
 import io.idempotent.spi.Fingerprint;
 import io.idempotent.spi.Hold;
@@ -62,7 +63,7 @@ final class ChildKeys {
             call.operation()
                     .warnings()
                     .once(
-                            "444",
+                            Message.CHILD_KEY_IN_JOB,
                             "childKey returns the same key in every period, so its receiver can drop later runs as"
                                     + " duplicates. Put what identifies the work into the name,"
                                     + " and suppress this warning");
@@ -82,7 +83,7 @@ final class ChildKeys {
             call.operation()
                     .warnings()
                     .each(
-                            "501",
+                            Message.CHILD_KEY_REUSED,
                             "a retry has another payload under the child key of a failed attempt, so the receiver"
                                     + " may confirm the first payload instead; check the call there, and set"
                                     + " idempotent.reject-reused-child-keys=true");

@@ -20,6 +20,7 @@ import io.idempotent.internal.call.Decision.CommitStep;
 import io.idempotent.internal.call.ResultState.StoreEntry;
 import io.idempotent.internal.call.Transaction.End;
 import io.idempotent.internal.call.TransactionState.Scope;
+import io.idempotent.internal.settings.Message;
 import io.idempotent.spi.PendingAnswer.Kind;
 import io.idempotent.spi.Transition;
 import org.jspecify.annotations.Nullable;
@@ -83,7 +84,7 @@ final class CommitPoint {
             attempt.loseLease();
             attempt.warnings()
                     .each(
-                            "362",
+                            Message.TRANSACTION_NOT_RESUMED,
                             "its transaction was suspended and not resumed, as on some servers when the commit of a"
                                     + " REQUIRES_NEW method fails. The lease is not renewed any more; see docs/servers.md.");
         }
@@ -219,7 +220,7 @@ final class CommitPoint {
         if (attempt.state().transaction() instanceof TransactionState.Active active && active.hasFailedRun()) {
             attempt.warnings()
                     .each(
-                            "363",
+                            Message.RETRY_IN_TRANSACTION,
                             "the method failed and was run again in the same transaction, as by @Retry. What the failed run has"
                                     + " written is committed, too. Let each run have a transaction of its own: set, at build"
                                     + " time if the runtime has one, mp.fault.tolerance.interceptor.priority=180");

@@ -25,6 +25,7 @@ import io.idempotent.Recovery;
 import io.idempotent.WhenInProgress;
 import io.idempotent.WhenSucceeded;
 import io.idempotent.internal.settings.DeprecatedSettings;
+import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Overrides;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.settings.Settings;
@@ -215,14 +216,14 @@ public record Definition(
             if (declared.period().isEmpty()) {
                 if (override("period").isPresent()) {
                     problem(
-                            "441",
+                            Message.UNDECLARED_PERIOD,
                             "'period' is configured for a method that declares none, and would let its duplicates run; remove the override, or add 'period' to the annotation");
                 }
                 return Optional.empty();
             }
             if (!override("retention").orElse(declared.retention()).isEmpty()) {
                 problem(
-                        "440",
+                        Message.PERIOD_CONFLICT,
                         "'period' cannot be combined with 'retention', since the record expires when the next run is due; remove 'retention'");
             }
             return Optional.of(new Period(duration("period", declared.period(), DAY, SECOND, TEN_YEARS, "")));
@@ -243,14 +244,18 @@ public record Definition(
 
         private String name(String name) {
             if (name.isBlank() || name.length() > LONGEST_NAME) {
-                problem("101", "the operation's name must have 1 to " + LONGEST_NAME + " characters; set 'name'");
+                problem(
+                        Message.NAME_LENGTH,
+                        "the operation's name must have 1 to " + LONGEST_NAME + " characters; set 'name'");
             }
             return name;
         }
 
         private List<String> childKeys(String... names) {
             if (Arrays.stream(names).anyMatch(String::isBlank)) {
-                problem("242", "'childKeys' has a blank name; list the names that the method passes to childKey");
+                problem(
+                        Message.BLANK_CHILD_KEY,
+                        "'childKeys' has a blank name; list the names that the method passes to childKey");
             }
             return List.of(names);
         }
@@ -264,7 +269,7 @@ public record Definition(
                 return Enum.valueOf(declared.getDeclaringClass(), override.get().toUpperCase(Locale.ROOT));
             } catch (IllegalArgumentException unknown) {
                 problem(
-                        "102",
+                        Message.INVALID_OVERRIDE,
                         "the configured '" + member + "' must be one of "
                                 + List.of(declared.getDeclaringClass().getEnumConstants()));
                 return declared;
@@ -275,7 +280,9 @@ public record Definition(
                 String member, String declared, Duration otherwise, Duration least, Duration most, String bound) {
             Duration value = parsed(member, override(member).orElse(declared)).orElse(otherwise);
             if (value.compareTo(least) < 0 || value.compareTo(most) > 0) {
-                problem("104", "'" + member + "' is " + value + ", but must be from " + least + " to " + most + bound);
+                problem(
+                        Message.DURATION_OUT_OF_RANGE,
+                        "'" + member + "' is " + value + ", but must be from " + least + " to " + most + bound);
             }
             return value;
         }
@@ -284,7 +291,7 @@ public record Definition(
             try {
                 return text.isEmpty() ? Optional.empty() : Optional.of(Duration.parse(text));
             } catch (DateTimeParseException wrong) {
-                problem("103", "'" + member + "' must be an ISO-8601 duration such as PT30S");
+                problem(Message.INVALID_DURATION, "'" + member + "' must be an ISO-8601 duration such as PT30S");
                 return Optional.empty();
             }
         }
@@ -293,8 +300,8 @@ public record Definition(
             return overrides.apply(member).map(String::strip).filter(text -> !text.isEmpty());
         }
 
-        private void problem(String id, String text) {
-            problems.add(new Problem(id, place, text));
+        private void problem(Message message, String text) {
+            problems.add(new Problem(message, place, text));
         }
     }
 

@@ -8,6 +8,7 @@ import io.idempotent.AlreadySucceededException;
 import io.idempotent.OnErrorStatus;
 import io.idempotent.WhenSucceeded;
 import io.idempotent.internal.call.Transaction.End;
+import io.idempotent.internal.settings.Message;
 import io.idempotent.spi.Completion;
 import io.idempotent.spi.PendingAnswer.Kind;
 
@@ -46,7 +47,7 @@ final class EndingWarnings {
         if (CompletionPolicy.status(state) == Kind.ERROR && attempt.policy().onErrorStatus() != OnErrorStatus.COMMIT) {
             attempt.warnings()
                     .once(
-                            "342",
+                            Message.ERROR_STATUS_RECORDED,
                             "the method returned an error status, and the call is recorded as finished, so a retry with its key does not run."
                                     + (state.transaction() instanceof TransactionState.None
                                             ? " Set recovery = RETRY, or call markNotDone()"
@@ -55,7 +56,7 @@ final class EndingWarnings {
         if (!attempt.innerCalls().areDone()) {
             attempt.warnings()
                     .once(
-                            "343",
+                            Message.INNER_CALL_NOT_DONE,
                             "the call is recorded as done, but an idempotent call within it was not, for example after markNotDone()."
                                     + " A retry never reaches that call. Call markNotDone() in the outer method, too");
         }
@@ -65,7 +66,7 @@ final class EndingWarnings {
         if (state.call() instanceof CallState.Threw threw && threw.failure() instanceof AlreadySucceededException) {
             attempt.warnings()
                     .once(
-                            "344",
+                            Message.INNER_CALL_ALREADY_SUCCEEDED,
                             "the method failed with the AlreadySucceededException of another call, which its caller may take for a"
                                     + " success. Catch it in the method");
         }
@@ -79,13 +80,13 @@ final class EndingWarnings {
                 && !attempt.call().operation().reconciles()) {
             attempt.warnings()
                     .once(
-                            "340",
+                            Message.COMMITTED_AFTER_ERROR_STATUS,
                             "the method returned a status that releases the key, and its transaction committed, so a retry writes again."
                                     + ROLL_BACK);
         } else {
             attempt.warnings()
                     .once(
-                            "341",
+                            Message.COMMITTED_BUT_RELEASED,
                             "a call did not succeed and its key is released, but its transaction committed, so a retry writes again."
                                     + " Roll back with rollbackOn = Exception.class or setRollbackOnly(). If the method is asynchronous, move its"
                                     + " writes to a synchronous idempotent method");

@@ -7,6 +7,7 @@ import java.util.Objects;
 import io.idempotent.ResultNotStorableException;
 import io.idempotent.internal.call.ResultState.StoreEntry;
 import io.idempotent.internal.result.OutcomeFormat;
+import io.idempotent.internal.settings.Message;
 import io.idempotent.spi.Completion;
 import org.jspecify.annotations.Nullable;
 
@@ -51,7 +52,9 @@ final class Entries {
             return result(attempt, result);
         } catch (ResultNotStorableException unstorable) {
             attempt.warnings()
-                    .each("360", "Duplicates of this call will get no result. " + OutcomeFormat.describe(unstorable));
+                    .each(
+                            Message.RESULT_NOT_STORED,
+                            "Duplicates of this call will get no result. " + OutcomeFormat.describe(unstorable));
             return of(attempt, attempt.call().gone(), false);
         }
     }

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 
 import io.idempotent.TransactionLostException;
 import io.idempotent.internal.call.TransactionGuard.Written;
+import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Warnings;
 import io.idempotent.spi.Hold;
 import io.idempotent.spi.Transition;
@@ -101,11 +102,11 @@ final class GuardedTransaction {
     /** The caller goes on after this completion. A rollback takes the first one, or the last one if DDL has committed the first. */
     void completed(Attempt attempt) {
         if (lastCompleted.getAndSet(attempt.hold()) == null
-                && !attempt.warnings().isSuppressed("346")) {
+                && !attempt.warnings().isSuppressed(Message.ROLLED_BACK_BY_DATABASE)) {
             Optional<String> id = checked(attempt, guard::transactionId);
             transaction.beforeCommit(() -> {
                 if (checked(attempt, () -> mayHaveRestarted(attempt.hold(), id))) {
-                    attempt.warnings().each("346", LOST);
+                    attempt.warnings().each(Message.ROLLED_BACK_BY_DATABASE, LOST);
                     throw new TransactionLostException(attempt.operationName(), LOST + ".", null);
                 }
             });

@@ -7,6 +7,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.idempotent.internal.result.FilteredOutcome;
 import io.idempotent.internal.result.OutcomeKind;
+import io.idempotent.internal.settings.Message;
 import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Completion;
 import io.idempotent.spi.PendingAnswer;
@@ -56,7 +57,7 @@ public final class LateResponse implements PendingAnswer {
         if (isLost && response.isPresent() && FilteredOutcome.isFiltered(before)) {
             attempt.warnings()
                     .once(
-                            "483",
+                            Message.RESPONSE_NOT_STORED,
                             "a response could not be stored, and counts as never sent. Check that the store is available"
                                     + " and implements amendApart, and that no transaction stays open around the response");
         }

@@ -9,6 +9,7 @@ import java.util.function.BiConsumer;
 
 import io.idempotent.IdempotencyException;
 import io.idempotent.Refusal;
+import io.idempotent.internal.settings.Message;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the method itself, inside all interceptors, and reports how each run ends. */
@@ -52,7 +53,7 @@ final class MethodRuns {
             if (!attempt.state().isInProgress()) {
                 attempt.warnings()
                         .each(
-                                "361",
+                                Message.METHOD_ON_OTHER_THREAD,
                                 "The method ended after its caller had received a result, so a retry can run it again."
                                         + AROUND);
             }
@@ -61,7 +62,7 @@ final class MethodRuns {
 
     static IdempotencyException tooLate(Attempt attempt) {
         String late = "The method did not run, since its caller had already got a result." + AROUND;
-        attempt.warnings().each("361", late);
+        attempt.warnings().each(Message.METHOD_ON_OTHER_THREAD, late);
         return IdempotencyException.of(Refusal.LEASE_LOST, attempt.operationName(), late, null);
     }
 

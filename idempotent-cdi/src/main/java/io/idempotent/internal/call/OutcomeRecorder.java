@@ -16,6 +16,7 @@ import io.idempotent.internal.call.ResultState.StoreEntry;
 import io.idempotent.internal.call.Transaction.End;
 import io.idempotent.internal.call.TransactionState.Scope;
 import io.idempotent.internal.result.FilteredOutcome;
+import io.idempotent.internal.settings.Message;
 import io.idempotent.spi.Completion;
 import io.idempotent.spi.Doubt;
 import io.idempotent.spi.Hold;
@@ -107,7 +108,7 @@ final class OutcomeRecorder {
                     warnUnlessStored(attempt, Transition.NOT_OWNER);
                 }
             } catch (RuntimeException | Error unrecorded) {
-                attempt.warnings().each("364", UNRECORDED, unrecorded);
+                attempt.warnings().each(Message.OUTCOME_NOT_RECORDED, UNRECORDED, unrecorded);
             }
         };
         boolean needsDatabase = switch (decision.action()) {
@@ -130,7 +131,7 @@ final class OutcomeRecorder {
         try {
             ends.execute(List.of(attempt.call().digest()), rest);
         } catch (RejectedExecutionException stopping) {
-            attempt.warnings().each("364", UNRECORDED, stopping);
+            attempt.warnings().each(Message.OUTCOME_NOT_RECORDED, UNRECORDED, stopping);
         }
     }
 
@@ -299,7 +300,7 @@ final class OutcomeRecorder {
         if (attempt.state().transaction().endedAs(End.UNKNOWN)) {
             attempt.warnings()
                     .each(
-                            "365",
+                            Message.TRANSACTION_OUTCOME_UNKNOWN,
                             "it is not known how the transaction of a call ended; its key is released when the lease expires.");
         }
         return Transition.APPLIED;
@@ -333,14 +334,14 @@ final class OutcomeRecorder {
                         + " rollbackOn, or call"
                         + " IdempotencyContext.markNotDone() before throwing. If the commit is intended, list the exception in"
                         + " replayOn or dontRollbackOn";
-        attempt.warnings().each("171", text);
+        attempt.warnings().each(Message.COMMITTED_AFTER_EXCEPTION, text);
     }
 
     private static Transition warnIfUnavailable(Attempt attempt, Transition reply, String consequence) {
         reply.cause()
                 .ifPresent(cause -> attempt.warnings()
                         .each(
-                                "172",
+                                Message.RELEASE_FAILED,
                                 "the key of a failed call could not be " + consequence
                                         + " when the store is back, or the lease expires.",
                                 cause));
@@ -354,7 +355,7 @@ final class OutcomeRecorder {
                     reply.cause().map(why -> ", " + why.getClass().getName()).orElse("");
             attempt.warnings()
                     .each(
-                            "366",
+                            Message.SUCCESS_NOT_RECORDED,
                             "a call succeeded, but the store did not record it ("
                                     + reply + cause
                                     + (attempt.policy().isInDoubt(attempt.state())

@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.util.Optional;
 
 import io.idempotent.internal.result.OutcomeKind;
+import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Warnings;
 import io.idempotent.spi.Bytes;
 
@@ -36,7 +37,7 @@ public final class ProvisionalClaim {
 
     static void warn(Warnings warnings) {
         warnings.each(
-                "345",
+                Message.IMPLICIT_COMMIT,
                 "the database committed a call before its method had ended, as it does before DDL such as CREATE TABLE or TRUNCATE."
                         + " If the call fails, a retry repeats what it wrote until then. Run DDL in a transaction of its own");
     }

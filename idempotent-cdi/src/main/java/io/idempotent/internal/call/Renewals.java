@@ -24,6 +24,7 @@ import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
 import io.idempotent.internal.background.DaemonThreads;
+import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.settings.Warnings;
 import io.idempotent.spi.IdempotencyStore;
@@ -117,7 +118,11 @@ public final class Renewals implements AutoCloseable {
             renewWhatIsDue();
         } catch (Throwable failure) {
             Warnings.log(
-                    new Problem("367", "lease renewal", "A round of lease renewals failed; it is retried."), failure);
+                    new Problem(
+                            Message.BACKGROUND_WORK_FAILED,
+                            "lease renewal",
+                            "A round of lease renewals failed; it is retried."),
+                    failure);
         }
     }
 
@@ -141,7 +146,7 @@ public final class Renewals implements AutoCloseable {
     private static void warnOfMaximumHold(Attempt attempt) {
         attempt.warnings()
                 .each(
-                        "375",
+                        Message.MAXIMUM_HOLD_EXCEEDED,
                         "a call is still running after its maximumHold of "
                                 + attempt.call().definition().maximumHold()
                                 + ". Its lease is no longer renewed, so it loses its key, and a duplicate can run beside it."
@@ -198,7 +203,9 @@ public final class Renewals implements AutoCloseable {
         } catch (Throwable failure) {
             Warnings.log(
                     new Problem(
-                            "367", "lease renewal", "A renewal of " + asked.size() + " leases failed; it is retried."),
+                            Message.BACKGROUND_WORK_FAILED,
+                            "lease renewal",
+                            "A renewal of " + asked.size() + " leases failed; it is retried."),
                     failure);
         }
     }

@@ -7,6 +7,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 
 import io.idempotent.WhenInProgress;
+import io.idempotent.internal.settings.Message;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.IdempotencyStore;
 
@@ -36,7 +37,7 @@ final class SkipCheck {
             call.operation()
                     .warnings()
                     .each(
-                            "541",
+                            Message.SKIPPED_AFTER_TIMEOUT,
                             "a call is skipped, because the last run timed out and may still be running. The job runs"
                                     + " again when its lease has expired");
             return first;

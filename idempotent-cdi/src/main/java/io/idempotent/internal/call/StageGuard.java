@@ -13,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 
 import io.idempotent.TransactionLostException;
 import io.idempotent.internal.platform.ServerNames;
+import io.idempotent.internal.settings.Message;
 
 /**
  * Keeps the transaction of an asynchronous method from rolling back silently. Asking the driver enlists the library's
@@ -20,7 +21,6 @@ import io.idempotent.internal.platform.ServerNames;
  * connection, whether any transaction is aborted. Thread-safe.
  */
 final class StageGuard {
-    private static final String OFF = "349";
 
     /** The transactions that wait for an answer may hold all connections of the pool. */
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
@@ -48,7 +48,10 @@ final class StageGuard {
     private void watch(Attempt attempt, Transaction transaction, TransactionGuard guard) {
         String operation = attempt.operationName();
         modes.computeIfAbsent(
-                operation, any -> attempt.warnings().isSuppressed(OFF) ? Mode.UNCHECKED : Mode.ASKS_SERVER);
+                operation,
+                any -> attempt.warnings().isSuppressed(Message.STAGE_ON_OTHER_DATASOURCE)
+                        ? Mode.UNCHECKED
+                        : Mode.ASKS_SERVER);
         if (!guard.hasFixedRoute()) {
             preferDriver(attempt);
         }
@@ -117,7 +120,7 @@ final class StageGuard {
         modes.put(attempt.operationName(), Mode.UNCHECKED);
         attempt.warnings()
                 .once(
-                        OFF,
+                        Message.STAGE_ON_OTHER_DATASOURCE,
                         "its transaction seems to use another datasource without XA, and the database did not rule"
                                 + " out a caught SQL error. That check may have failed a call, and is off until a"
                                 + " restart. End the sessions that are 'idle in transaction (aborted)', or suppress"

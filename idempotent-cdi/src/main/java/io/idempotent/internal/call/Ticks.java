@@ -9,6 +9,7 @@ import java.util.function.LongSupplier;
 
 import io.idempotent.StoreUnavailableException;
 import io.idempotent.internal.platform.Schedule;
+import io.idempotent.internal.settings.Message;
 import io.idempotent.spi.Digest;
 import io.idempotent.spi.Hold;
 
@@ -137,7 +138,7 @@ final class Ticks {
             call.operation()
                     .warnings()
                     .each(
-                            "540",
+                            Message.SKIPPED_AFTER_LATE_RUN,
                             "a punctual call is skipped, because the last run started late, or the clocks changed."
                                     + " Put @Idempotent on the method that has @Schedule or @Scheduled, or shorten"
                                     + " 'period' by the longest delay");

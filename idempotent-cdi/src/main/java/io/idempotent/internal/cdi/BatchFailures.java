@@ -13,6 +13,7 @@ import io.idempotent.TransactionLostException;
 import io.idempotent.internal.call.BatchCall;
 import io.idempotent.internal.call.BatchCall.Phase;
 import io.idempotent.internal.call.Operation;
+import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.sql.RedactedSqlError;
 import io.idempotent.internal.sql.SqlFailures;
@@ -33,7 +34,7 @@ record BatchFailures(Operation operation) {
 
     /** Warns, and returns the item's failure. A timeout may close the connection, which then proves no outage. */
     IdempotencyException ofTimedOutItem(BatchCall batch, Exception failure) throws Exception {
-        operation.warnings().each("470", TIMED_OUT);
+        operation.warnings().each(Message.ITEM_TIMED_OUT, TIMED_OUT);
         requireNoInterrupt(failure);
         if (batch.isStoreUnavailable()) {
             throw unavailable(failure);

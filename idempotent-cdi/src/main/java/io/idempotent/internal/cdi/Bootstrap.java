@@ -37,6 +37,7 @@ import io.idempotent.internal.platform.Quarkus;
 import io.idempotent.internal.reconcile.ReconciliationJob;
 import io.idempotent.internal.settings.ByteOrderMarks;
 import io.idempotent.internal.settings.Findings;
+import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.settings.ServerLookup;
 import io.idempotent.internal.settings.Settings;
@@ -81,7 +82,7 @@ record Bootstrap(
     private static final int MOST_WAITING = 256;
 
     static final Problem NO_STORE = new Problem(
-            "204",
+            Message.NO_STORE,
             "idempotent.store",
             "there is no store; set idempotent.datasource, idempotent.redis.address, or both");
 
@@ -91,7 +92,7 @@ record Bootstrap(
         ByteOrderMarks.warnings(config).forEach(Warnings::log);
         SettingsReader.unknown(config)
                 .forEach(name -> Warnings.log(new Problem(
-                        "369",
+                        Message.UNKNOWN_SETTING,
                         name,
                         "is not a setting of this version and has no effect; docs/settings.md lists all settings.")));
         List<AutoCloseable> resources = new ArrayList<>();
@@ -109,7 +110,12 @@ record Bootstrap(
             try {
                 resource.close();
             } catch (Exception failure) {
-                Warnings.log(new Problem("367", "shutdown", "A resource of the library could not be closed."), failure);
+                Warnings.log(
+                        new Problem(
+                                Message.BACKGROUND_WORK_FAILED,
+                                "shutdown",
+                                "A resource of the library could not be closed."),
+                        failure);
             }
         }
     }

@@ -21,6 +21,7 @@ import io.idempotent.internal.key.CollisionWarnings;
 import io.idempotent.internal.key.DigestEncoder;
 import io.idempotent.internal.key.KeyTemplate.CallKey;
 import io.idempotent.internal.platform.ServerNames;
+import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.ServerLookup;
 import io.idempotent.internal.settings.Settings;
 import io.idempotent.internal.settings.Warnings;
@@ -166,7 +167,7 @@ final class Callers {
 
     private static void rejectNameless(Warnings warnings, Principal principal) {
         warnings.reject(
-                "520",
+                Message.NAMELESS_PRINCIPAL,
                 "the request gets no keys of its own, because its principal has no name, and users would share them."
                         + " Return the user's id from getName() of "
                         + principal.getClass().getName()

@@ -24,6 +24,7 @@ import io.idempotent.IdempotencyEvent;
 import io.idempotent.Reconciles;
 import io.idempotent.internal.call.EventPublisher;
 import io.idempotent.internal.platform.EventLoop;
+import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.settings.ServerLookup;
 import io.idempotent.internal.settings.Warnings;
@@ -123,7 +124,7 @@ final class CdiLookup implements ServerLookup {
             } catch (RuntimeException | Error failure) {
                 Warnings.log(
                         new Problem(
-                                "368",
+                                Message.OBSERVER_FAILED,
                                 IdempotencyEvent.class.getName(),
                                 "an observer failed; the call is not affected."),
                         failure);
@@ -168,7 +169,7 @@ final class CdiLookup implements ServerLookup {
     static void rejectEventLoop(String operation) {
         if (EVENT_LOOP.isCurrentThread()) {
             throw new Problem(
-                            "140",
+                            Message.ON_EVENT_LOOP,
                             "on the event loop",
                             "cannot block an event-loop thread, so nothing was done; add @Blocking of"
                                     + " io.smallrye.common.annotation to the method that receives the request, or let the"

@@ -11,6 +11,7 @@ import io.idempotent.internal.call.Definition;
 import io.idempotent.internal.call.Operation;
 import io.idempotent.internal.key.Shapes;
 import io.idempotent.internal.settings.Findings;
+import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.sql.admin.SqlKeyShapes;
 
@@ -24,7 +25,7 @@ final class ChangedKeys {
         deployed.forEach(each -> shapes.put(each.name(), shape(each.operation(), hasTenants)));
         for (String name : stored.replace(shapes)) {
             findings.warn(new Problem(
-                    "380",
+                    Message.KEY_CHANGED,
                     "operation '" + name + "'",
                     "its key or its store has changed since the last startup, so retries of earlier calls can run again. If"
                             + " retries are pending, restore the key's parts and their types, 'type', 'includePrincipal',"

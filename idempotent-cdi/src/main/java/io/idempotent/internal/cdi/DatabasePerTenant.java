@@ -15,6 +15,7 @@ import io.idempotent.internal.database.DeferredStore;
 import io.idempotent.internal.database.OpenDatabase;
 import io.idempotent.internal.monitoring.StoreStatus;
 import io.idempotent.internal.settings.Findings;
+import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.settings.ServerLookup;
 import io.idempotent.internal.settings.Settings;
@@ -76,14 +77,14 @@ final class DatabasePerTenant implements Databases {
         if (!server.has(TenantResolver.class)) {
             problems.add(
                     new Problem(
-                            "258",
+                            Message.NO_TENANT_RESOLVER,
                             TenantDatabases.class.getName(),
                             "needs a TenantResolver, which tells the library in whose database a call runs; let the same bean implement it"));
         }
         if (settings.schemaName().isPresent()) {
             problems.add(
                     new Problem(
-                            "259",
+                            Message.ONE_SCHEMA_FOR_TENANTS,
                             "idempotent.sql.schema-name",
                             "names one schema for all tenants, but TenantDatabases gives each tenant its own tables; remove one of the two"));
         }
@@ -95,7 +96,7 @@ final class DatabasePerTenant implements Databases {
     public List<Problem> applicationStarted() {
         hasApplicationStarted = true;
         return SqlBackend.missingDatasource(resources, datasource).stream()
-                .map(text -> new Problem("202", "idempotent.datasource", text))
+                .map(text -> new Problem(Message.UNUSABLE_DATASOURCE, "idempotent.datasource", text))
                 .toList();
     }
 
@@ -167,7 +168,7 @@ final class DatabasePerTenant implements Databases {
     private Consumer<Problem> warningsOf(Optional<String> tenant) {
         Findings findings = new Findings(settings);
         return warning -> findings.warn(new Problem(
-                warning.id(), warning.place(), "for " + TenantContext.describe(tenant) + ": " + warning.text()));
+                warning.message(), warning.place(), "for " + TenantContext.describe(tenant) + ": " + warning.text()));
     }
 
     /** From now on no reconciler is asked, and no round begins. */

@@ -19,6 +19,7 @@ import io.idempotent.internal.deployment.Modules;
 import io.idempotent.internal.deployment.SharedOperations;
 import io.idempotent.internal.platform.Quarkus;
 import io.idempotent.internal.settings.Findings;
+import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.settings.Settings;
 import io.idempotent.internal.settings.SettingsReader;
@@ -117,7 +118,7 @@ record DeployedApplication(CdiLookup server, Optional<IdempotentClasses> checked
                 .filter(type -> !server.has(type))
                 .map(
                         type -> new Problem(
-                                "208",
+                                Message.BEAN_NOT_VISIBLE,
                                 type.getName(),
                                 "the application has such a bean, but in a module that the library does not see; put the library"
                                         + " and a jar with the bean into the lib directory of the EAR, or the library into WEB-INF/lib of each module"))

@@ -10,6 +10,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
 import io.idempotent.internal.call.RunningCalls;
+import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.settings.Warnings;
 
@@ -60,7 +61,7 @@ final class GracefulShutdown implements AutoCloseable {
         List<String> left = running.operations();
         if (!left.isEmpty()) {
             Warnings.log(new Problem(
-                    "542",
+                    Message.SHUTDOWN_TIMED_OUT,
                     "shutdown",
                     "The application stops during calls of " + new TreeSet<>(left) + ". Their keys stay locked until"
                             + " their leases expire. Raise idempotent.shutdown-timeout above the longest call."));

@@ -39,6 +39,7 @@ import io.idempotent.internal.deployment.RetainedBeans;
 import io.idempotent.internal.memory.MemoryStore;
 import io.idempotent.internal.platform.GlassFish;
 import io.idempotent.internal.platform.Quarkus;
+import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.ServerLookup;
 import io.idempotent.internal.settings.Warnings;
 import io.idempotent.internal.tx.CallingComponent;
@@ -161,7 +162,7 @@ public class IdempotencyRuntime {
             throws Exception {
         if (CallingComponent.leavesConnectionBehind(boundary)) {
             warnings.once(
-                    "460",
+                    Message.CALLER_HAS_OPEN_CONNECTION,
                     "its caller has an open connection, which stays in the caller's transaction. If the call writes"
                             + " through it, a rollback there loses work that is recorded as done. Let the call get"
                             + " its own connection from the DataSource; if it does, or uses JPA, nothing is wrong");

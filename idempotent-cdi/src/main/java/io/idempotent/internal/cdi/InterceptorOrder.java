@@ -16,6 +16,7 @@ import jakarta.enterprise.inject.spi.Interceptor;
 
 import io.idempotent.Idempotent;
 import io.idempotent.internal.platform.ServerNames;
+import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.tx.ContainerTransactions;
 
@@ -71,7 +72,7 @@ final class InterceptorOrder {
                 OURS.stream().filter(one -> !resolved.contains(one)).findFirst();
         if (missing.isPresent()) {
             String text = missing.get().getName() + " is not enabled; do not exclude or veto this library's beans";
-            return List.of(new Problem("205", PLACE, text));
+            return List.of(new Problem(Message.INTERCEPTOR_DISABLED, PLACE, text));
         }
         int outside = resolved.indexOf(OutsideInterceptor.class);
         int inside = resolved.indexOf(InsideInterceptor.class);
@@ -80,7 +81,7 @@ final class InterceptorOrder {
                 && IntStream.range(0, resolved.size())
                         .filter(index -> ServerNames.isTransactionInterceptor(resolved.get(index)))
                         .allMatch(index -> outside < index && index < inside);
-        return around ? List.of() : List.of(new Problem("206", PLACE, misplaced(resolved)));
+        return around ? List.of() : List.of(new Problem(Message.INTERCEPTOR_ORDER, PLACE, misplaced(resolved)));
     }
 
     private static String misplaced(List<Class<?>> resolved) {

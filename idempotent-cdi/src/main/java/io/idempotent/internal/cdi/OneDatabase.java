@@ -19,6 +19,7 @@ import io.idempotent.internal.background.Background;
 import io.idempotent.internal.database.LazyDatabase;
 import io.idempotent.internal.database.OpenDatabase;
 import io.idempotent.internal.monitoring.StoreStatus;
+import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.sql.SqlStore;
 import io.idempotent.internal.sql.admin.PacedPurge;
@@ -171,13 +172,13 @@ final class OneDatabase extends LazyDatabase implements Databases {
 
     private static List<Problem> unusable(List<String> problems) {
         return problems.stream()
-                .map(text -> new Problem("202", "idempotent.datasource", text))
+                .map(text -> new Problem(Message.UNUSABLE_DATASOURCE, "idempotent.datasource", text))
                 .toList();
     }
 
     private static Problem missing(List<String> problems) {
         return new Problem(
-                "260",
+                Message.MISSING_TABLES,
                 "idempotent.schema",
                 "the application has started, but tables of the library are missing. Until they exist, calls that need them are"
                         + " rejected as unavailable and readiness is down. Add the library's DDL scripts to your migrations, or set"
@@ -186,7 +187,7 @@ final class OneDatabase extends LazyDatabase implements Databases {
 
     private static Problem failed(List<String> problems) {
         return new Problem(
-                "261",
+                Message.DATABASE_CHECKS_FAILED,
                 "idempotent.datasource",
                 "the database has not passed its startup checks. Until it does, calls that need it are rejected as unavailable"
                         + " and readiness is down. " + String.join("; ", problems));

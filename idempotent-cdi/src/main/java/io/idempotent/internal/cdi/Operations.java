@@ -34,6 +34,7 @@ import io.idempotent.internal.memory.MemoryStore;
 import io.idempotent.internal.result.JsonbResultCodec;
 import io.idempotent.internal.result.OutcomeFormat;
 import io.idempotent.internal.result.ResponseResults;
+import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.settings.Settings;
 import io.idempotent.internal.settings.SettingsReader;
@@ -179,7 +180,7 @@ final class Operations {
         String place = Problem.place(method);
         Binding annotation = Binding.find(method, asked.beanClass())
                 .orElseThrow(() -> new Problem(
-                                "117",
+                                Message.UNREADABLE_BINDING,
                                 place,
                                 "is bound to @Idempotent in a way that cannot be read; put the annotation on the method or"
                                         + " its class, instead of adding it from a CDI extension")
@@ -265,7 +266,7 @@ final class Operations {
     private Optional<Problem> callerProblem(Definition definition, String place) {
         return definition.includePrincipal() && !callers.areNamed()
                 ? Optional.of(new Problem(
-                        "119",
+                        Message.NO_PRINCIPAL_SOURCE,
                         place,
                         "includePrincipal = true, but nothing identifies the caller; provide a bean of type "
                                 + PrincipalResolver.class.getName()))

@@ -32,6 +32,7 @@ import io.idempotent.internal.platform.ReactiveTransactions;
 import io.idempotent.internal.platform.Schedulers;
 import io.idempotent.internal.platform.Unis;
 import io.idempotent.internal.result.ResponseResults;
+import io.idempotent.internal.settings.Message;
 import io.idempotent.spi.ServedRequest;
 import org.jspecify.annotations.Nullable;
 
@@ -201,7 +202,7 @@ public class OutsideInterceptor implements Serializable {
             operation
                     .warnings()
                     .once(
-                            "381",
+                            Message.REACTIVE_TRANSACTION,
                             "is called in a reactive transaction, and is recorded as done before that commits. After a"
                                     + " rollback its changes are lost, and a retry does not run. Move @Idempotent to the"
                                     + " method that begins the transaction");

@@ -10,6 +10,7 @@ import java.util.function.BiFunction;
 import io.idempotent.internal.call.Definition;
 import io.idempotent.internal.deployment.DeploymentContext;
 import io.idempotent.internal.redis.RedissonVersion;
+import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.settings.Settings;
 import io.idempotent.internal.settings.SettingsReader;
@@ -51,6 +52,8 @@ final class ProductionCheck {
 
     private void warn(Problem error) {
         String text = "works only with idempotent.store=memory. Production will reject it with IDEMPOTENT-";
-        actual.findings().warn(new Problem("522", error.place(), text + error.id() + ": " + error.text()));
+        actual.findings()
+                .warn(new Problem(
+                        Message.REJECTED_IN_PRODUCTION, error.place(), text + error.id() + ": " + error.text()));
     }
 }

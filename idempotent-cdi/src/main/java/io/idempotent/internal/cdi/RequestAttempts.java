@@ -21,6 +21,7 @@ import io.idempotent.internal.call.RequestAttempt;
 import io.idempotent.internal.deployment.BeanMethod;
 import io.idempotent.internal.deployment.ReachedCode;
 import io.idempotent.internal.settings.Findings;
+import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.types.DeclaredTypes;
 import io.idempotent.spi.AnswerFormat;
@@ -115,7 +116,7 @@ public class RequestAttempts implements Attempts {
     private static RequestAttempt.Service alone(Method method, Operation idempotent) {
         if (!idempotent.definition().isForRequests()) {
             throw new Problem(
-                            "186",
+                            Message.RESOURCE_NOT_INTERCEPTED,
                             Problem.place(method),
                             "the resource is not a CDI bean, so no interceptor reads the key from its arguments; give its"
                                     + " class a scope, such as @RequestScoped")
@@ -123,7 +124,7 @@ public class RequestAttempts implements Attempts {
         }
         if (idempotent.isTransactional()) {
             throw new Problem(
-                            "139",
+                            Message.RESOURCE_NOT_A_BEAN,
                             Problem.place(method),
                             "the operation is durable, but the resource is not a CDI bean; give its class a scope, or"
                                     + " make the operation " + Durability.VOLATILE)
@@ -150,7 +151,9 @@ public class RequestAttempts implements Attempts {
             known = new Findings(runtime.application().settings());
             findings = known;
         }
-        known.warn(new Problem(id, Problem.place(method), text));
+        Message.numbered(id)
+                .map(message -> new Problem(message, Problem.place(method), text))
+                .ifPresentOrElse(known::warn, () -> Attempts.super.warn(id, method, text));
     }
 
     @Override

@@ -12,6 +12,7 @@ import java.util.function.Consumer;
 import io.idempotent.StoreUnavailableException;
 import io.idempotent.internal.key.CanonicalValue;
 import io.idempotent.internal.key.DigestEncoder;
+import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.settings.Warnings;
 import io.idempotent.spi.Acquisition;
@@ -102,7 +103,7 @@ final class Secrets {
         Bytes content = Bytes.of(secret);
         if (!store.completesInTransaction()) {
             Warnings.log(new Problem(
-                    "370",
+                    Message.SECRET_WITHOUT_DATABASE,
                     "idempotent.http.token.keys",
                     "A secret was created and is stored without a database: if the store loses it, all tokens that it"
                             + " signed become invalid. Set idempotent.http.token.keys, or idempotent.datasource."));

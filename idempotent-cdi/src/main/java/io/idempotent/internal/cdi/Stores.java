@@ -14,6 +14,7 @@ import io.idempotent.internal.redis.RedisBackend;
 import io.idempotent.internal.redis.RedisProbe;
 import io.idempotent.internal.redis.RedisStore;
 import io.idempotent.internal.redis.RedissonVersion;
+import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.settings.ServerLookup;
 import io.idempotent.internal.settings.Settings;
@@ -132,7 +133,7 @@ final class Stores {
 
     private static MemoryStore inMemory() {
         Warnings.log(new Problem(
-                "371",
+                Message.MEMORY_STORE,
                 "idempotent.store=memory",
                 "records are lost with this process, and other processes do not see them. In production, set"
                         + " idempotent.datasource instead"));
@@ -142,7 +143,7 @@ final class Stores {
     private Optional<String> usableDatasource() {
         if (settings.datasource().isPresent() && !ServerTransactions.exist(server)) {
             problem(
-                    "202",
+                    Message.UNUSABLE_DATASOURCE,
                     "idempotent.datasource",
                     "this server has no Jakarta Transactions, which durable operations need; use a server that has"
                             + " them, or replace this setting with idempotent.redis.address and remove @Transactional");
@@ -180,7 +181,7 @@ final class Stores {
         if (!RedissonVersion.isPresent()) {
             if (wanted.isConfigured()) {
                 problem(
-                        "207",
+                        Message.NO_REDISSON,
                         "idempotent.redis",
                         "Redisson is not on the class path; add org.redisson:redisson to the application");
             }
@@ -196,7 +197,7 @@ final class Stores {
     /** An application may have Redisson for itself, and use the library with a database alone. */
     private void reportOldRedisson() {
         Problem tooOld = new Problem(
-                "241",
+                Message.OLD_REDISSON,
                 "idempotent.redis",
                 "Redisson is too old; upgrade org.redisson:redisson to " + RedissonVersion.LOWEST + " or newer");
         boolean hasClient = RedissonVersion.hasClientBean(server);
@@ -205,7 +206,7 @@ final class Stores {
             problems.add(tooOld);
         } else if (hasClient) {
             Warnings.log(new Problem(
-                    tooOld.id(),
+                    tooOld.message(),
                     tooOld.place(),
                     tooOld.text() + ". Until then the library does not use the RedissonClient bean"));
         }
@@ -219,7 +220,8 @@ final class Stores {
         backend.connect(redis::probe);
         // With a database calls do without Redis, and the breaker has logged why.
         if (settings.datasource().isEmpty()) {
-            probe.misconfiguration().ifPresent(text -> problem("240", "idempotent.redis", text));
+            probe.misconfiguration()
+                    .ifPresent(text -> problem(Message.REDIS_CLUSTER_AS_SINGLE_SERVER, "idempotent.redis", text));
         }
         return redis;
     }
@@ -232,12 +234,12 @@ final class Stores {
             return Optional.of(
                     RedisBackend.built(settings.redis(), settings.deprecated().redisConnections()));
         } catch (IllegalArgumentException unusable) {
-            problem("203", "idempotent.redis", String.valueOf(unusable.getMessage()));
+            problem(Message.UNUSABLE_REDIS, "idempotent.redis", String.valueOf(unusable.getMessage()));
             return Optional.empty();
         }
     }
 
-    private void problem(String id, String place, String text) {
-        problems.add(new Problem(id, place, text));
+    private void problem(Message message, String place, String text) {
+        problems.add(new Problem(message, place, text));
     }
 }

@@ -9,6 +9,7 @@ import java.util.concurrent.Callable;
 import io.idempotent.IdempotentOperation.ItemAction;
 import io.idempotent.internal.call.Call;
 import io.idempotent.internal.call.Operation;
+import io.idempotent.internal.settings.Message;
 import io.idempotent.spi.TenantResolver;
 import org.jspecify.annotations.Nullable;
 
@@ -17,7 +18,6 @@ import org.jspecify.annotations.Nullable;
  * another's. Code may clear its tenant when it is done. Thread-safe.
  */
 final class TenantCheck {
-    private static final String OTHER_TENANT = "376";
 
     private final Optional<TenantResolver> resolver;
     private final DefaultTenant defaultTenant;
@@ -72,7 +72,7 @@ final class TenantCheck {
             call.operation()
                     .warnings()
                     .reject(
-                            OTHER_TENANT,
+                            Message.OTHER_TENANT,
                             "the call is rejected, because it would run without the tenant that its key has. Subscribe to a"
                                     + " Uni while the tenant is set. On an event loop, hold the tenant in a @RequestScoped bean");
         }
@@ -94,14 +94,14 @@ final class TenantCheck {
 
     private static void reject(Operation operation) {
         String text = "the call is rejected, because it runs as another tenant than its key has. " + remedy(operation);
-        operation.warnings().reject(OTHER_TENANT, text);
+        operation.warnings().reject(Message.OTHER_TENANT, text);
     }
 
     private static void warn(Operation operation) {
         operation
                 .warnings()
                 .once(
-                        "377",
+                        Message.KEY_WITHOUT_TENANT,
                         "a call has a tenant that its key lacks, so equal keys of two tenants count as duplicates. "
                                 + remedy(operation));
     }

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import jakarta.enterprise.inject.Any;
 
 import io.idempotent.internal.platform.MultiTenantJpa;
+import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.spi.TenantResolver;
 import org.eclipse.microprofile.config.ConfigProvider;
@@ -28,7 +29,7 @@ final class TenantResolverCheck {
                         beanTypes,
                         Thread.currentThread().getContextClassLoader())
                 .map(sign -> new Problem(
-                        "262",
+                        Message.MULTI_TENANT_PERSISTENCE_UNIT,
                         TenantResolver.class.getName(),
                         "a persistence unit is multi-tenant (" + sign
                                 + "), but the application has no bean of this type."

@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import io.idempotent.internal.deployment.BeanClassCheck;
 import io.idempotent.internal.deployment.BeanMethod;
 import io.idempotent.internal.settings.Findings;
+import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.sql.admin.SqlOperationNames;
 import io.idempotent.spi.Binding;
@@ -56,7 +57,7 @@ final class UndeployedOperations {
 
     private static Problem warning(String name) {
         return new Problem(
-                "216",
+                Message.RECORDS_WITHOUT_OPERATION,
                 "operation '" + name + "'",
                 "recent records belong to this operation, but no deployed method has its name. If the method was renamed, moved or"
                         + " given another name, retries of those calls run again; put name = \"" + name

@@ -8,6 +8,7 @@ import java.util.Optional;
 
 import io.idempotent.internal.platform.PersistenceUnits;
 import io.idempotent.internal.platform.ServerNames;
+import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.settings.ServerLookup;
 import io.idempotent.internal.sql.schema.DatabaseLocation;
@@ -23,7 +24,7 @@ record WrongDatabaseCheck(ServerLookup server, String datasource, DatabaseLocati
                 && !ofUnits.contains(datasource)
                 && ofUnits.stream().allMatch(this::isElsewhere)) {
             warnings.add(new Problem(
-                    "395",
+                    Message.DATABASE_WITHOUT_PERSISTENCE_UNIT,
                     PLACE,
                     "is " + datasource
                             + ", but no persistence unit uses that database, so the records are not stored with your"
@@ -31,7 +32,7 @@ record WrongDatabaseCheck(ServerLookup server, String datasource, DatabaseLocati
         }
         if (ServerNames.isTemporaryDatabase(records.url()) && isDefault()) {
             warnings.add(new Problem(
-                    "396",
+                    Message.TEMPORARY_DATABASE,
                     PLACE,
                     "is " + datasource
                             + ", the server's default database, which loses its records at each restart, so duplicates"

@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 
 import io.idempotent.Idempotent;
 import io.idempotent.internal.platform.ArchiveFiles;
+import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.types.ClassFile;
 
@@ -64,7 +65,7 @@ final class ArchiveIndex {
                         archives.read(root);
                     } catch (IOException | RuntimeException unreadable) {
                         warnings.accept(new Problem(
-                                "392",
+                                Message.UNSEARCHABLE_ARCHIVE,
                                 root,
                                 "cannot be searched for @Idempotent methods that are not intercepted (" + unreadable
                                         + "); make sure that the startup summary counts all of your operations"));

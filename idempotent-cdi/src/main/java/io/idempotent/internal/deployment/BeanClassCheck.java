@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 import io.idempotent.internal.call.Definition;
+import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.settings.SettingsReader;
 import io.idempotent.internal.types.DeclaredTypes;
@@ -46,7 +47,7 @@ public final class BeanClassCheck {
         return !idempotent.isEmpty()
                         && idempotent.stream().allMatch(method -> method.isHelper() && !method.servesRequests())
                 ? List.of(new Problem(
-                        "133",
+                        Message.NOT_A_RESOURCE_METHOD,
                         className,
                         "the key comes from the HTTP request, but this class has no JAX-RS resource method; annotate"
                                 + " the one that serves the request"))
@@ -113,7 +114,7 @@ public final class BeanClassCheck {
             return InterceptionCheck.onInterface(type); // its implementation is generated
         }
         return new Problem(
-                "108",
+                Message.ANNOTATED_INTERFACE,
                 place,
                 "an annotation on an interface is not seen by every server; put it on the class that implements it");
     }
@@ -136,7 +137,7 @@ public final class BeanClassCheck {
                 && Binding.find(overriding, beanClass).isEmpty();
         return lost
                 ? List.of(new Problem(
-                        "116",
+                        Message.UNANNOTATED_OVERRIDE,
                         Problem.place(overriding),
                         "overrides an @Idempotent method of "
                                 + method.getDeclaringClass().getName() + " and would run without idempotency; annotate"

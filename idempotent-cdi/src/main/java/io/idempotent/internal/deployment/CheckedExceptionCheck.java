@@ -11,6 +11,7 @@ import io.idempotent.WhenSucceeded;
 import io.idempotent.internal.call.Definition;
 import io.idempotent.internal.call.TransactionRules;
 import io.idempotent.internal.call.TransactionRules.Start;
+import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.types.DeclaredTypes;
 
 /** Warns of checked exceptions that commit a method's transaction, and so end its key as failed, though nothing says that they should. */
@@ -50,7 +51,7 @@ final class CheckedExceptionCheck {
                 .collect(Collectors.joining(", "));
         check.warnIf(
                 !undeclared.isEmpty(),
-                "170",
+                Message.CHECKED_EXCEPTION_COMMITS,
                 "the method declares " + undeclared
                         + ". A checked exception commits the transaction, and a retry with the same key does not run. "
                         + (method.isEjb() ? FOR_EJB : FOR_CDI));

@@ -21,6 +21,7 @@ import io.idempotent.internal.result.EntityRelations;
 import io.idempotent.internal.result.JsonbResultCodec;
 import io.idempotent.internal.result.OutcomeFormat;
 import io.idempotent.internal.result.ResultTypes;
+import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
 
 /** Checks what an operation says against the application around it, whether a method says it or a program. */
@@ -43,7 +44,7 @@ public final class DefinitionCheck {
             return Optional.empty();
         } catch (RuntimeException | LinkageError missing) {
             return Optional.of(new Problem(
-                    "163",
+                    Message.NO_JSONB,
                     "results",
                     "they are stored as JSON, but there is no JSON-B implementation (" + missing
                             + "); add an implementation, such as"
@@ -66,10 +67,14 @@ public final class DefinitionCheck {
      * @param notTransactional why the operation is not itself transactional; empty if it is
      */
     public DefinitionCheck all(Definition definition, Type result, Optional<String> notTransactional) {
-        ResultTypes.problem(result, use(definition), context.json(), text -> warnIf(true, "504", text))
-                .ifPresent(text -> rejectIf(true, "111", "the result type " + text));
+        ResultTypes.problem(
+                        result,
+                        use(definition),
+                        context.json(),
+                        text -> warnIf(true, Message.UNCHECKED_RESULT_TYPE, text))
+                .ifPresent(text -> rejectIf(true, Message.UNSTORABLE_RESULT_TYPE, "the result type " + text));
         if (definition.whenSucceeded() == WhenSucceeded.REPLAY && !definition.isForRequests()) {
-            EntityRelations.warning(result).ifPresent(text -> warnIf(true, "324", text));
+            EntityRelations.warning(result).ifPresent(text -> warnIf(true, Message.JPA_RELATION_IN_RESULT, text));
         }
         return allButResult(definition, result, notTransactional);
     }
@@ -88,7 +93,7 @@ public final class DefinitionCheck {
     private void name(Definition definition) {
         warnIf(
                 EXPRESSION.matcher(definition.name()).find(),
-                "500",
+                Message.EXPRESSION_IN_NAME,
                 "the expression in the operation's name is plain text, so calls that differ only there share a key;"
                         + " move the value into the key, and use a constant name. Existing records are then not found:"
                         + " if the key already identifies each call, keep the name and suppress this warning");
@@ -110,17 +115,17 @@ public final class DefinitionCheck {
         boolean lacksResult = skips && type != void.class && type != Void.class && !OutcomeFormat.isOptional(type);
         rejectIf(
                         lacksResult && definition.hasPeriod(),
-                        "442",
+                        Message.PERIOD_WITH_RESULT,
                         "'period' skips a call while another one runs, which leaves no result to return;"
                                 + " return void or an Optional, or set whenSucceeded = REJECT to reject all other calls")
                 .rejectIf(
                         lacksResult && !definition.hasPeriod(),
-                        "152",
+                        Message.SKIP_WITH_RESULT,
                         "whenInProgress = SKIP returns no result to a duplicate, but the method has one; choose REJECT"
                                 + " or WAIT, or return an Optional")
                 .rejectIf(
                         skips && definition.isForRequests() && !definition.hasPeriod(),
-                        "153",
+                        Message.SKIP_ON_ENDPOINT,
                         "whenInProgress = SKIP would report success to a client while its request may still fail;"
                                 + " choose REJECT or WAIT");
     }
@@ -129,15 +134,15 @@ public final class DefinitionCheck {
         if (definition.hasPeriod()) {
             rejectIf(
                     definition.isForRequests(),
-                    "440",
+                    Message.PERIOD_CONFLICT,
                     "'period' cannot be combined with a key from the request, whose retries must never run; remove 'period'");
             rejectIf(
                     definition.whenSucceeded() == WhenSucceeded.RUN_AGAIN,
-                    "440",
+                    Message.PERIOD_CONFLICT,
                     "'period' cannot be combined with RUN_AGAIN, which stores no run; remove 'whenSucceeded'");
             rejectIf(
                     definition.recovery() == Recovery.RECONCILE,
-                    "440",
+                    Message.PERIOD_CONFLICT,
                     "'period' cannot be combined with RECONCILE, since all runs have the same key; remove 'recovery'");
         }
     }
@@ -147,7 +152,7 @@ public final class DefinitionCheck {
                 .filter(type -> type.isAssignableFrom(RuntimeException.class))
                 .forEach(type -> rejectIf(
                         true,
-                        "112",
+                        Message.INVALID_REPLAY_ON,
                         "replayOn names " + type.getName()
                                 + ", which a database outage also throws, so retries would get that failure replayed;"
                                 + " list your own exception types"));
@@ -155,7 +160,7 @@ public final class DefinitionCheck {
                 .filter(type -> !isBuildable(type))
                 .forEach(type -> rejectIf(
                         true,
-                        "112",
+                        Message.INVALID_REPLAY_ON,
                         "replayOn names " + type.getName()
                                 + (isInstantiable(type)
                                         ? ", which needs a public constructor with one String or without parameters"
@@ -164,7 +169,7 @@ public final class DefinitionCheck {
                 .filter(type -> isBuildable(type) && !preservesMessage(type))
                 .forEach(type -> rejectIf(
                         true,
-                        "112",
+                        Message.INVALID_REPLAY_ON,
                         "replayOn names " + type.getName()
                                 + ", whose constructor changes the message that it is given, so a replay would differ;"
                                 + " let it take the whole message"));
@@ -201,7 +206,7 @@ public final class DefinitionCheck {
         } else {
             rejectIf(
                     context.knowsStore() && !context.hasVolatileStore(),
-                    "115",
+                    Message.VOLATILE_WITHOUT_REDIS,
                     "a VOLATILE operation needs Redis; set idempotent.redis.address");
         }
     }
@@ -209,14 +214,15 @@ public final class DefinitionCheck {
     private void durable(Definition definition, Optional<String> notTransactional) {
         rejectIf(
                 context.knowsStore() && context.settings().datasource().isEmpty(),
-                "113",
+                Message.DURABLE_WITHOUT_DATABASE,
                 context.settings().isInMemory()
                         ? "a DURABLE operation needs a database, which idempotent.store=memory does not use;"
                                 + " remove that setting or 'durability'"
                         : "a DURABLE operation needs a database; set idempotent.datasource");
         notTransactional
                 .filter(why -> definition.recovery() == Recovery.UNSPECIFIED && !definition.hasPeriod())
-                .ifPresent(why -> rejectIf(true, "114", "the operation is durable, but " + why));
+                .ifPresent(why ->
+                        rejectIf(true, Message.DURABLE_WITHOUT_TRANSACTION, "the operation is durable, but " + why));
     }
 
     /** A claim is a part of one transaction: nothing of it outlives a rollback, and it waits for no other one. */
@@ -229,12 +235,12 @@ public final class DefinitionCheck {
                 || definition.recovery() == Recovery.RECONCILE;
         return rejectIf(
                         transaction != TransactionBoundary.REQUIRED || definition.isForRequests(),
-                        "126",
+                        Message.CLAIMED_WITHOUT_REQUIRED,
                         "durability = CLAIMED is for a REQUIRED transaction, a key from the arguments and a result that"
                                 + " is not a CompletionStage; choose DURABLE")
                 .rejectIf(
                         needsReservation,
-                        "127",
+                        Message.CLAIMED_WITH_WAIT,
                         "durability = CLAIMED cannot wait, and stores nothing after a rollback; remove WAIT, 'replayOn'"
                                 + " and RECONCILE, or choose DURABLE");
     }
@@ -248,12 +254,12 @@ public final class DefinitionCheck {
         definition.acknowledgeInDoubt().ifPresent(status -> {
             rejectIf(
                     !reconciles,
-                    "123",
+                    Message.ACKNOWLEDGE_WITHOUT_RECONCILE,
                     "'acknowledgeInDoubt' is for recovery = RECONCILE; without it no call is ever in doubt;"
                             + " remove it, or set that recovery");
             rejectIf(
                     status < 200 || status > 299,
-                    "124",
+                    Message.INVALID_ACKNOWLEDGE_STATUS,
                     "'acknowledgeInDoubt' is " + status + ", but must be a status from 200 to 299");
         });
     }
@@ -261,27 +267,29 @@ public final class DefinitionCheck {
     private void reconciler(Definition definition) {
         rejectIf(
                 definition.durability() == Durability.VOLATILE,
-                "120",
+                Message.RECONCILE_WITHOUT_DATABASE,
                 "recovery = RECONCILE needs a database, since Redis alone can lose calls that are in doubt; set"
                         + " idempotent.datasource and remove 'durability', or choose another recovery");
         int beans = context.reconcilers().applyAsInt(definition.name());
         String bean = "a bean of type io.idempotent.spi.Reconciler with @Reconciles(\"" + definition.name() + "\")";
-        rejectIf(beans == 0, "121", "recovery = RECONCILE needs " + bean + ", but there is none");
+        rejectIf(beans == 0, Message.NO_RECONCILER, "recovery = RECONCILE needs " + bean + ", but there is none");
         rejectIf(
-                beans > 1, "122", "recovery = RECONCILE needs " + bean + ", but there are several; remove all but one");
+                beans > 1,
+                Message.AMBIGUOUS_RECONCILER,
+                "recovery = RECONCILE needs " + bean + ", but there are several; remove all but one");
     }
 
     /** Logs a numbered warning, once, unless the application suppresses it. The operation deploys. */
-    public DefinitionCheck warnIf(boolean risky, String id, String text) {
+    public DefinitionCheck warnIf(boolean risky, Message message, String text) {
         if (risky) {
-            context.findings().warn(new Problem(id, place, text));
+            context.findings().warn(new Problem(message, place, text));
         }
         return this;
     }
 
-    public DefinitionCheck rejectIf(boolean wrong, String id, String text) {
+    public DefinitionCheck rejectIf(boolean wrong, Message message, String text) {
         if (wrong) {
-            problems.add(new Problem(id, place, text));
+            problems.add(new Problem(message, place, text));
         }
         return this;
     }

@@ -36,6 +36,7 @@ import io.idempotent.internal.platform.GlassFish;
 import io.idempotent.internal.platform.Quarkus;
 import io.idempotent.internal.result.JsonbResultCodec;
 import io.idempotent.internal.settings.Findings;
+import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.settings.ServerLookup;
 import io.idempotent.internal.settings.Settings;
@@ -75,7 +76,7 @@ public class DeploymentChecks implements BuildCompatibleExtension {
     private static final String SPECIALIZES = "jakarta.enterprise.inject.Specializes";
 
     private static final Problem NO_CONFIG = new Problem(
-            "523",
+            Message.NO_CONFIG,
             "settings",
             "there is no MicroProfile Config; enable it in the server, or add io.smallrye.config:smallrye-config");
 
@@ -308,7 +309,7 @@ public class DeploymentChecks implements BuildCompatibleExtension {
                 .filter(interceptor -> present.containsAll(interceptor.getValue())
                         && isOfApplication(interceptor.getKey(), idempotent.beanClass()))
                 .map(interceptor -> new Problem(
-                        "157",
+                        Message.INTERCEPTOR_WITHOUT_PRIORITY,
                         Problem.place(idempotent.method()),
                         "the interceptor " + interceptor.getKey() + " has no priority, so a result that it returns in"
                                 + " the method's place would count as the method's success; annotate it with"
@@ -329,7 +330,7 @@ public class DeploymentChecks implements BuildCompatibleExtension {
         return checksOfRights.entrySet().stream()
                 .filter(interceptor -> isForAll && present.containsAll(interceptor.getValue()))
                 .map(interceptor -> new Problem(
-                        "158",
+                        Message.LATE_AUTHORIZATION,
                         Problem.place(idempotent.method()),
                         "the interceptor " + interceptor.getKey() + " seems to check authorization, but runs for first"
                                 + " calls only, so unauthorized callers would get the result of a known key; give it"

@@ -8,6 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.ToIntFunction;
 
 import io.idempotent.internal.settings.Findings;
+import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.settings.Settings;
 import io.idempotent.spi.Binding;
@@ -73,7 +74,7 @@ public record DeploymentContext(
         return isSame(first, owner)
                 ? Optional.empty()
                 : Optional.of(new Problem(
-                        "109",
+                        Message.DUPLICATE_NAME,
                         place(name, owner),
                         isInherited(first, owner)
                                 ? "is inherited by several beans, whose calls would replay each other's results under"

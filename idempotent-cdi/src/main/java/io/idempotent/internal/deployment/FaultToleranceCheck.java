@@ -6,6 +6,7 @@ import java.util.stream.Stream;
 
 import jakarta.interceptor.Interceptor;
 
+import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.SettingsReader;
 
 /** Warns of MicroProfile Fault Tolerance that runs inside the attempt or its transaction, and can repeat or lose an effect there. */
@@ -36,23 +37,23 @@ final class FaultToleranceCheck {
                 + (beginsEarlier ? "" : ", or set " + PRIORITY + "=180");
         check.warnIf(
                         retries && isInTransaction,
-                        "363",
+                        Message.RETRY_IN_TRANSACTION,
                         "all tries of @Retry share one transaction, so what a failed try has written commits with the try that"
                                 + " succeeds. Move @Retry" + outside)
                 .warnIf(
                         retries && timesOutInAttempt && (isAsynchronous || method.isStaged()),
-                        "378",
+                        Message.RETRY_AFTER_TIMEOUT,
                         "@Retry starts the next try while one that has timed out may still run, so both can take effect. Move"
                                 + " @Retry to a method of another bean that calls this one, or set " + PRIORITY
                                 + "=100")
                 .warnIf(
                         fallsBack && isInTransaction,
-                        "379",
+                        Message.FALLBACK_IN_CALL,
                         "what the fallback writes rolls back with the failed method, although the caller gets its result. Move"
                                 + " @Fallback" + outside)
                 .warnIf(
                         fallsBack && timesOutInAttempt && !isTransactional,
-                        "379",
+                        Message.FALLBACK_IN_CALL,
                         "if the method returns after its @Timeout, duplicates can get the fallback's result. Move @Fallback to a"
                                 + " method of another bean that calls this one, or set " + PRIORITY + "=100");
     }

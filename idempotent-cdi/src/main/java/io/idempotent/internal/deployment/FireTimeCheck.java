@@ -13,6 +13,7 @@ import io.idempotent.IdempotencyKey;
 import io.idempotent.internal.call.Definition;
 import io.idempotent.internal.key.KeyTemplate;
 import io.idempotent.internal.key.SchedulerArguments;
+import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.types.ClassFile;
 
 /**
@@ -30,7 +31,7 @@ final class FireTimeCheck {
     static void check(BeanMethod method, Definition definition, KeyTemplate keys, DefinitionCheck check) {
         check.warnIf(
                 definition.hasPeriod() && definition.key().isEmpty() && mayServeSeveralJobs(method.method()),
-                "445",
+                Message.SEVERAL_TIMERS,
                 "the method may serve several timers, but has no key, so only one of them runs in each period. Add a key that"
                         + " names the job, such as key = \"#{timer.info}\", or a constant one if there is only one job");
         List<String> times = SchedulerArguments.timesIn(keys, method.method());
@@ -43,11 +44,11 @@ final class FireTimeCheck {
                 || mayServeIntervalTimer(method.method());
         check.rejectIf(
                         definition.hasPeriod(),
-                        "440",
+                        Message.PERIOD_CONFLICT,
                         "'period' cannot be combined with a key that reads the fire time, since each key has its own period; remove the key")
                 .warnIf(
                         differs && !definition.hasPeriod(),
-                        "443",
+                        Message.FIRE_TIME_KEY,
                         "the key reads a fire time that differs between nodes, as that of an interval trigger does, so every node"
                                 + " runs the job. Replace the key with 'period', such as period = \"PT5M\"");
     }

@@ -17,6 +17,7 @@ import io.idempotent.Idempotent;
 import io.idempotent.internal.platform.GlassFish;
 import io.idempotent.internal.platform.ServerNames;
 import io.idempotent.internal.settings.Findings;
+import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.types.ClassFile;
 import io.idempotent.internal.types.DeclaredTypes;
@@ -73,7 +74,7 @@ public final class InterceptionCheck {
             report(
                     components.intercepted().contains(type) || BeanMethod.isEjb(type) || isRegistered(type),
                     new Problem(
-                            "209",
+                            Message.LIBRARY_NOT_VISIBLE,
                             type.getName(),
                             "its module does not see the library, so its @Idempotent methods would not be intercepted; move"
                                     + " the library's jars from WEB-INF/lib to the lib directory of the EAR"));
@@ -101,7 +102,7 @@ public final class InterceptionCheck {
     /** For a class of an EJB jar beside a WAR that has its own copy. */
     public static Problem secondCopy(Class<?> type) {
         return new Problem(
-                "394",
+                Message.SECOND_LIBRARY_COPY,
                 type.getName(),
                 "its module and a WAR use different copies of the library; keep one copy in the EAR: set"
                         + " <skinnyWars>true</skinnyWars> in maven-ear-plugin, or remove idempotent-cdi from WEB-INF/lib");
@@ -122,7 +123,7 @@ public final class InterceptionCheck {
 
     static Problem onInterface(Class<?> type) {
         return new Problem(
-                "391",
+                Message.ANNOTATED_REPOSITORY,
                 type.getName(),
                 "not every server intercepts an interface, such as a Jakarta Data repository; move @Idempotent"
                         + " to a method of a bean that calls it");
@@ -191,7 +192,7 @@ public final class InterceptionCheck {
 
     private static Problem madeByServer(Class<?> type, String remedy) {
         return new Problem(
-                "165",
+                Message.CREATED_BY_SERVER,
                 type.getName(),
                 "the server instantiates this class itself, and without a scope it is not a CDI bean, so its"
                         + " @Idempotent methods are not intercepted; " + remedy);
@@ -199,7 +200,7 @@ public final class InterceptionCheck {
 
     private static Problem notABean(String className) {
         return new Problem(
-                "390",
+                Message.NOT_A_BEAN,
                 className,
                 "is not an enabled CDI bean, so its @Idempotent methods may run without deduplication; if the class is in use,"
                         + " give it a scope such as @Dependent, do not veto or exclude it in beans.xml, and inject it");

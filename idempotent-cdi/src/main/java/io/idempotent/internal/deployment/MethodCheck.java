@@ -23,6 +23,7 @@ import io.idempotent.internal.call.Definition;
 import io.idempotent.internal.key.CollisionWarnings;
 import io.idempotent.internal.key.KeyCompiler;
 import io.idempotent.internal.key.KeyTemplate;
+import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
 
 /** Everything that can be wrong with one idempotent method. The same check runs at deployment and at a first call. */
@@ -125,12 +126,12 @@ public final class MethodCheck {
     private void place() {
         check.rejectIf(
                         isCallback(method.method()),
-                        "154",
+                        Message.CALLBACK_METHOD,
                         "the container calls the method itself, and runs no interceptor around it; call an @Idempotent"
                                 + " method of another bean from it")
                 .rejectIf(
                         BeanMethod.annotations(method.beanClass()).contains(DECORATOR),
-                        "155",
+                        Message.ANNOTATED_DECORATOR,
                         "no interceptor runs around a decorator; annotate the method of the bean that it decorates");
     }
 
@@ -142,7 +143,7 @@ public final class MethodCheck {
                 runsDuringCommit
                         && method.transaction() != TransactionBoundary.REQUIRES_NEW
                         && method.calls().noneMatch(called -> called.name().matches("flush|.*AndFlush")),
-                "383",
+                Message.OBSERVER_AFTER_FLUSH,
                 "a BEFORE_COMPLETION observer can run after JPA's last flush, so what it persists is lost although the call is"
                         + " done. Remove 'during', or call EntityManager.flush() at the end of the method");
     }
@@ -152,17 +153,20 @@ public final class MethodCheck {
         Class<?> beanClass = method.beanClass();
         check.rejectIf(
                         Modifier.isPrivate(modifiers),
-                        "105",
+                        Message.PRIVATE_METHOD,
                         "a private method is not intercepted; make it package-private, and call it from another bean")
-                .rejectIf(Modifier.isStatic(modifiers), "106", STATIC)
-                .rejectIf(Modifier.isFinal(modifiers), "107", "a final method cannot be intercepted; remove 'final'")
+                .rejectIf(Modifier.isStatic(modifiers), Message.STATIC_METHOD, STATIC)
+                .rejectIf(
+                        Modifier.isFinal(modifiers),
+                        Message.FINAL_METHOD,
+                        "a final method cannot be intercepted; remove 'final'")
                 .rejectIf(
                         (modifiers & (Modifier.PUBLIC | Modifier.PROTECTED | Modifier.PRIVATE)) == 0
                                 && !method.method()
                                         .getDeclaringClass()
                                         .getPackageName()
                                         .equals(beanClass.getPackageName()),
-                        "156",
+                        Message.PACKAGE_PRIVATE_METHOD,
                         "a package-private method is not intercepted for a bean of another package, "
                                 + beanClass.getName() + "; make it protected or public");
     }
@@ -210,7 +214,7 @@ public final class MethodCheck {
     private void returnsBefore(String how, String remedy) {
         check.rejectIf(
                 true,
-                "118",
+                Message.RETURNS_BEFORE_RUN,
                 "the method returns before it has run (" + how
                         + "), so its caller never learns that it was rejected or has failed; " + remedy);
     }
@@ -226,7 +230,7 @@ public final class MethodCheck {
         boolean alwaysJoins = !method.isStaged() && !definition.isForRequests() && method.alwaysJoins();
         check.rejectIf(
                 alwaysJoins && definition.recovery() == Recovery.RECONCILE,
-                "125",
+                Message.RECONCILE_IN_JOINED_TRANSACTION,
                 "recovery = RECONCILE must survive a rollback, but the method always joins a transaction that has begun"
                         + " before; give it REQUIRES_NEW, or let it call an @Idempotent method of another bean that"
                         + " has it");
@@ -249,7 +253,7 @@ public final class MethodCheck {
     private void requests() {
         check.rejectIf(
                 method.isLocator(),
-                "130",
+                Message.SUB_RESOURCE_LOCATOR,
                 "a sub-resource locator runs before a request is known; annotate the methods of what it returns");
         if (!definition.isForRequests()) {
             withoutRequest();
@@ -264,7 +268,7 @@ public final class MethodCheck {
     private void withoutRequest() {
         check.rejectIf(
                 definition.keyHeader().isPresent() || definition.anonymous() != AnonymousAccess.DEFAULT,
-                "182",
+                Message.UNUSED_HTTP_ATTRIBUTE,
                 "'keyHeader' and 'anonymous' have no effect on a key from the arguments, which needs no authentication"
                         + " unless includePrincipal = true; remove them, or set type = HEADER and remove 'key'");
         if (replaysResponseByArguments(method, definition)) {
@@ -272,14 +276,14 @@ public final class MethodCheck {
             check.rejectIf(
                     !context.hasHttpModule()
                             && (!hasOwnCodec || !definition.replayStatuses().isEmpty()),
-                    "184",
+                    Message.RESPONSE_WITHOUT_HTTP_MODULE,
                     "the method returns a Response, but idempotent-jaxrs-filter, which stores it, is not on the class path;"
                             + " add it, or return the entity");
             replayStatuses();
         } else {
             check.rejectIf(
                     !definition.replayStatuses().isEmpty(),
-                    "131",
+                    Message.REPLAY_STATUSES_WITHOUT_RESPONSE,
                     "'replayStatuses' is for HEADER and TOKEN; use 'replayOn'");
         }
     }
@@ -287,7 +291,7 @@ public final class MethodCheck {
     private void httpModule(boolean isThere) {
         check.rejectIf(
                 !isThere,
-                "132",
+                Message.NO_HTTP_MODULE,
                 "the key comes from the HTTP request, but idempotent-jaxrs-filter is not on the class path; add it, or"
                         + " use key expressions");
     }
@@ -295,7 +299,7 @@ public final class MethodCheck {
     private void requestPlace() {
         check.rejectIf(
                 definition.isOnMethod() && !method.servesRequests() && !method.isLocator(),
-                "133",
+                Message.NOT_A_RESOURCE_METHOD,
                 "the key comes from the HTTP request, but this is not a JAX-RS resource method; annotate the one that"
                         + " serves the request");
     }
@@ -303,18 +307,18 @@ public final class MethodCheck {
     private void requestMembers() {
         check.rejectIf(
                 !definition.key().isEmpty() || !definition.payload().isEmpty(),
-                "134",
+                Message.EXPRESSION_WITH_REQUEST_KEY,
                 "the key comes from the HTTP request, which is compared as a whole; remove 'key' and 'payload'");
         check.rejectIf(
                 definition.type() == KeyType.TOKEN && definition.whenSucceeded() == WhenSucceeded.RUN_AGAIN,
-                "135",
+                Message.TOKEN_WITH_RUN_AGAIN,
                 "a one-time token runs once; RUN_AGAIN would let it run twice, so remove 'whenSucceeded'");
         check.rejectIf(
                 definition
                         .keyHeader()
                         .filter(HEADER_NAME.asMatchPredicate().negate())
                         .isPresent(),
-                "183",
+                Message.INVALID_KEY_HEADER,
                 "'keyHeader' is not the name of a header; give the name alone, such as \"webhook-id\"");
         replayStatuses();
     }
@@ -324,7 +328,7 @@ public final class MethodCheck {
                 .filter(status -> status < 400 || status > 499 || NEVER_REPLAYED.contains(status))
                 .forEach(status -> check.rejectIf(
                         true,
-                        "136",
+                        Message.INVALID_REPLAY_STATUS,
                         "'replayStatuses' names " + status + ", which is not a final response and cannot be replayed;"
                                 + " remove it"));
     }
@@ -332,17 +336,20 @@ public final class MethodCheck {
     private void asyncResponses(boolean isDurable) {
         check.rejectIf(
                 isDurable && method.isSuspended(),
-                "137",
+                Message.DURABLE_ASYNC_RESPONSE,
                 "a durable call ends when its method returns, and an AsyncResponse is resumed later; return a"
                         + " CompletionStage, and set 'recovery'");
-        check.rejectIf(method.sendsEvents(), "138", "an event stream cannot be replayed; return a single response");
+        check.rejectIf(
+                method.sendsEvents(),
+                Message.EVENT_STREAM,
+                "an event stream cannot be replayed; return a single response");
         check.rejectIf(
                 method.respondsByServlet(),
-                "164",
+                Message.SERVLET_RESPONSE,
                 "what is written to an HttpServletResponse cannot be replayed; return a Response");
         check.rejectIf(
                 method.readsByServlet(),
-                "166",
+                Message.SERVLET_REQUEST_BODY,
                 "the idempotency filter has already read the request body, so HttpServletRequest has none; take it as"
                         + " an argument, such as byte[]");
     }
@@ -350,7 +357,7 @@ public final class MethodCheck {
     /** For a class that is no bean. */
     static Optional<Problem> ofStatic(Method method) {
         return Modifier.isStatic(method.getModifiers())
-                ? Optional.of(new Problem("106", Problem.place(method), STATIC))
+                ? Optional.of(new Problem(Message.STATIC_METHOD, Problem.place(method), STATIC))
                 : Optional.empty();
     }
 }

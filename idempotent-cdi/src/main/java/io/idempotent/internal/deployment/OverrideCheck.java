@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 import io.idempotent.internal.settings.ByteOrderMarks;
+import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Overrides;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.spi.Binding;
@@ -34,7 +35,7 @@ public final class OverrideCheck {
                             && !prefixes(BeanClassCheck.idempotentMethods(className))
                                     .contains(prefix))
                     .ifPresent(prefix -> warnings.add(new Problem(
-                            "180",
+                            Message.UNUSED_OVERRIDE,
                             className,
                             "the override " + name + " matches no @Idempotent method and has no effect; write"
                                     + " <class>/<method>/Idempotent/<attribute> with the fully qualified name of the class"

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import io.idempotent.KeyType;
 import io.idempotent.internal.call.Definition;
 import io.idempotent.internal.settings.Findings;
+import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.types.DeclaredTypes;
 
@@ -29,7 +30,7 @@ public final class RouteCheck {
         BeanMethod other = byRoute.putIfAbsent(route(method), method);
         if (other != null && !mediaTypes(other).equals(mediaTypes(method))) {
             findings.warn(new Problem(
-                    "382",
+                    Message.ROUTES_DIFFER_BY_MEDIA_TYPE,
                     Problem.place(method.method()),
                     "differs from " + Problem.place(other.method())
                             + " only in its media types, so one key runs each of them once. Write one method with all types in"

@@ -28,6 +28,7 @@ import io.idempotent.WhenSucceeded;
 import io.idempotent.internal.call.Definition;
 import io.idempotent.internal.platform.Quarkus;
 import io.idempotent.internal.settings.Findings;
+import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.settings.Settings;
 import io.idempotent.internal.types.DeclaredTypes;
@@ -77,11 +78,12 @@ public final class SharedOperations {
         }
         BeanMethod first = active.get(0);
         String declaring = first.method().getDeclaringClass().getName();
-        if (settings.suppressedChecks().contains(new Findings.Suppression(declaring, "109"))) {
+        if (settings.suppressedChecks()
+                .contains(new Findings.Suppression(declaring, Message.DUPLICATE_NAME.number()))) {
             return Optional.empty();
         }
         Problem shared = new Problem(
-                "109",
+                Message.DUPLICATE_NAME,
                 Problem.place(first.method()),
                 "is one operation in the beans "
                         + active.stream()

@@ -41,6 +41,7 @@ import jakarta.inject.Singleton;
 import io.idempotent.Idempotent;
 import io.idempotent.KeyType;
 import io.idempotent.internal.platform.Quarkus;
+import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.types.ClassFile;
 import io.idempotent.internal.types.ClassFile.Code;
@@ -156,7 +157,7 @@ final class UninterceptedCalls {
         return intercepts || isForProxies(maker, all)
                 ? Optional.empty()
                 : Optional.of(new Problem(
-                        "150",
+                        Message.CREATED_WITH_NEW,
                         place,
                         "makes a " + made + " with 'new', so its @Idempotent methods are not intercepted; inject it as"
                                 + " a bean, or let a producer create it with InterceptionFactory"));
@@ -346,7 +347,7 @@ final class UninterceptedCalls {
                                 .calls()
                                 .anyMatch(called -> receivers.contains(called.owner()) && means(called, idempotent)))
                         .map(caller -> new Problem(
-                                "151",
+                                Message.SELF_INVOCATION,
                                 Problem.place(idempotent.method()),
                                 "is called by its decorator " + decorator.getSimpleName() + "#" + caller.getName()
                                         + ", and that call is not intercepted; move it to another bean, or let the"
@@ -366,7 +367,7 @@ final class UninterceptedCalls {
     private static Problem ownCall(Signature caller, Class<?> type, Method method) {
         String innerClass = caller.owner().substring(type.getName().length());
         return new Problem(
-                "151",
+                Message.SELF_INVOCATION,
                 Problem.place(method),
                 "is called by " + (innerClass.isEmpty() ? "" : type.getSimpleName() + innerClass + "#") + nameOf(caller)
                         + " of the same object, and self-invocation is not intercepted; move one of the two to another"

@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 import io.idempotent.internal.key.KeyTemplate.Argument;
 import io.idempotent.internal.key.KeyTemplate.CallKey;
 import io.idempotent.internal.key.KeyTemplate.Part;
+import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.types.DeclaredTypes;
 import org.jspecify.annotations.Nullable;
 
@@ -33,11 +34,11 @@ public final class CollisionWarnings {
     private final Map<List<Object>, String> seen = new ConcurrentHashMap<>();
 
     /** Passes the number and text of each warning that the declared types of a key and payload call for. */
-    public static void checkTypes(KeyTemplate template, BiConsumer<String, String> warnings) {
+    public static void checkTypes(KeyTemplate template, BiConsumer<Message, String> warnings) {
         for (Part part : template.keyParts()) {
             if (part instanceof Argument argument && SupportedTypes.isOpenInterface(argument.type())) {
                 warnings.accept(
-                        "322",
+                        Message.INTERFACE_IN_KEY,
                         "the key part " + argument.label()
                                 + " is an interface, so a call is rejected unless it passes an enum or a string;"
                                 + " name the properties that identify it, or declare its record type");
@@ -46,7 +47,8 @@ public final class CollisionWarnings {
         for (Part part : template.payloadParts()) {
             if (part instanceof Argument argument) {
                 lookAlikes(argument.type(), new HashSet<>())
-                        .ifPresent(pair -> warnings.accept("320", sameForm("the payload can hold " + pair)));
+                        .ifPresent(pair ->
+                                warnings.accept(Message.TYPES_COLLIDE, sameForm("the payload can hold " + pair)));
                 List<Class<?>> inside = SupportedTypes.classesIn(argument.type());
                 inside.stream()
                         .flatMap(type -> PayloadClasses.fieldBesideElements(type).stream())
@@ -54,7 +56,7 @@ public final class CollisionWarnings {
                         .ifPresent(field -> warnOfOmitted(field, warnings));
                 SupportedTypes.doubtful(argument.type())
                         .ifPresent(type -> warnings.accept(
-                                "503",
+                                Message.UNSUPPORTED_PAYLOAD,
                                 "the payload " + argument.label() + " can hold a " + type.getTypeName()
                                         + ", and a call that passes one is rejected;"
                                         + " name the properties that must not change"));
@@ -100,15 +102,17 @@ public final class CollisionWarnings {
     }
 
     /** Checks a call against the earlier calls on this node. */
-    public void check(String operation, CallKey key, BiConsumer<String, String> warnings) {
+    public void check(String operation, CallKey key, BiConsumer<Message, String> warnings) {
         for (CollisionRisk risk : key.risks()) {
             if (risk instanceof CollisionRisk.OnlyDefaults) {
-                warnings.accept("181", "a key consists only of the default value of a primitive type" + CHECK_MAPPING);
+                warnings.accept(
+                        Message.PLACEHOLDER_KEY,
+                        "a key consists only of the default value of a primitive type" + CHECK_MAPPING);
             } else if (risk instanceof CollisionRisk.Zero zero) {
                 // Sequences start at 0, so the first such key is no sign of a fault.
                 if (remember(List.of(operation, zero, DigestEncoder.fingerprint(key.parts())), "") != null) {
                     warnings.accept(
-                            "181",
+                            Message.PLACEHOLDER_KEY,
                             "a key has arrived again whose part " + zero.part()
                                     + " is the default value of a primitive type" + CHECK_MAPPING);
                 }
@@ -118,36 +122,37 @@ public final class CollisionWarnings {
                 warnOfOmitted(omitted.field(), warnings);
             } else if (risk instanceof CollisionRisk.UnsetField unset) {
                 warnings.accept(
-                        "321",
+                        Message.UNSET_PROTOBUF_FIELD,
                         unset.part()
                                 + " reads an unset protobuf field, which counts as its default value; if the two differ for you,"
                                 + " pass the field as a parameter that is null when it is unset");
             } else if (risk instanceof CollisionRisk.OmittedType omitted) {
                 String other = remember(List.of(operation, omitted.position(), omitted.layout()), omitted.type());
                 if (other != null && !other.equals(omitted.type())) {
-                    warnings.accept("320", sameForm("calls have passed " + other + " and " + omitted.type()));
+                    warnings.accept(
+                            Message.TYPES_COLLIDE, sameForm("calls have passed " + other + " and " + omitted.type()));
                 }
             }
         }
     }
 
     /** Checks a key that has come with a request. */
-    public static void checkRequestKey(String key, BiConsumer<String, String> warnings) {
+    public static void checkRequestKey(String key, BiConsumer<Message, String> warnings) {
         if (CanonicalValue.text(key).isPlaceholder()) {
             warnOfPlaceholder("the key of a request", warnings);
         }
     }
 
-    private static void warnOfPlaceholder(String subject, BiConsumer<String, String> warnings) {
+    private static void warnOfPlaceholder(String subject, BiConsumer<Message, String> warnings) {
         warnings.accept(
-                "181",
+                Message.PLACEHOLDER_KEY,
                 subject + " is a placeholder for a missing id, such as the nil UUID, so different calls can count as"
                         + " duplicates of the first; let the sender pass a real id");
     }
 
-    private static void warnOfOmitted(Field field, BiConsumer<String, String> warnings) {
+    private static void warnOfOmitted(Field field, BiConsumer<Message, String> warnings) {
         warnings.accept(
-                "502",
+                Message.PAYLOAD_OMITS_FIELD,
                 "the payload omits '" + field.getName() + "' of "
                         + field.getDeclaringClass().getName()
                         + ", since only the elements of a map or collection are compared; let the class hold them in a"

@@ -21,6 +21,7 @@ import io.idempotent.IdempotencyKey;
 import io.idempotent.internal.key.KeyTemplate.Argument;
 import io.idempotent.internal.key.KeyTemplate.Part;
 import io.idempotent.internal.key.PartOptions.Declared;
+import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.types.DeclaredTypes;
 import io.idempotent.internal.types.UnusableValueException;
@@ -99,12 +100,14 @@ public final class KeyCompiler {
         List<List<Part>> parts =
                 key.isEmpty() ? marked.stream().map(List::<Part>of).toList() : texts("key", key);
         if (parts.isEmpty()) {
-            problem("110", "no key at all: " + remedyForNoKey());
+            problem(Message.INVALID_EXPRESSION, "no key at all: " + remedyForNoKey());
         } else if (!key.isEmpty() && !marked.isEmpty()) {
-            problem("110", "two keys: remove either key or " + marked.get(0).label());
+            problem(
+                    Message.INVALID_EXPRESSION,
+                    "two keys: remove either key or " + marked.get(0).label());
         } else if (problems.isEmpty() && !mayBeConstant && hasDistinctCalls() && !readsArguments(parts)) {
             problem(
-                    "160",
+                    Message.CONSTANT_KEY,
                     "the key is the same for every call, so that only the first one would ever run: "
                             + (parameters.isEmpty() ? "" : remedy("", true) + ", or ")
                             + (isScheduled() ? "set the timer's interval, such as period = \"PT5M\", or " : "")
@@ -154,8 +157,8 @@ public final class KeyCompiler {
         return entries.stream().flatMap(List::stream).anyMatch(Argument.class::isInstance);
     }
 
-    private void problem(String id, String text) {
-        problems.add(new Problem(id, place, text));
+    private void problem(Message message, String text) {
+        problems.add(new Problem(message, place, text));
     }
 
     private String remedyForNoKey() {
@@ -216,7 +219,9 @@ public final class KeyCompiler {
                     label,
                     true);
         } catch (UnusableValueException wrong) {
-            problem("110", label + " " + wrong.getMessage() + remedyForMark(type, text == null ? "" : text, options));
+            problem(
+                    Message.INVALID_EXPRESSION,
+                    label + " " + wrong.getMessage() + remedyForMark(type, text == null ? "" : text, options));
             return new Argument(index, PropertyPath.none(), type, true, options, label);
         }
     }
@@ -261,7 +266,7 @@ public final class KeyCompiler {
         String place = member + " \"" + text + "\" ";
         boolean isKey = member.equals("key");
         if (text.isBlank()) {
-            problem("110", place + "is blank: remove it, or " + remedy("", isKey));
+            problem(Message.INVALID_EXPRESSION, place + "is blank: remove it, or " + remedy("", isKey));
             return List.of();
         }
         List<Part> parts = new ArrayList<>();
@@ -274,7 +279,9 @@ public final class KeyCompiler {
         }
         plain(place, text, position, text.length(), read, isKey).ifPresent(parts::add);
         if (!isKey && !readsArguments(List.of(parts)) && problems.isEmpty()) {
-            problem("161", place + "is the same for every call, so that it compares nothing: " + remedy(text, false));
+            problem(
+                    Message.PLAIN_TEXT_EXPRESSION,
+                    place + "is the same for every call, so that it compares nothing: " + remedy(text, false));
         }
         return parts;
     }
@@ -292,7 +299,9 @@ public final class KeyCompiler {
         Declared declared = PartOptions.NONE.parse(content);
         boolean hasOptions = !declared.options().equals(PartOptions.NONE);
         if (hasOptions && !isKey) {
-            problem("110", place + "has an option that only a key takes; " + remedy(declared.path(), false));
+            problem(
+                    Message.INVALID_EXPRESSION,
+                    place + "has an option that only a key takes; " + remedy(declared.path(), false));
             return constant("");
         }
         try {
@@ -322,7 +331,7 @@ public final class KeyCompiler {
                             + remedy(declared.path(), isKey, declared.options())
                     : remedy(text, isKey);
             problem(
-                    "110",
+                    Message.INVALID_EXPRESSION,
                     place
                             + wrong.getMessage()
                             + (CanonicalValue.NO_TEXT.equals(wrong.getMessage()) ? "" : "; " + remedy));
@@ -337,7 +346,7 @@ public final class KeyCompiler {
     /** One problem of a class, however many of its methods have keys. */
     private void nameless() {
         Problem problem = new Problem(
-                "162",
+                Message.NO_PARAMETER_NAMES,
                 method.getDeclaringClass().getName(),
                 "the class was compiled without parameter names, which #{...} needs: compile it with -parameters"
                         + " (Maven: <maven.compiler.parameters>true</maven.compiler.parameters>), or mark parameters"
@@ -359,7 +368,7 @@ public final class KeyCompiler {
                 || (isAlone && namesAny(plain))) {
             char quote = plain.indexOf('\'') < 0 ? '\'' : '"';
             problem(
-                    "161",
+                    Message.PLAIN_TEXT_EXPRESSION,
                     place + "takes \"" + plain + "\" for plain text, the same for every call: " + remedy(text, isKey)
                             + (plain.indexOf(quote) < 0
                                     ? ", or #{" + quote + plain + quote + "} where that text is meant"

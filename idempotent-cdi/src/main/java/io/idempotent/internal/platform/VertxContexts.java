@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
 
+import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.settings.Warnings;
 import io.vertx.core.Context;
@@ -46,7 +47,9 @@ final class VertxContexts {
                         },
                         false)
                 .onFailure(failure -> Warnings.log(
-                        new Problem("367", "background work", "A task on a worker thread failed."), failure));
+                        new Problem(
+                                Message.BACKGROUND_WORK_FAILED, "background work", "A task on a worker thread failed."),
+                        failure));
     }
 
     /** What the current context holds for one request. Vert.x has no public way to list that. */

@@ -10,6 +10,7 @@ import io.idempotent.ResultNotStorableException;
 import io.idempotent.WhenSucceeded;
 import io.idempotent.internal.call.Operation;
 import io.idempotent.internal.result.OutcomeFormat;
+import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.settings.Settings;
 import io.idempotent.internal.settings.Warnings;
@@ -77,7 +78,7 @@ public record ReconciliationDecision(Outcome event, Optional<Bytes> outcome, Dur
                     verdict.hasResult() ? outcomes.found(verdict.result().orElse(null)) : outcomes.gone());
         } catch (ResultNotStorableException unstorable) {
             Warnings.log(new Problem(
-                    "360",
+                    Message.RESULT_NOT_STORED,
                     "operation '" + unstorable.operation() + "'",
                     "Duplicates of a call that a reconciler settled will get no result. "
                             + OutcomeFormat.describe(unstorable)));

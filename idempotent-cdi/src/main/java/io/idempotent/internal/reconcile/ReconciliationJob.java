@@ -20,6 +20,7 @@ import io.idempotent.internal.background.NonOverlappingTask;
 import io.idempotent.internal.call.EventPublisher;
 import io.idempotent.internal.call.Operation;
 import io.idempotent.internal.reconcile.InDoubtRecords.InDoubtRecord;
+import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.settings.Settings;
 import io.idempotent.internal.settings.Warnings;
@@ -123,14 +124,14 @@ public final class ReconciliationJob implements AutoCloseable {
     /** Nothing is done about them here: another application, or the next version of this one, may know them. */
     private static void warnOfUnknownOperation(String name) {
         Warnings.log(new Problem(
-                "372",
+                Message.IN_DOUBT_WITHOUT_OPERATION,
                 "operation '" + name + "'",
                 "has attempts in doubt, but this application does not have the operation, or has not called it yet."
                         + " They stay as they are until an operator settles them; see docs/operations.md."));
     }
 
     private static void warn(String message, Throwable failure) {
-        Warnings.log(new Problem("373", "reconciliation", message), failure);
+        Warnings.log(new Problem(Message.RECONCILIATION_FAILED, "reconciliation", message), failure);
     }
 
     /** Stops calling reconcilers. The verdict of a running one may still be recorded. */
@@ -252,7 +253,7 @@ public final class ReconciliationJob implements AutoCloseable {
                 events.publish(decision.event(), turn.origin(), turn.age());
             } else {
                 Warnings.log(new Problem(
-                        "373",
+                        Message.RECONCILIATION_FAILED,
                         "reconciliation",
                         "A reconciler's verdict for operation '" + name
                                 + "' came too late: the attempt was settled, or given to another reconciler call,"

@@ -20,6 +20,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
+import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.settings.Warnings;
 import org.redisson.api.RScript;
@@ -101,7 +102,8 @@ public final class RedisProbe {
             throw new IllegalStateException(wasRedirected ? CLUSTER_NODE : reason(failure), failure);
         }
         if (isKnown.compareAndSet(false, true)) {
-            warnings(client).forEach(warning -> Warnings.log(new Problem("432", "idempotent.redis", warning)));
+            warnings(client)
+                    .forEach(warning -> Warnings.log(new Problem(Message.UNSAFE_REDIS, "idempotent.redis", warning)));
         }
     }
 

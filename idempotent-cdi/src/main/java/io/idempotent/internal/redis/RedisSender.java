@@ -16,6 +16,7 @@ import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
 import io.idempotent.internal.redis.Scripts.Step;
+import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.settings.Settings;
 import io.idempotent.internal.settings.Warnings;
@@ -86,7 +87,7 @@ final class RedisSender implements AutoCloseable {
         if (hasWarned.compareAndSet(false, true)) {
             Warnings.log(
                     new Problem(
-                            "430",
+                            Message.SHARED_CONNECTION_UNUSED,
                             "idempotent.redis.shared-connection",
                             "the shared connection is not used, because " + reason
                                     + ". Calls use Redisson's RScript, which is as safe, but"

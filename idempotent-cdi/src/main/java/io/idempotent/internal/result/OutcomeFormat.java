@@ -20,6 +20,7 @@ import io.idempotent.IdempotencyEvent.Outcome;
 import io.idempotent.IdempotencyException;
 import io.idempotent.Refusal;
 import io.idempotent.ResultNotStorableException;
+import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.types.UnusableValueException;
 import io.idempotent.spi.AnswerFormat;
 import io.idempotent.spi.Beginning;
@@ -49,7 +50,7 @@ public final class OutcomeFormat {
     private final Set<Integer> replayStatuses;
     private final Optional<AnswerFormat> statusReader;
     private final Supplier<Bytes> trace;
-    private final BiConsumer<String, String> warnings;
+    private final BiConsumer<Message, String> warnings;
     private final Optional<ServedRequest> request;
 
     /** Each request has its own format. An outcome that is serialized again before the commit must stay equal. */
@@ -88,7 +89,7 @@ public final class OutcomeFormat {
             Set<Integer> replayStatuses,
             Optional<AnswerFormat> statusReader,
             Supplier<Bytes> trace,
-            BiConsumer<String, String> warnings,
+            BiConsumer<Message, String> warnings,
             Optional<ServedRequest> request) {
         this.operation = other.operation;
         this.codec = other.codec;
@@ -143,7 +144,7 @@ public final class OutcomeFormat {
     }
 
     /** This format with a consumer for the warnings about results that commit but cannot be replayed. */
-    public OutcomeFormat warningTo(BiConsumer<String, String> consumer) {
+    public OutcomeFormat warningTo(BiConsumer<Message, String> consumer) {
         return new OutcomeFormat(this, isReplayed, responses, replayStatuses, statusReader, trace, consumer, request);
     }
 
@@ -225,7 +226,7 @@ public final class OutcomeFormat {
         }
         if (responses.isEmpty()) {
             warnings.accept(
-                    "323",
+                    Message.REPLAY_DIFFERS,
                     "a replay would differ from the result, so duplicates are rejected with ANSWER_GONE: "
                             + written.deviation().get() + "; " + RoundTripCheck.REMEDY);
         }
@@ -513,7 +514,7 @@ public final class OutcomeFormat {
         }
         if (outcome.isWithheld()) {
             warnings.accept(
-                    "482",
+                    Message.RESULT_WITHHELD,
                     "a retry gets answer-gone, because the first response was never sent, or was too large. It is a"
                             + " stream, or an opaque provider could have hidden a part of it."
                             + " Declare the providers that warning 480 names repeatable,"

@@ -90,6 +90,6 @@ public final class ByteOrderMarks {
     }
 
     private static Problem warning(String name, String text) {
-        return new Problem("521", name, text + "; save the file as UTF-8 without a byte order mark");
+        return new Problem(Message.BYTE_ORDER_MARK, name, text + "; save the file as UTF-8 without a byte order mark");
     }
 }

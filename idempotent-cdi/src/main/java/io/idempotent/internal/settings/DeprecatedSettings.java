@@ -48,7 +48,9 @@ public record DeprecatedSettings(
                 .sorted()
                 .filter(name -> source.apply(name).isPresent())
                 .forEach(name -> in.warnings.add(new Problem(
-                        "210", "setting " + name, "has no effect and can be removed: " + OBSOLETE.get(name))));
+                        Message.OBSOLETE_SETTING,
+                        "setting " + name,
+                        "has no effect and can be removed: " + OBSOLETE.get(name))));
         return new DeprecatedSettings(
                 in.duration("idempotent.maximum-hold", "PT1S", "PT87600H"),
                 in.duration("idempotent.retry-after", "PT1S", "PT24H"),
@@ -93,7 +95,9 @@ public record DeprecatedSettings(
                 // Reported below, like a value that is out of range.
             }
             warnings.add(new Problem(
-                    "211", "setting " + name, "is ignored: it must be " + kind + " from " + least + " to " + most));
+                    Message.IGNORED_SETTING,
+                    "setting " + name,
+                    "is ignored: it must be " + kind + " from " + least + " to " + most));
             return Optional.empty();
         }
     }

@@ -19,10 +19,6 @@ import java.util.regex.Pattern;
 public final class Findings {
     private static final System.Logger LOG = System.getLogger("io.idempotent");
 
-    /** These infer from names, annotations or bytecode what a program does or intends. */
-    private static final Set<String> SUPPRESSIBLE_ERRORS =
-            Set.of("116", "150", "151", "157", "158", "160", "164", "165", "166");
-
     private static final String NOT_SUPPRESSIBLE = " (idempotent.suppress-checks cannot suppress this error)";
 
     private final Set<Suppression> suppressed;
@@ -78,8 +74,8 @@ public final class Findings {
         if (!suppressed.contains(Suppression.of(error)) || error.text().endsWith(NOT_SUPPRESSIBLE)) {
             return Optional.of(error);
         }
-        return SUPPRESSIBLE_ERRORS.contains(error.id())
+        return error.message().severity() == Message.Severity.SUPPRESSIBLE_ERROR
                 ? Optional.empty()
-                : Optional.of(new Problem(error.id(), error.place(), error.text() + NOT_SUPPRESSIBLE));
+                : Optional.of(new Problem(error.message(), error.place(), error.text() + NOT_SUPPRESSIBLE));
     }
 }

@@ -15,11 +15,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Something that a program or its configuration gets wrong.
  *
- * @param id a stable number, never given to another problem
+ * @param message its entry in the catalogue
  * @param place where it is
  * @param text what is wrong and how to fix it
  */
-public record Problem(String id, String place, String text) {
+public record Problem(Message message, String place, String text) {
 
     private static final int DEEPEST_CAUSE = 20;
 
@@ -41,6 +41,11 @@ public record Problem(String id, String place, String text) {
         return causes(failure).reduce(failure, (outer, inner) -> inner);
     }
 
+    /** Returns the number of the message. */
+    public String id() {
+        return message.number();
+    }
+
     /** Rejects a call that only now shows what is wrong. */
     public IdempotencyException refusal(String operation) {
         return IdempotencyException.of(Refusal.INVALID_OPERATION, operation, toString(), null);
@@ -48,6 +53,6 @@ public record Problem(String id, String place, String text) {
 
     @Override
     public String toString() {
-        return "IDEMPOTENT-" + id + " " + place + ": " + text;
+        return "IDEMPOTENT-" + id() + " " + place + ": " + text;
     }
 }

@@ -333,6 +333,6 @@ public final class SettingsReader {
     }
 
     private void problem(String name, String text) {
-        problems.add(new Problem("201", "setting " + name, text));
+        problems.add(new Problem(Message.INVALID_SETTING, "setting " + name, text));
     }
 }

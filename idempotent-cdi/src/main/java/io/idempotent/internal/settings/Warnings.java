@@ -19,7 +19,7 @@ public final class Warnings {
     private final String operation;
     private final String place;
     private final List<String> classes;
-    private final Set<String> logged = ConcurrentHashMap.newKeySet();
+    private final Set<Message> logged = ConcurrentHashMap.newKeySet();
 
     /**
      * The warnings of an operation.
@@ -33,37 +33,37 @@ public final class Warnings {
     }
 
     /** For a mistake in the program, which each call would report again. */
-    public void once(String id, String text) {
-        if (logged.add(id)) {
-            each(id, text);
+    public void once(Message message, String text) {
+        if (logged.add(message)) {
+            each(message, text);
         }
     }
 
     /** Rejects a call, unless the check is suppressed. It also logs, since a fallback can swallow the exception. */
-    public void reject(String id, String text) {
-        if (!isSuppressed(id)) {
-            once(id, text);
-            throw new Problem(id, place, text).refusal(operation);
+    public void reject(Message message, String text) {
+        if (!isSuppressed(message)) {
+            once(message, text);
+            throw new Problem(message, place, text).refusal(operation);
         }
     }
 
     /** For an incident of one call. */
-    public void each(String id, String text) {
-        each(id, text, null);
+    public void each(Message message, String text) {
+        each(message, text, null);
     }
 
     /** The same with a stack trace. */
-    public void each(String id, String text, @Nullable Throwable cause) {
-        if (!isSuppressed(id)) {
-            LOG.log(System.Logger.Level.WARNING, new Problem(id, place, text).toString(), cause);
+    public void each(Message message, String text, @Nullable Throwable cause) {
+        if (!isSuppressed(message)) {
+            LOG.log(System.Logger.Level.WARNING, new Problem(message, place, text).toString(), cause);
         }
     }
 
     /** Whether the application has turned a check off for this operation. */
-    public boolean isSuppressed(String id) {
+    public boolean isSuppressed(Message message) {
         Set<Findings.Suppression> suppressed = suppressed();
         return Stream.concat(Stream.of(place), classes.stream())
-                .anyMatch(subject -> Findings.isSuppressed(new Problem(id, subject, ""), suppressed));
+                .anyMatch(subject -> Findings.isSuppressed(new Problem(message, subject, ""), suppressed));
     }
 
     /** Logs a warning that belongs to no operation, each time. */

@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
 import io.idempotent.internal.call.LruMaps;
 import io.idempotent.internal.call.MisconfiguredStoreException;
 import io.idempotent.internal.platform.ServerNames;
+import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.settings.Warnings;
 
@@ -28,7 +29,7 @@ final class FailureLog {
     private static final Pattern NOT_ENLISTED = Pattern.compile("(?i)enlist|non-XA");
 
     private static final Problem NEEDS_XA = new Problem(
-            "397",
+            Message.SECOND_DATASOURCE,
             PLACE,
             "the transaction already uses another datasource, and XA is required for two; name that one in"
                     + " idempotent.datasource, or make both XA");
@@ -64,7 +65,7 @@ final class FailureLog {
                                 .find())) {
             return rejection(
                     new Problem(
-                            "411",
+                            Message.NO_CONNECTION,
                             PLACE,
                             text
                                     + ". If it writes to another datasource, name that one in idempotent.datasource, or make both XA"));
@@ -100,7 +101,7 @@ final class FailureLog {
         if (isDue(cause)) {
             Warnings.log(
                     new Problem(
-                            "385",
+                            Message.DATABASE_FAILED,
                             PLACE,
                             "the database failed (" + cause + "). Calls that need it are rejected as unavailable. "
                                     + details + "; this cause is logged at most once a minute."),

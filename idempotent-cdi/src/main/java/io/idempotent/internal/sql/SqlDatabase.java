@@ -30,6 +30,7 @@ import jakarta.transaction.TransactionSynchronizationRegistry;
 
 import io.idempotent.internal.platform.PayaraPool;
 import io.idempotent.internal.settings.DeprecatedSettings;
+import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.settings.Settings;
 import io.idempotent.internal.settings.Warnings;
@@ -360,7 +361,7 @@ public final class SqlDatabase {
 
     /** A mistake of the application. Its HTTP client is only asked to retry, which does not help. */
     static IllegalStateException logged(String mistake) {
-        Warnings.log(new Problem("386", "idempotent.datasource", mistake));
+        Warnings.log(new Problem(Message.UNUSABLE_TRANSACTION, "idempotent.datasource", mistake));
         return new IllegalStateException(mistake);
     }
 
@@ -372,7 +373,7 @@ public final class SqlDatabase {
         } catch (Exception other) {
             Warnings.log(
                     new Problem(
-                            "387",
+                            Message.CONNECTION_NOT_EXPOSED,
                             "idempotent.datasource",
                             "The server does not expose the connection of a transaction. With JPA an idempotent call may need a second one: make the"
                                     + " pool larger than the number of threads that use it, or use XA."),
@@ -389,7 +390,7 @@ public final class SqlDatabase {
         } catch (Exception other) {
             Warnings.log(
                     new Problem(
-                            "388",
+                            Message.ABORTS_NOT_REPORTED,
                             "idempotent.datasource",
                             "The driver does not report whether an error has aborted a transaction, whose commit then rolls"
                                     + " back silently. Call setRollbackOnly wherever the application catches an"
@@ -537,7 +538,7 @@ public final class SqlDatabase {
         if (missing.isPresent() && statements.uses(missing.get())) {
             useOnly(Set.of());
             Warnings.log(new Problem(
-                    "215",
+                    Message.PENDING_MIGRATION,
                     "idempotent.schema",
                     " a migration has not run in one of the databases behind idempotent.datasource. Run "
                             + missing.get().script() + " in each, and restart. Until then, "

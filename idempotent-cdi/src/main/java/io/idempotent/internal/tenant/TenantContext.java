@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 
+import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.sql.Route;
 import io.idempotent.spi.TenantDatabases;
@@ -14,7 +15,7 @@ import io.idempotent.spi.TenantResolver;
 /** Asks the application for its tenants, and switches a thread to one of them. Thread-safe. */
 public final class TenantContext {
     private static final Problem NOT_SWITCHED = new Problem(
-            "257",
+            Message.TENANT_NOT_SWITCHED,
             TenantDatabases.class.getName(),
             "within callAs, the TenantResolver does not return the tenant that was asked for, so nothing was done. Let the"
                     + " resolver and the datasource both read what callAs sets");

@@ -11,6 +11,7 @@ import java.util.function.LongSupplier;
 
 import io.idempotent.internal.database.LazyDatabase;
 import io.idempotent.internal.database.OpenDatabase;
+import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.settings.Warnings;
 
@@ -87,7 +88,7 @@ final class TenantDatabase extends LazyDatabase {
         boolean isNeeded = !isClosed() && (tenant.isPresent() || ifOpen().isPresent() || wasCalled.get());
         if (isNeeded && health.getAndSet(Health.DOWN) != Health.DOWN) {
             Problem problem = new Problem(
-                    "254",
+                    Message.TENANT_DATABASE_DOWN,
                     toString(),
                     "its database cannot be used: " + failure.getMessage()
                             + ". Its calls are rejected as unavailable, and the console misses its records. Other tenants"

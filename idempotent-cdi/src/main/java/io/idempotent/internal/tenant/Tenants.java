@@ -14,6 +14,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 import io.idempotent.internal.database.OpenDatabase;
+import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.settings.Warnings;
 import io.idempotent.internal.sql.Route;
@@ -127,7 +128,7 @@ public final class Tenants implements AutoCloseable {
         } else if (unlisted.add(database)) {
             Warnings.log(
                     new Problem(
-                            "255",
+                            Message.UNLISTED_TENANT,
                             database.toString(),
                             "has calls, but TenantDatabases.tenants() does not list it. Once its calls pause, its calls in doubt are not"
                                     + " reconciled and its records are not purged. List it under the name that the TenantResolver returns"));
@@ -156,7 +157,7 @@ public final class Tenants implements AutoCloseable {
     void listFailed(Exception failure) {
         if (isListFailing.compareAndSet(false, true)) {
             Problem problem = new Problem(
-                    "256",
+                    Message.TENANT_LIST_FAILED,
                     "TenantDatabases.tenants()",
                     "failed. Until it succeeds, background work and the console cover only the tenants that this node knows"
                             + " already. It is called on a thread without a tenant");

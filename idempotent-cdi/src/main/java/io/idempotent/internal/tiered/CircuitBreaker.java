@@ -14,6 +14,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 import io.idempotent.internal.background.DaemonThreads;
+import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.settings.Warnings;
 import io.idempotent.spi.Acquisition;
@@ -121,7 +122,7 @@ public final class CircuitBreaker implements IdempotencyStore, AutoCloseable {
         } catch (Throwable failure) {
             if (!prober.isShutdown() && state.getAndSet(State.OPEN) != State.OPEN) {
                 Warnings.log(new Problem(
-                        "431",
+                        Message.REDIS_DOWN,
                         "idempotent.redis",
                         server + " does not respond: " + failure.getMessage()
                                 + ". Operations that need it are rejected until it does; durable ones continue without"

@@ -9,6 +9,7 @@ import javax.naming.NamingException;
 
 import io.idempotent.TransactionBoundary;
 import io.idempotent.internal.platform.PayaraApi;
+import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
 import org.jspecify.annotations.Nullable;
 
@@ -58,7 +59,7 @@ public final class CallingComponent {
     static Optional<Problem> warning(Server server) {
         return server == Unseparated.UNKNOWN_VERSION
                 ? Optional.of(new Problem(
-                        "450",
+                        Message.UNKNOWN_SERVER_VERSION,
                         "the server",
                         "this version may not roll back plain JDBC if a transaction begins below an EJB, or if a"
                                 + " connection is open during an idempotent call; let the EJB begin the transaction,"

@@ -15,6 +15,7 @@ import jakarta.transaction.TransactionSynchronizationRegistry;
 
 import io.idempotent.internal.call.Transaction;
 import io.idempotent.internal.call.Transaction.End;
+import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.settings.Warnings;
 
@@ -123,7 +124,10 @@ public record JtaTransaction(TransactionSynchronizationRegistry registry, Object
             receiver.accept(end);
         } catch (RuntimeException defect) {
             Warnings.log(
-                    new Problem("364", "transaction", "a completion callback failed; please report this"),
+                    new Problem(
+                            Message.OUTCOME_NOT_RECORDED,
+                            "transaction",
+                            "a completion callback failed; please report this"),
                     redacted(defect));
         }
     }

@@ -40,7 +40,10 @@ class CollisionWarningsTest {
     }
 
     private void call(Object key, Object... payload) {
-        warnings.check("op", KeyTemplate.ofValues("op", new Object[] {key}, payload), (id, text) -> reported.add(id));
+        warnings.check(
+                "op",
+                KeyTemplate.ofValues("op", new Object[] {key}, payload),
+                (message, text) -> reported.add(message.number()));
     }
 
     @Test
@@ -100,7 +103,7 @@ class CollisionWarningsTest {
                 "value",
                 List.of("#{event.stringValue}", "#{optional(event.numberValue)}"),
                 Value.newBuilder().setStringValue("A").build());
-        warnings.check("op", key, (id, text) -> reported.add(id));
+        warnings.check("op", key, (message, text) -> reported.add(message.number()));
         assertThat(key.parts()).isEqualTo(Keys.of("A", 0));
         assertThat(reported).containsExactly("321");
     }

@@ -46,7 +46,7 @@ class EverydayValuesTest {
 
     private static List<String> warnings(KeyTemplate.CallKey call) {
         List<String> ids = new ArrayList<>();
-        new CollisionWarnings().check("op", call, (id, text) -> ids.add(id));
+        new CollisionWarnings().check("op", call, (message, text) -> ids.add(message.number()));
         return ids;
     }
 

@@ -20,6 +20,7 @@ import javax.tools.ToolProvider;
 import jakarta.ejb.Schedule;
 
 import io.idempotent.IdempotencyKey;
+import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -392,7 +393,7 @@ class KeyCompilerTest {
     void constantKey_deploysOnlyIfIntended() throws NoSuchMethodException {
         assertThat(problems("one", List.of("nightly"), List.of(), false))
                 .containsExactly(new Problem(
-                        "160",
+                        Message.CONSTANT_KEY,
                         "one",
                         "the key is the same for every call, so that only the first one would ever run: " + CANDIDATES
                                 + ", or set whenSucceeded = RUN_AGAIN to prevent only concurrent"
@@ -431,7 +432,7 @@ class KeyCompilerTest {
     void payloadWithoutAnExpression_comparesNothing() {
         assertThat(problems("one", List.of("#{order.number}"), List.of("sum"), false))
                 .containsExactly(new Problem(
-                        "161",
+                        Message.PLAIN_TEXT_EXPRESSION,
                         "one",
                         "payload \"sum\" is the same for every call, so that it compares nothing: write \"#{order}\""));
     }

@@ -50,7 +50,8 @@ class FaithfulResultsTest {
     }
 
     private OutcomeFormat format(Type type) {
-        return new OutcomeFormat("op", JSON, type, 10_000, List.of()).warningTo((id, text) -> warnings.add(id));
+        return new OutcomeFormat("op", JSON, type, 10_000, List.of())
+                .warningTo((message, text) -> warnings.add(message.number()));
     }
 
     private Object replayed(Object result, Type type) throws Exception {

@@ -27,8 +27,8 @@ class WarningsTest {
     @Test
     void mistakeIsLoggedOnce_andEachIncident() {
         for (int call = 0; call < 2; call++) {
-            warnings.once("181", "mistake");
-            warnings.each("171", "incident " + call);
+            warnings.once(Message.PLACEHOLDER_KEY, "mistake");
+            warnings.each(Message.COMMITTED_AFTER_EXCEPTION, "incident " + call);
         }
 
         assertThat(log.warnings())
@@ -43,7 +43,7 @@ class WarningsTest {
     void isSuppressedByOperationOrClassOrEverywhere(String entry, int expected) {
         System.setProperty(SETTING, entry);
 
-        warnings.each("171", "incident");
+        warnings.each(Message.COMMITTED_AFTER_EXCEPTION, "incident");
 
         assertThat(log.warnings()).hasSize(expected);
     }

@@ -18,6 +18,7 @@ import java.util.function.Consumer;
 import io.idempotent.internal.reconcile.InDoubtRecords;
 import io.idempotent.internal.reconcile.InDoubtRecords.InDoubtRecord;
 import io.idempotent.internal.reconcile.ReconciliationDecision;
+import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.settings.Warnings;
 import io.idempotent.internal.sql.Parameters;
@@ -71,7 +72,7 @@ final class SqlInDoubtRecords implements InDoubtRecords {
     /** The failure by its type only, since its message can quote what could not be read. */
     private static void warnOfUnreadable(long row, Exception failure) {
         Warnings.log(new Problem(
-                "384",
+                Message.UNREADABLE_ROW,
                 "idempotent.datasource",
                 "Row " + row + " of idempotency_reservation cannot be read ("
                         + failure.getClass().getName()

@@ -11,6 +11,7 @@ import java.util.SortedMap;
 
 import io.idempotent.internal.key.CanonicalValue;
 import io.idempotent.internal.key.DigestEncoder;
+import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.settings.Warnings;
 import io.idempotent.internal.sql.Dialect.Fault;
@@ -48,7 +49,7 @@ public final class SqlKeyShapes {
             // A duplicate or a lock means that another node is doing the same.
             if (database.fault(failure) == Fault.OTHER) {
                 Warnings.log(
-                        new Problem("367", "startup", "The check for changed keys failed."),
+                        new Problem(Message.BACKGROUND_WORK_FAILED, "startup", "The check for changed keys failed."),
                         RedactedSqlError.redact(failure));
             }
             return List.of();

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
+import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.settings.Warnings;
 import io.idempotent.internal.sql.Parameters;
@@ -56,7 +57,10 @@ public final class SqlOperationNames {
             });
         } catch (Exception failure) {
             Warnings.log(
-                    new Problem("367", "startup", "The check for records of renamed operations failed."),
+                    new Problem(
+                            Message.BACKGROUND_WORK_FAILED,
+                            "startup",
+                            "The check for records of renamed operations failed."),
                     RedactedSqlError.redact(failure));
             return List.of();
         }

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
+import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.settings.Warnings;
 import io.idempotent.internal.sql.Undo;
@@ -99,7 +100,7 @@ sealed interface LockWait {
                 }
             } catch (SQLException failure) {
                 Warnings.log(new Problem(
-                        "389",
+                        Message.CANCEL_FAILED,
                         "idempotent.datasource",
                         "A statement could not be cancelled, and waits until its lock is released: SQLState "
                                 + failure.getSQLState()));

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
+import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.sql.Parameters;
 import io.idempotent.internal.sql.Session;
@@ -49,7 +50,7 @@ final class PostgresLockBudget {
             LockTable table = lockTable(session);
             known = null; // the retry reads the settings again, which may have been raised
             throw session.rejection(new Problem(
-                    "412",
+                    Message.LOCK_TABLE_FULL,
                     "idempotent.datasource",
                     "One transaction may hold " + table.perTransaction() + " and one node " + table.perNode()
                             + " new keys, or PostgreSQL's lock table could overflow. Raise max_locks_per_transaction,"

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
+import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.sql.Dialect;
 import io.idempotent.internal.sql.Dialect.Fault;
@@ -39,11 +40,11 @@ final class DatabaseCheck {
 
     /** Warns if the project's tests have not run on this product. Needs no table, so that it can explain why creating them fails. */
     void warnIfUntested() {
-        dialect.untested().ifPresent(text -> warn("270", "idempotent.datasource", text));
+        dialect.untested().ifPresent(text -> warn(Message.UNTESTED_DIALECT, "idempotent.datasource", text));
         try {
             database.read(dialect::compatibleProduct)
                     .ifPresent(product -> warn(
-                            "280",
+                            Message.UNTESTED_DATABASE,
                             "idempotent.datasource",
                             "The database is " + product
                                     + ", which reports another product's name. The library is untested on it, and its locks and transactions differ. "
@@ -78,13 +79,14 @@ final class DatabaseCheck {
                     + version.orElse(
                             "Check the database's compatibility mode and the user's privileges on the tables."));
         }
-        version.ifPresent(text -> warn("226", "idempotent.datasource", text));
-        dialect.resultLimit(session, maxResult).ifPresent(text -> warn("225", "idempotent.max-result", text));
+        version.ifPresent(text -> warn(Message.OLD_DATABASE, "idempotent.datasource", text));
+        dialect.resultLimit(session, maxResult)
+                .ifPresent(text -> warn(Message.SMALL_PACKET_LIMIT, "idempotent.max-result", text));
         List<String> unsafe = dialect.unsafeSettings(session);
         if (unsafe.isEmpty()
                 && session.connection().getTransactionIsolation() == Connection.TRANSACTION_READ_UNCOMMITTED) {
             warn(
-                    "281",
+                    Message.READ_UNCOMMITTED,
                     "idempotent.datasource",
                     "has the isolation level READ UNCOMMITTED, at which a duplicate can get the result of a call that then rolls back; set READ COMMITTED in the datasource");
         }
@@ -119,7 +121,7 @@ final class DatabaseCheck {
                         + CHECK_DATABASE);
             }
             warn(
-                    "282",
+                    Message.UNFINISHED_DATABASE_CHECKS,
                     "idempotent.datasource",
                     "Startup could not finish its checks in a transaction: " + reason + ". " + CHECK_DATABASE);
             return List.of();
@@ -133,7 +135,7 @@ final class DatabaseCheck {
                             new Tables(session.connection(), dialect, database.tableNames()).withoutPrimaryKey())
                     .forEach(
                             column -> warn(
-                                    "283",
+                                    Message.NO_PRIMARY_KEY,
                                     "idempotent.schema",
                                     column
                                             + " is not unique, so concurrent calls can insert a row twice; add the primary key that it has in schema.sql"));
@@ -162,8 +164,10 @@ final class DatabaseCheck {
                 unchecked = unchecked.or(() -> Optional.of(text));
             }
         }
-        unchecked.ifPresent(text ->
-                warn("227", "idempotent.datasource", text + " Check the tables and the user's privileges on them."));
+        unchecked.ifPresent(text -> warn(
+                Message.STATEMENT_REJECTED,
+                "idempotent.datasource",
+                text + " Check the tables and the user's privileges on them."));
         return Optional.empty();
     }
 
@@ -174,7 +178,7 @@ final class DatabaseCheck {
         }
     }
 
-    private void warn(String id, String place, String text) {
-        warnings.accept(new Problem(id, place, text));
+    private void warn(Message message, String place, String text) {
+        warnings.accept(new Problem(message, place, text));
     }
 }

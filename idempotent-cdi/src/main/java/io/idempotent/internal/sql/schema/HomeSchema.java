@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
+import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.sql.Dialect;
 import io.idempotent.internal.sql.SqlDatabase;
@@ -86,7 +87,7 @@ public final class HomeSchema {
         if (!hasTables(connection, names) && hasTables(connection, TableNames.UNQUALIFIED)) {
             warnings.accept(
                     new Problem(
-                            "252",
+                            Message.SCHEMA_WITHOUT_TABLES,
                             SETTING,
                             "schema " + name
                                     + " had no tables of the library, but the datasource's default schema has. Their records are not moved,"
@@ -149,7 +150,7 @@ public final class HomeSchema {
                 String.join(", ", schemas.stream().sorted().limit(MAX_NAMED).toList())
                         + (schemas.size() > MAX_NAMED ? " and more" : "");
         warnings.accept(new Problem(
-                "250",
+                Message.TABLES_IN_SEVERAL_SCHEMAS,
                 SETTING,
                 "several schemas have the library's tables (" + named
                         + "), so each statement uses those of its connection's current schema. If tenants switch that schema, a"
@@ -161,7 +162,7 @@ public final class HomeSchema {
 
     private void warnOfOtherSchema(String schema) {
         warnings.accept(new Problem(
-                "251",
+                Message.NOT_THE_DEFAULT_SCHEMA,
                 SETTING,
                 "the library uses its tables in schema " + schema
                         + ", which is not the datasource's default schema. Set " + SETTING

@@ -20,6 +20,7 @@ import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.settings.SchemaMode;
 import io.idempotent.internal.sql.Migration;
@@ -107,7 +108,7 @@ public final class Schema {
                 found.add(migration);
             } else {
                 warnings.accept(new Problem(
-                        "215",
+                        Message.PENDING_MIGRATION,
                         "idempotent.schema",
                         "a migration has not run: " + String.join(", ", differences)
                                 + (hasScript(migration)

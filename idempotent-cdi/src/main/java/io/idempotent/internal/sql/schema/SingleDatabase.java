@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
+import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.sql.Route;
 import io.idempotent.internal.sql.SqlDatabase;
@@ -20,7 +21,7 @@ import io.idempotent.internal.sql.TableNames;
  */
 final class SingleDatabase implements Route {
     private static final Problem SECOND_DATABASE = new Problem(
-            "253",
+            Message.ROUTING_DATASOURCE,
             "idempotent.datasource",
             "routes to more than one database, but there is no TenantDatabases bean. Only the database that it selects without a"
                     + " tenant is looked after. In the others, tables are not created or migrated, leases are not renewed, so a"
