@@ -14,8 +14,9 @@ import org.jspecify.annotations.Nullable;
  * Serializes results that are HTTP responses, with a status and headers. The HTTP module provides it as a CDI bean,
  * whose presence shows that the module is deployed. Implementations are thread-safe.
  *
- * <p><b>Not for applications.</b> This type connects the library's two jars.
+ * @deprecated not for applications: this type connects the library's two jars
  */
+@Deprecated(since = "1.1.0")
 public interface AnswerFormat {
 
     /**

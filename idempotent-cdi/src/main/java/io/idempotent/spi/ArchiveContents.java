@@ -7,8 +7,9 @@ import java.util.List;
 /**
  * What the application of the context class loader declares, before CDI has started. Found by the service loader.
  *
- * <p><b>Not for applications.</b> This type connects the library's two jars.
+ * @deprecated not for applications: this type connects the library's two jars
  */
+@Deprecated(since = "1.1.0")
 public interface ArchiveContents {
     /**
      * Searches the archive.

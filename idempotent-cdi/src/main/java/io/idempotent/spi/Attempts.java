@@ -17,8 +17,9 @@ import java.util.function.Predicate;
  *
  * <p>An injectable bean. Thread-safe.
  *
- * <p><b>Not for applications.</b> This type connects the library's two jars, and exposes the token secret.
+ * @deprecated not for applications: this type connects the library's two jars, and exposes the token secret
  */
+@Deprecated(since = "1.1.0")
 public interface Attempts {
 
     /**

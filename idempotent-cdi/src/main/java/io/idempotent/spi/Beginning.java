@@ -11,14 +11,14 @@ import org.jspecify.annotations.Nullable;
  * What happens to a request that was not rejected. Either its method runs, and the response must then be reported on
  * every path, or the stored response is replayed.
  *
- * <p><b>Not for applications.</b> This type connects the library's two jars.
- *
  * @param pending receives the method's response; empty if the method does not run
  * @param content the stored response, as the module gave it to {@link PendingAnswer} or {@link AnswerFormat} wrote it;
  *     empty if none was stored
  * @param method otherwise gives the method's result of the first time, or throws the listed exception that it ended
  *     with
+ * @deprecated not for applications: this type connects the library's two jars
  */
+@Deprecated(since = "1.1.0")
 public record Beginning(
         Optional<PendingAnswer> pending, Optional<Bytes> content, Callable<? extends @Nullable Object> method) {
 

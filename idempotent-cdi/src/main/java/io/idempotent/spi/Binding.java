@@ -16,11 +16,11 @@ import io.idempotent.KeyType;
  * The annotation that binds a method: on the method, else on the bean's class or the closest of its superclasses; on
  * each of them directly, or through a stereotype or another binding that carries it.
  *
- * <p><b>Not for applications.</b> This type connects the library's two jars.
- *
  * @param annotation the annotation
  * @param boundClass the annotated class; empty if the method itself is annotated
+ * @deprecated not for applications: this type connects the library's two jars
  */
+@Deprecated(since = "1.1.0")
 public record Binding(Idempotent annotation, Optional<Class<?>> boundClass) {
 
     /**

@@ -6,8 +6,9 @@ package io.idempotent.spi;
  * The fingerprints that a request had under earlier rules: in an earlier release, or before its operation changed what it
  * compares. They are computed only after a mismatch, and are never stored.
  *
- * <p><b>Not for applications.</b> This type connects the library's two jars.
+ * @deprecated not for applications: this type connects the library's two jars
  */
+@Deprecated(since = "1.1.0")
 @FunctionalInterface
 public interface EarlierFingerprints {
     /** For a call whose fingerprint has always been computed the same way. */

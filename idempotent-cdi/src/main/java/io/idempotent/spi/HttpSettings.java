@@ -10,8 +10,6 @@ import java.util.Optional;
  * The settings for requests with an idempotency key. Names, defaults, units and consequences are in
  * {@code docs/settings.md}.
  *
- * <p><b>Not for applications.</b> This type connects the library's two jars, and exposes the token secret.
- *
  * @param keyHeader the header that carries keys and tokens
  * @param allowAnonymous whether unauthenticated callers share one scope of keys, instead of being rejected
  * @param problemBase the prefix of problem types; empty if the application serves them itself
@@ -24,7 +22,9 @@ import java.util.Optional;
  * @param operatorsRole the role of those who may see and settle records; empty if the resource is off
  * @param quotedKeysOnly whether a key without quotes is rejected
  * @param tokenCallers how many callers the token rate limit tracks at once
+ * @deprecated not for applications: this type connects the library's two jars, and exposes the token secret
  */
+@Deprecated(since = "1.1.0")
 public record HttpSettings(
         String keyHeader,
         boolean allowAnonymous,

@@ -11,8 +11,9 @@ import io.idempotent.KeyType;
  * An operation whose responses are stored: its key comes with the request, or its resource method returns a response.
  * Thread-safe.
  *
- * <p><b>Not for applications.</b> This type connects the library's two jars.
+ * @deprecated not for applications: this type connects the library's two jars
  */
+@Deprecated(since = "1.1.0")
 public interface KeyedOperation {
 
     /**

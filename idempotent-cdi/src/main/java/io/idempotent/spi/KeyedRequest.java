@@ -9,8 +9,6 @@ import java.util.Optional;
 /**
  * A request with an idempotency key.
  *
- * <p><b>Not for applications.</b> This type connects the library's two jars.
- *
  * @param key the key
  * @param principal whose key it is
  * @param fingerprint what must not change under the key
@@ -19,7 +17,9 @@ import java.util.Optional;
  * @param retention how long an outcome must be retained at least: longer than any node could accept the key; zero if
  *     the operation alone decides
  * @param earlier the request's fingerprints under earlier rules
+ * @deprecated not for applications: this type connects the library's two jars
  */
+@Deprecated(since = "1.1.0")
 public record KeyedRequest(
         String key,
         String principal,

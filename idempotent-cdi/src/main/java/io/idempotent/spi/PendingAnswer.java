@@ -8,8 +8,9 @@ import java.util.Optional;
  * An attempt that waits for its request's response. The first report counts; later ones are ignored, because a runtime
  * may run its filters twice. Thread-safe.
  *
- * <p><b>Not for applications.</b> This type connects the library's two jars.
+ * @deprecated not for applications: this type connects the library's two jars
  */
+@Deprecated(since = "1.1.0")
 public interface PendingAnswer {
 
     /** What a response means for the key. */

@@ -8,8 +8,9 @@ import org.jspecify.annotations.Nullable;
  * A request whose key is in the arguments of its resource method. Only the method's interceptor can begin the attempt, and it
  * reports here what a filter would otherwise learn itself.
  *
- * <p><b>Not for applications.</b> This type connects the library's two jars.
+ * @deprecated not for applications: this type connects the library's two jars
  */
+@Deprecated(since = "1.1.0")
 public interface ServedRequest {
 
     /**

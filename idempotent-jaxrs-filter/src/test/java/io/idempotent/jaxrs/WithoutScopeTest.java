@@ -253,7 +253,8 @@ class WithoutScopeTest {
                 new URLClassLoader(new URL[] {root}, getClass().getClassLoader())) {
             return Modules.in(
                             web,
-                            () -> InterceptionCheck.run(new Components(Set.of(), beans, Set.of()), List.of(), findings))
+                            () -> InterceptionCheck.run(
+                                    new Components(Set.of(), beans, Set.of(), Set.of()), List.of(), findings))
                     .stream()
                     .map(Problem::toString)
                     .toList();

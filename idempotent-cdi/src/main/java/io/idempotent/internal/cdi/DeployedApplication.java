@@ -5,12 +5,14 @@ package io.idempotent.internal.cdi;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 import jakarta.enterprise.inject.spi.BeanContainer;
 
 import io.idempotent.internal.deployment.BeanClassCheck;
 import io.idempotent.internal.deployment.BeanMethod;
+import io.idempotent.internal.deployment.ClassChecks;
 import io.idempotent.internal.deployment.Components;
 import io.idempotent.internal.deployment.DeploymentChecks;
 import io.idempotent.internal.deployment.IdempotentClasses;
@@ -56,6 +58,14 @@ record DeployedApplication(CdiLookup server, Optional<IdempotentClasses> checked
     /** Whether the container has a bean with one of the methods. Quarkus removes unused beans after the checks. */
     boolean hasBeanOf(List<BeanMethod> methods) {
         return methods.stream().map(BeanMethod::beanClass).anyMatch(components().intercepted()::contains);
+    }
+
+    /** Checks a class that the server has hidden until its first call. Quarkus hides none. */
+    void checkLate(Class<?> beanClass, Findings findings) {
+        discovered
+                .filter(all -> !all.intercepted().contains(beanClass))
+                .ifPresent(all -> new ClassChecks(Set.of(beanClass.getName()), all.interceptors(), false)
+                        .warn(beanClass, findings));
     }
 
     private Components components() {

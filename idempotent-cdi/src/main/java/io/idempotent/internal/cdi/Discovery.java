@@ -4,8 +4,10 @@ package io.idempotent.internal.cdi;
 
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 
 import jakarta.annotation.Priority;
 import jakarta.enterprise.context.NormalScope;
@@ -17,6 +19,7 @@ import jakarta.enterprise.inject.spi.Bean;
 import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.enterprise.inject.spi.Decorator;
 import jakarta.enterprise.inject.spi.Extension;
+import jakarta.enterprise.inject.spi.Prioritized;
 import jakarta.enterprise.inject.spi.ProcessAnnotatedType;
 import jakarta.enterprise.inject.spi.ProcessBean;
 import jakarta.enterprise.inject.spi.ProcessInjectionTarget;
@@ -29,8 +32,10 @@ import jakarta.interceptor.InterceptorBinding;
 import io.idempotent.internal.deployment.BeanClassCheck;
 import io.idempotent.internal.deployment.BeanMethod;
 import io.idempotent.internal.deployment.Components;
+import io.idempotent.internal.deployment.EnabledInterceptor;
 import io.idempotent.internal.deployment.InterceptionCheck;
 import io.idempotent.internal.tx.ContainerTransactions;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Follows bean discovery in all modules of an application, which a build compatible extension cannot do in an EAR. It adds the
@@ -43,6 +48,7 @@ public class Discovery implements Extension {
     private final Set<Class<?>> discovered = ConcurrentHashMap.newKeySet();
     private final Set<Class<?>> intercepted = ConcurrentHashMap.newKeySet();
     private final Set<Bean<?>> beans = ConcurrentHashMap.newKeySet();
+    private final Set<EnabledInterceptor> interceptors = ConcurrentHashMap.newKeySet();
 
     /** For the container. */
     public Discovery() {
@@ -104,11 +110,27 @@ public class Discovery implements Extension {
 
     void noteBean(@Observes ProcessBean<?> found) {
         beans.add(found.getBean());
+        if (found.getBean() instanceof jakarta.enterprise.inject.spi.Interceptor<?> interceptor) {
+            Set<String> bindings = interceptor.getInterceptorBindings().stream()
+                    .map(binding -> binding.annotationType().getName())
+                    .collect(Collectors.toSet());
+            interceptors.add(new EnabledInterceptor(interceptor.getBeanClass().getName(), priority(found), bindings));
+        }
         if (found instanceof ProcessManagedBean
                 && !found.getAnnotated().isAnnotationPresent(Interceptor.class)
                 && !(found.getBean() instanceof Decorator)) {
             intercepted.add(found.getBean().getBeanClass());
         }
+    }
+
+    private static @Nullable Integer priority(ProcessBean<?> interceptor) {
+        if (interceptor.getBean() instanceof Prioritized synthetic) {
+            return synthetic.getPriority();
+        }
+        return Optional.ofNullable(interceptor.getAnnotated())
+                .map(declaration -> declaration.getAnnotation(Priority.class))
+                .map(Priority::value)
+                .orElse(null);
     }
 
     void noteComponent(@Observes ProcessInjectionTarget<?> found) {
@@ -121,7 +143,8 @@ public class Discovery implements Extension {
             BeanManager container) {
         // They are intercepted, although they are no CDI beans.
         discovered.stream().filter(BeanMethod::isMessageDriven).forEach(intercepted::add);
-        Components components = new Components(Set.copyOf(beans), Set.copyOf(intercepted), Set.copyOf(discovered));
+        Components components = new Components(
+                Set.copyOf(beans), Set.copyOf(intercepted), Set.copyOf(discovered), Set.copyOf(interceptors));
         components
                 .beansOf(IdempotencyRuntime.class)
                 .forEach(bean -> ((IdempotencyRuntime) instance(bean, container)).deployed(components));

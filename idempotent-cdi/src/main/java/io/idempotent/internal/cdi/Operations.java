@@ -58,6 +58,7 @@ final class Operations {
 
     private final Settings settings;
     private final Stores stores;
+    private final DeployedApplication application;
     private final ResultCodec codec;
     private final Callers callers;
     private final Optional<AnswerFormat> responses;
@@ -79,6 +80,7 @@ final class Operations {
         this.trace = trace;
         this.settings = settings;
         this.stores = stores;
+        this.application = application;
         this.readsNoFences = server.bean(IdempotentClasses.class)
                 .filter(IdempotentClasses::injectsContext)
                 .isEmpty();
@@ -147,6 +149,7 @@ final class Operations {
         List<Problem> problems = new ArrayList<>();
         Definition definition = checked(asked, problems);
         reject(Problem.place(asked.method()), problems);
+        application.checkLate(asked.beanClass(), context.findings());
         return operationOf(asked, definition);
     }
 

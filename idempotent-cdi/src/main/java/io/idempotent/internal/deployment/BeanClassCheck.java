@@ -25,19 +25,30 @@ public final class BeanClassCheck {
         this.context = context;
     }
 
-    /** What is wrong with a class; nothing if the class cannot be loaded, since then its bean does not work either. */
+    /** Checks the operations of a class. A class that cannot be loaded has none, since its bean does not work. */
     public List<Problem> problems(String className) {
-        Optional<Class<?>> beanClass = load(className);
+        return idempotentMethods(className).stream()
+                .filter(method -> !isOnInterface(method.method()))
+                .flatMap(method -> problems(method).stream())
+                .toList();
+    }
+
+    /** Finds the annotations of a class and its supertypes that have no effect. */
+    static List<Problem> misplacedAnnotations(Class<?> beanClass) {
         List<Problem> problems = new ArrayList<>();
-        beanClass.ifPresent(type -> {
-            for (Class<?> related : DeclaredTypes.hierarchy(type)) {
-                if (related.isInterface() && Binding.on(related).isPresent()) {
-                    problems.add(onInterface(related, related.getName()));
-                }
-                DeclaredTypes.methods(related).forEach(method -> problems.addAll(problems(method, type)));
+        for (Class<?> related : DeclaredTypes.hierarchy(beanClass)) {
+            if (related.isInterface() && Binding.on(related).isPresent()) {
+                problems.add(onInterface(related, related.getName()));
             }
-        });
-        problems.addAll(withoutRequests(className));
+            for (Method method : DeclaredTypes.methods(related)) {
+                if (isOnInterface(method)) {
+                    problems.add(onInterface(related, Problem.place(method)));
+                } else {
+                    overriding(method, beanClass).ifPresent(other -> problems.addAll(hidden(method, other, beanClass)));
+                }
+            }
+        }
+        problems.addAll(withoutRequests(beanClass.getName()));
         return problems;
     }
 
@@ -68,44 +79,27 @@ public final class BeanClassCheck {
                 .toList();
     }
 
-    /** The methods of a class that override an idempotent one without being annotated. */
-    static List<Problem> lostAnnotations(Class<?> beanClass) {
-        return DeclaredTypes.superclasses(beanClass).stream()
-                .flatMap(type -> DeclaredTypes.methods(type).stream())
-                .flatMap(method -> overriding(method, beanClass).stream()
-                        .flatMap(other -> hidden(method, other, beanClass).stream()))
-                .toList();
-    }
-
     private static boolean isIdempotent(Method method, Class<?> beanClass) {
-        return overriding(method, beanClass).isEmpty()
-                && Binding.find(method, beanClass)
+        return Binding.find(method, beanClass)
                         .filter(found -> isMeant(method, found))
-                        .isPresent();
+                        .isPresent()
+                && overriding(method, beanClass).isEmpty();
     }
 
     public static Optional<Class<?>> load(String className) {
         return Modules.load(className, Thread.currentThread().getContextClassLoader());
     }
 
-    private List<Problem> problems(Method method, Class<?> beanClass) {
-        if (method.getDeclaringClass().isInterface() && Binding.on(method).isPresent()) {
-            return List.of(onInterface(method.getDeclaringClass(), Problem.place(method)));
-        }
-        Optional<Method> overriding = overriding(method, beanClass);
-        if (overriding.isPresent()) {
-            return hidden(method, overriding.get(), beanClass);
-        }
-        return Binding.find(method, beanClass)
-                .filter(found -> isMeant(method, found))
-                .map(found -> problems(method, beanClass, found))
-                .orElse(List.of());
+    private static boolean isOnInterface(Method method) {
+        return method.getDeclaringClass().isInterface() && Binding.on(method).isPresent();
     }
 
-    private List<Problem> problems(Method method, Class<?> beanClass, Binding found) {
+    private List<Problem> problems(BeanMethod method) {
+        Binding found = Binding.find(method.method(), method.beanClass()).orElseThrow();
         List<Problem> problems = new ArrayList<>();
-        Definition definition = Definition.ofMethod(method, found, SettingsReader::value, context.settings(), problems);
-        problems.addAll(MethodCheck.problems(new BeanMethod(method, beanClass), definition, context));
+        Definition definition =
+                Definition.ofMethod(method.method(), found, SettingsReader::value, context.settings(), problems);
+        problems.addAll(MethodCheck.problems(method, definition, context));
         return problems;
     }
 

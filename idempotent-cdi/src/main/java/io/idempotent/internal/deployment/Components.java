@@ -25,8 +25,10 @@ import io.idempotent.internal.platform.ArchiveFiles;
  * @param beans the enabled beans
  * @param intercepted the classes whose interceptor bindings it applies: managed beans, session beans and message-driven beans
  * @param others further classes that it has met, such as servlets. They lead to modules without beans
+ * @param interceptors the enabled interceptors
  */
-public record Components(Set<Bean<?>> beans, Set<Class<?>> intercepted, Set<Class<?>> others) {
+public record Components(
+        Set<Bean<?>> beans, Set<Class<?>> intercepted, Set<Class<?>> others, Set<EnabledInterceptor> interceptors) {
     /** If no portable extension has run: the beans that the library sees. */
     public static Components visibleIn(BeanContainer container) {
         Set<Bean<?>> beans = container.getBeans(Object.class, Any.Literal.INSTANCE);
@@ -34,7 +36,7 @@ public record Components(Set<Bean<?>> beans, Set<Class<?>> intercepted, Set<Clas
                 .<Class<?>>map(Bean::getBeanClass)
                 .filter(type -> type != null && !type.isInterface()) // the beans of some extensions name no class
                 .collect(Collectors.toSet());
-        return new Components(beans, classes, Set.of());
+        return new Components(beans, classes, Set.of(), Set.of());
     }
 
     /** The intercepted classes that have idempotent methods. */

@@ -3,13 +3,10 @@
 package io.idempotent.internal.deployment;
 
 import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -30,7 +27,6 @@ import jakarta.enterprise.lang.model.declarations.ClassInfo;
 import jakarta.interceptor.Interceptor;
 
 import io.idempotent.Reconciles;
-import io.idempotent.WhenSucceeded;
 import io.idempotent.internal.monitoring.StoresHealth;
 import io.idempotent.internal.platform.GlassFish;
 import io.idempotent.internal.platform.Quarkus;
@@ -43,7 +39,6 @@ import io.idempotent.internal.settings.Settings;
 import io.idempotent.internal.settings.SettingsReader;
 import io.idempotent.internal.tx.ContainerTransactions;
 import io.idempotent.spi.AnswerFormat;
-import io.idempotent.spi.Binding;
 import io.idempotent.spi.IdempotencyStore;
 import io.idempotent.spi.PrincipalResolver;
 import io.idempotent.spi.Reconciler;
@@ -69,10 +64,6 @@ public class DeploymentChecks implements BuildCompatibleExtension {
      */
     public static final int OUTSIDE_PRIORITY = Interceptor.Priority.PLATFORM_BEFORE + 160;
 
-    /** How applications and servers name the annotations that tell who may call. */
-    private static final Pattern RIGHTS =
-            Pattern.compile(".*\\b\\w*(Secured|Roles|Permitted|Permission|Authori[sz]|Authenticated|Restricted)\\w*");
-
     private static final String SPECIALIZES = "jakarta.enterprise.inject.Specializes";
 
     private static final Problem NO_CONFIG = new Problem(
@@ -91,13 +82,7 @@ public class DeploymentChecks implements BuildCompatibleExtension {
 
     private final Set<String> specialized = new LinkedHashSet<>();
     private final Set<String> beanClasses = new LinkedHashSet<>();
-    private final Set<String> interceptorClasses = new LinkedHashSet<>();
-
-    /** Interceptors that only {@code beans.xml} enables, with their bindings. */
-    private final Map<String, Set<String>> withoutPriority = new LinkedHashMap<>();
-
-    /** Interceptors that seem to check who may call, and that run inside our interceptor, with their bindings. */
-    private final Map<String, Set<String>> checksOfRights = new LinkedHashMap<>();
+    private final Set<EnabledInterceptor> interceptors = new LinkedHashSet<>();
 
     private boolean hasRedisBean;
     private final Set<String> provided = new LinkedHashSet<>();
@@ -129,22 +114,16 @@ public class DeploymentChecks implements BuildCompatibleExtension {
     }
 
     /**
-     * Notes each interceptor, whether only {@code beans.xml} enables it, and whether it checks rights too late.
+     * Notes each interceptor.
      *
      * @param interceptor an interceptor
      */
     @Registration(types = Object.class)
     public void noteInterceptor(InterceptorInfo interceptor) {
-        interceptorClasses.add(interceptor.declaringClass().name());
         Set<String> bindings = interceptor.interceptorBindings().stream()
                 .map(AnnotationInfo::name)
                 .collect(Collectors.toSet());
-        if (interceptor.priority() == null) {
-            withoutPriority.put(interceptor.declaringClass().name(), bindings);
-        } else if (interceptor.priority() > OUTSIDE_PRIORITY
-                && bindings.stream().anyMatch(binding -> RIGHTS.matcher(binding).matches())) {
-            checksOfRights.put(interceptor.declaringClass().name(), bindings);
-        }
+        interceptors.add(new EnabledInterceptor(interceptor.declaringClass().name(), interceptor.priority(), bindings));
     }
 
     /**
@@ -205,7 +184,9 @@ public class DeploymentChecks implements BuildCompatibleExtension {
                 .withParam(IdempotentClasses.PROVIDED, provided.toArray(String[]::new))
                 .withParam(
                         IdempotentClasses.INJECTS_CONTEXT,
-                        Stream.concat(beanClasses.stream(), interceptorClasses.stream())
+                        Stream.concat(
+                                        beanClasses.stream(),
+                                        interceptors.stream().map(EnabledInterceptor::name))
                                 .anyMatch(ContextHolders::holdsContext))
                 .createWith(IdempotentClasses.class);
     }
@@ -279,69 +260,16 @@ public class DeploymentChecks implements BuildCompatibleExtension {
                         hasHttpModule,
                         this::reconcilers)
                 .withoutWarnings());
-        boolean isArc = Quarkus.isArc(messages);
-        UninterceptedCalls calls = new UninterceptedCalls(idempotent, isArc);
+        ClassChecks classChecks = new ClassChecks(idempotent, interceptors, Quarkus.isArc(messages));
         Set<Problem> problems = new LinkedHashSet<>();
-        for (String beanClass : superclassesFirst(beanClasses)) {
-            problems.addAll(check.problems(beanClass));
-            problems.addAll(BeanClassCheck.load(beanClass).map(calls::problems).orElse(List.of()));
-            List<BeanMethod> methods = BeanClassCheck.idempotentMethods(beanClass);
-            methods.forEach(method -> problems.addAll(lateChecksOfRights(method)));
-            if (!isArc) {
-                methods.forEach(method -> problems.addAll(innerInterceptors(method)));
-            }
-        }
-        return new LinkedHashSet<>(new Findings(settings).remaining(problems));
-    }
-
-    private static List<String> superclassesFirst(Set<String> classes) {
-        return classes.stream()
+        beanClasses.stream()
                 .flatMap(name -> BeanClassCheck.load(name).stream())
                 .sorted(SharedOperations.SUPERCLASSES_FIRST)
-                .map(Class::getName)
-                .toList();
-    }
-
-    /** They run after all that have a priority, also after the one that sees whether the method itself has returned. */
-    private List<Problem> innerInterceptors(BeanMethod idempotent) {
-        Set<String> present = BeanMethod.annotations(idempotent.method(), idempotent.beanClass());
-        return withoutPriority.entrySet().stream()
-                .filter(interceptor -> present.containsAll(interceptor.getValue())
-                        && isOfApplication(interceptor.getKey(), idempotent.beanClass()))
-                .map(interceptor -> new Problem(
-                        Message.INTERCEPTOR_WITHOUT_PRIORITY,
-                        Problem.place(idempotent.method()),
-                        "the interceptor " + interceptor.getKey() + " has no priority, so a result that it returns in"
-                                + " the method's place would count as the method's success; annotate it with"
-                                + " @Priority(Interceptor.Priority.APPLICATION)"))
-                .toList();
-    }
-
-    /** A caller without the right would get the result of a known key. Keys that come with a request belong to callers anyway. */
-    private List<Problem> lateChecksOfRights(BeanMethod idempotent) {
-        Set<String> present = BeanMethod.annotations(idempotent.method(), idempotent.beanClass());
-        boolean isForAll = idempotent.result() != void.class
-                && Binding.find(idempotent.method(), idempotent.beanClass())
-                        .map(Binding::annotation)
-                        .filter(annotation -> annotation.type().isFromArguments()
-                                && annotation.whenSucceeded() == WhenSucceeded.REPLAY
-                                && !annotation.includePrincipal())
-                        .isPresent();
-        return checksOfRights.entrySet().stream()
-                .filter(interceptor -> isForAll && present.containsAll(interceptor.getValue()))
-                .map(interceptor -> new Problem(
-                        Message.LATE_AUTHORIZATION,
-                        Problem.place(idempotent.method()),
-                        "the interceptor " + interceptor.getKey() + " seems to check authorization, but runs for first"
-                                + " calls only, so unauthorized callers would get the result of a known key; give it"
-                                + " @Priority(Interceptor.Priority.PLATFORM_BEFORE), or set includePrincipal = true"))
-                .toList();
-    }
-
-    private static boolean isOfApplication(String interceptor, Class<?> beanClass) {
-        return BeanClassCheck.load(interceptor)
-                .filter(type -> type.getClassLoader() == beanClass.getClassLoader())
-                .isPresent();
+                .forEach(beanClass -> {
+                    problems.addAll(check.problems(beanClass.getName()));
+                    problems.addAll(classChecks.problems(beanClass));
+                });
+        return new LinkedHashSet<>(new Findings(settings).remaining(problems));
     }
 
     /** That there are several is for the start to say: one may be an alternative of the others. */

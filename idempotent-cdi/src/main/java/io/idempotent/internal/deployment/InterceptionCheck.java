@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 import jakarta.enterprise.inject.Vetoed;
 import jakarta.enterprise.inject.spi.Bean;
@@ -54,7 +55,20 @@ public final class InterceptionCheck {
         check.archive.annotatedClasses().stream()
                 .filter(name -> !checked.contains(name))
                 .forEach(check::check);
+        check.checkMissedBeans(checked);
         return findings.remaining(check.errors);
+    }
+
+    /** A bean, its interceptor and its caller can be in three modules, so all beans of an EAR are checked again. */
+    private void checkMissedBeans(List<String> checked) {
+        Set<String> idempotent =
+                components.idempotentClasses().stream().map(Class::getName).collect(Collectors.toSet());
+        if (modules.size() > 1 || !checked.containsAll(idempotent)) {
+            ClassChecks checks = new ClassChecks(idempotent, components.interceptors(), false);
+            components.intercepted().stream()
+                    .filter(type -> Modules.annotationSeenBy(type).equals(Optional.of(Idempotent.class)))
+                    .forEach(type -> checks.warn(type, findings));
+        }
     }
 
     private void check(String name) {
@@ -80,11 +94,13 @@ public final class InterceptionCheck {
                                     + " the library's jars from WEB-INF/lib to the lib directory of the EAR"));
         } else if (!Modules.annotationSeenBy(type).equals(Optional.of(Idempotent.class))) {
             checkOtherCopy(type);
-        } else if (components.intercepted().contains(type)) {
-            BeanClassCheck.lostAnnotations(type).forEach(findings::warn);
-            Modules.seeing(type, () -> new UninterceptedCalls(Set.of(type.getName()), false).problems(type))
-                    .forEach(findings::warn);
-        } else if (type.isInterface()) {
+        } else if (!components.intercepted().contains(type)) {
+            checkUnintercepted(type);
+        }
+    }
+
+    private void checkUnintercepted(Class<?> type) {
+        if (type.isInterface()) {
             checkInterface(type);
         } else if (!Modifier.isAbstract(type.getModifiers()) && !isPartOfABean(type)) {
             checkClass(type, BeanClassCheck.idempotentMethods(type));

@@ -24,7 +24,8 @@ public final class ScannedArchive implements ArchiveContents {
     @Override
     public List<Class<?>> idempotentClasses() {
         Findings findings = new Findings(SettingsReader.read(ConfigProvider.getConfig()));
-        ArchiveIndex archive = new ArchiveIndex(new Components(Set.of(), Set.of(), Set.of()).files(), findings::warn);
+        ArchiveIndex archive =
+                new ArchiveIndex(new Components(Set.of(), Set.of(), Set.of(), Set.of()).files(), findings::warn);
         List<ClassLoader> modules =
                 new ArrayList<>(List.of(Thread.currentThread().getContextClassLoader()));
         archive.webModules().forEach(path -> WildFlyModules.loaderOf(path).ifPresent(modules::add));

@@ -23,6 +23,7 @@ import jakarta.json.Json;
 import io.idempotent.it.matrix.module.OrderDesk;
 import io.idempotent.it.matrix.module.PaymentDesk;
 import io.idempotent.it.matrix.module.Payments;
+import io.idempotent.it.matrix.module.Refunds;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -71,6 +72,7 @@ final class Ear {
         Map<String, byte[]> archive = libraries("");
         archive.keySet().removeIf(jar -> !jar.startsWith("idempotent-"));
         Map<String, byte[]> logic = classes("", Payments.class);
+        logic.putAll(classes("", Refunds.class.getNestMembers()));
         Map<String, byte[]> web = classes(CLASSES, OrderDesk.class, OrderDesk.Module.class, PaymentDesk.class);
         for (Map<String, byte[]> module : List.of(logic, web)) {
             module.put(
@@ -101,6 +103,9 @@ final class Ear {
     static void assertDefaultLayoutDeduplicates(DroppingServer server, String datasource) {
         Deployment skinny = inDefaultLayout("skinny", datasource, WebModule.SKINNY);
         server.deploy(skinny);
+        assertThat(server.log().lines().filter(line -> line.matches(".*IDEMPOTENT-15\\d .*\\.module\\..*")))
+                .isNotEmpty()
+                .allMatch(line -> line.contains("IDEMPOTENT-158 " + Refunds.class.getName()));
         Http http = new Http(server.address(skinny));
         String key = ServerSuite.fresh();
 

@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.internal.deployment;
+
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+import io.idempotent.WhenSucceeded;
+import io.idempotent.internal.settings.Message;
+import io.idempotent.internal.settings.Problem;
+import io.idempotent.spi.Binding;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An interceptor of the application or the server, and what its place among the library's interceptors breaks.
+ *
+ * @param name the name of its class
+ * @param priority null if only {@code beans.xml} enables it
+ * @param bindings the names of its binding annotations
+ */
+public record EnabledInterceptor(String name, @Nullable Integer priority, Set<String> bindings) {
+
+    /** Applications and servers give such names to the annotations that tell who may call. */
+    private static final Pattern AUTHORIZATION =
+            Pattern.compile(".*\\b\\w*(Secured|Roles|Permitted|Permission|Authori[sz]|Authenticated|Restricted)\\w*");
+
+    /** Such an interceptor runs inside {@code MethodInterceptor}, which sees whether the method has returned. */
+    Optional<Problem> withoutPriority(BeanMethod method) {
+        if (priority != null || !intercepts(method) || !isInModuleOf(method.beanClass())) {
+            return Optional.empty();
+        }
+        return Optional.of(new Problem(
+                Message.INTERCEPTOR_WITHOUT_PRIORITY,
+                Problem.place(method.method()),
+                "the interceptor " + name + " has no priority, so a result that it returns in"
+                        + " the method's place would count as the method's success; annotate it with"
+                        + " @Priority(Interceptor.Priority.APPLICATION)"));
+    }
+
+    Optional<Problem> lateAuthorization(BeanMethod method) {
+        boolean skipsDuplicates = priority != null && priority > DeploymentChecks.OUTSIDE_PRIORITY;
+        if (!skipsDuplicates || !intercepts(method) || !authorizes() || !replaysToAnyCaller(method)) {
+            return Optional.empty();
+        }
+        return Optional.of(new Problem(
+                Message.LATE_AUTHORIZATION,
+                Problem.place(method.method()),
+                "the interceptor " + name + " seems to check authorization, but runs for first"
+                        + " calls only, so unauthorized callers would get the result of a known key; give it"
+                        + " @Priority(Interceptor.Priority.PLATFORM_BEFORE), or set includePrincipal = true"));
+    }
+
+    private boolean intercepts(BeanMethod method) {
+        return BeanMethod.annotations(method.method(), method.beanClass()).containsAll(bindings);
+    }
+
+    private boolean authorizes() {
+        return bindings.stream().anyMatch(AUTHORIZATION.asMatchPredicate());
+    }
+
+    private boolean isInModuleOf(Class<?> beanClass) {
+        return Modules.load(name, beanClass.getClassLoader())
+                .filter(type -> type.getClassLoader() == beanClass.getClassLoader())
+                .isPresent();
+    }
+
+    /** A key that comes with a request always belongs to its caller. */
+    private static boolean replaysToAnyCaller(BeanMethod method) {
+        return method.result() != void.class
+                && Binding.find(method.method(), method.beanClass())
+                        .map(Binding::annotation)
+                        .filter(annotation -> annotation.type().isFromArguments()
+                                && annotation.whenSucceeded() == WhenSucceeded.REPLAY
+                                && !annotation.includePrincipal())
+                        .isPresent();
+    }
+}
