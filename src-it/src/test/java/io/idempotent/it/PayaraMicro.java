@@ -130,11 +130,6 @@ public final class PayaraMicro implements AutoCloseable {
     public static List<String> command(Path javaHome, Path jar, Path directory, int port, List<String> deployment) {
         List<String> command = new ArrayList<>(List.of(
                 javaHome.resolve("bin/java").toString(),
-                "-Xmx512m",
-                // A server that lives for a minute starts twice as fast without the second compiler.
-                "-XX:TieredStopAtLevel=1",
-                "-XX:+UseSerialGC",
-                "-XX:MetaspaceSize=256m",
                 "-Djava.io.tmpdir=" + created(directory.resolve("tmp")),
                 "-Dh2.bindAddress=" + Loopback.HOST,
                 "-jar",
@@ -147,6 +142,7 @@ public final class PayaraMicro implements AutoCloseable {
                 "--nohazelcast",
                 "--prebootcommandfile",
                 written(directory.resolve("preboot.txt"), LISTEN_ON_LOOPBACK)));
+        command.addAll(1, ServerJvm.OPTIONS);
         command.addAll(deployment);
         return command;
     }

@@ -51,6 +51,8 @@ final class Node implements AutoCloseable {
     static Node start(String name, Installed installed, Map<String, String> environment) {
         Map<String, String> own = new HashMap<>(environment);
         own.put("CRASH_NODE", name);
+        // Nodes start twenty times, and the servers of the matrix verify the same classes.
+        own.put("JDK_JAVA_OPTIONS", "-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote");
         return new Node(name, installed, own);
     }
 

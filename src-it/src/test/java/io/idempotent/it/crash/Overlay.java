@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
+import io.idempotent.it.SampleLibraries;
 import io.idempotent.it.crash.node.Point;
 import io.idempotent.it.crash.node.database.StagedDatabase;
 import io.idempotent.it.crash.node.redis.StagedRedis;
@@ -39,6 +40,7 @@ final class Overlay {
         try {
             Files.copy(sample, target, StandardCopyOption.REPLACE_EXISTING);
             try (FileSystem war = FileSystems.newFileSystem(target)) {
+                SampleLibraries.removeUnused(war);
                 copy(StagedRedis.class, war.getPath("WEB-INF", "classes"));
                 copy(RemoteDesk.class, war.getPath("WEB-INF", "classes"));
             }
@@ -57,6 +59,7 @@ final class Overlay {
             for (Path library : libraries.toList()) {
                 Files.copy(library, war.getPath(library.toString()));
             }
+            SampleLibraries.removeUnused(war);
             Files.writeString(war.getPath("WEB-INF", "beans.xml"), "");
             copy(ShopApplication.class, war.getPath("WEB-INF", "classes"));
         }

@@ -15,15 +15,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.zip.ZipEntry;
-import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
 
 import jakarta.json.Json;
 
+import io.idempotent.it.SampleLibraries;
 import io.idempotent.it.matrix.module.OrderDesk;
 import io.idempotent.it.matrix.module.PaymentDesk;
 import io.idempotent.it.matrix.module.Payments;
-import io.idempotent.it.matrix.module.Refunds;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -68,12 +67,12 @@ final class Ear {
     }
 
     /** As maven-ear-plugin builds it: the jars in the root, and in each module's {@code Class-Path}. The EJB jar has the settings. */
-    static Deployment inDefaultLayout(String name, String datasource, WebModule kind) {
+    static Deployment inDefaultLayout(String name, String datasource, WebModule kind, Class<?>... ofWar) {
         Map<String, byte[]> archive = libraries("");
         archive.keySet().removeIf(jar -> !jar.startsWith("idempotent-"));
         Map<String, byte[]> logic = classes("", Payments.class);
-        logic.putAll(classes("", Refunds.class.getNestMembers()));
         Map<String, byte[]> web = classes(CLASSES, OrderDesk.class, OrderDesk.Module.class, PaymentDesk.class);
+        web.putAll(classes(CLASSES, ofWar));
         for (Map<String, byte[]> module : List.of(logic, web)) {
             module.put(
                     "META-INF/MANIFEST.MF",
@@ -100,12 +99,9 @@ final class Ear {
     }
 
     /** Deploys that layout, and retries a request and a call of the EJB. */
-    static void assertDefaultLayoutDeduplicates(DroppingServer server, String datasource) {
-        Deployment skinny = inDefaultLayout("skinny", datasource, WebModule.SKINNY);
+    static void assertDefaultLayoutDeduplicates(DroppingServer server, String datasource, Class<?>... ofWar) {
+        Deployment skinny = inDefaultLayout("skinny", datasource, WebModule.SKINNY, ofWar);
         server.deploy(skinny);
-        assertThat(server.log().lines().filter(line -> line.matches(".*IDEMPOTENT-15\\d .*\\.module\\..*")))
-                .isNotEmpty()
-                .allMatch(line -> line.contains("IDEMPOTENT-158 " + Refunds.class.getName()));
         Http http = new Http(server.address(skinny));
         String key = ServerSuite.fresh();
 
@@ -150,19 +146,8 @@ final class Ear {
     /** Those of the sample, the library among them. */
     static Map<String, byte[]> libraries(String directory) {
         Map<String, byte[]> libraries = new LinkedHashMap<>();
-        try (ZipFile sample = new ZipFile(Installed.file("sample-war.war").toFile())) {
-            for (ZipEntry entry : sample.stream().<ZipEntry>map(each -> each).toList()) {
-                if (entry.getName().startsWith(LIBRARIES) && !entry.isDirectory()) {
-                    try (InputStream content = sample.getInputStream(entry)) {
-                        libraries.put(
-                                directory + entry.getName().substring(LIBRARIES.length()), content.readAllBytes());
-                    }
-                }
-            }
-            return libraries;
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
-        }
+        SampleLibraries.read().forEach((name, jar) -> libraries.put(directory + name, jar));
+        return libraries;
     }
 
     static byte[] read(Class<?> type, String file) {

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
+import io.idempotent.it.ServerJvm;
 import io.idempotent.testing.Loopback;
 
 /** GlassFish with a domain of its own, whose default datasource is its own Derby, in the same process instead of on the network. */
@@ -69,7 +70,7 @@ final class GlassFishServer extends DroppingServer {
     private String onLoopback(String configuration) {
         String changed = configuration
                 .replaceAll("(?s)<jdbc-connection-pool [^>]*name=\"DerbyPool\".*?</jdbc-connection-pool>", POOL)
-                .replace("<jvm-options>-Xmx", "<jvm-options>-XX:TieredStopAtLevel=1</jvm-options><jvm-options>-Xmx")
+                .replaceAll("-Xmx\\d+m", String.join("</jvm-options><jvm-options>", ServerJvm.OPTIONS))
                 .replace("address=\"0.0.0.0\"", "address=\"" + Loopback.HOST + "\"")
                 .replace("<network-listener port", "<network-listener address=\"" + Loopback.HOST + "\" port")
                 .replace("port=\"" + HTTP_PORT + '"', "port=\"" + port() + '"')

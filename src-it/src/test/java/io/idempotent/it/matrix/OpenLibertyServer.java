@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.idempotent.it.ServerJvm;
 import io.idempotent.it.matrix.shop.MigratingListener;
 
 /** Open Liberty with the web profile, MicroProfile Config, OpenAPI 4 and a default datasource, in a user directory of its own. */
@@ -47,8 +48,7 @@ final class OpenLibertyServer extends DroppingServer {
         program.environment().put("WLP_USER_DIR", directory().resolve("usr").toString());
         program.environment().put(MigratingListener.RUNS_LATE, "true");
         // The server's caches hold softly what is undeployed, for minutes where memory is plenty.
-        program.environment()
-                .put("JVM_ARGS", "-Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:SoftRefLRUPolicyMSPerMB=0");
+        program.environment().put("JVM_ARGS", ServerJvm.line() + " -XX:SoftRefLRUPolicyMSPerMB=0");
         return program;
     }
 

@@ -43,7 +43,11 @@ abstract class RedeploySuite extends ServerSuite {
             cycle(again);
         }
 
-        Patience.of(CLEANING_LIMIT).until(() -> remains().isNoMoreThan(before));
+        Patience patience = Patience.of(CLEANING_LIMIT);
+        while (patience.isLeft() && !remains().isNoMoreThan(before)) {
+            // Each look costs the server a full collection.
+            Patience.pause(Duration.ofSeconds(5));
+        }
         assertThat(remains()).matches(now -> now.isNoMoreThan(before), "no more than " + before);
     }
 

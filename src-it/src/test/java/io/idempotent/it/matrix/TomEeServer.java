@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
+import io.idempotent.it.ServerJvm;
 import io.idempotent.testing.Loopback;
 
 /** TomEE's MicroProfile distribution, with a base directory of its own. */
@@ -36,7 +37,7 @@ final class TomEeServer extends DroppingServer {
                 new ProcessBuilder("sh", home.resolve("bin/catalina.sh").toString(), "run");
         program.environment().put("CATALINA_HOME", home.toString());
         program.environment().put("CATALINA_BASE", directory().toString());
-        program.environment().put("CATALINA_OPTS", "-Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1");
+        program.environment().put("CATALINA_OPTS", ServerJvm.line());
         return program;
     }
 

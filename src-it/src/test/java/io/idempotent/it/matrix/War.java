@@ -3,17 +3,15 @@
 package io.idempotent.it.matrix;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Enumeration;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipFile;
-import java.util.zip.ZipOutputStream;
+import java.util.Map;
+import java.util.stream.Stream;
 
 /** Puts a WAR together from the libraries of the sample (the two jars and Redisson) and further jars. */
 final class War {
@@ -52,60 +50,17 @@ final class War {
     }
 
     Path write(String name) {
+        Map<String, byte[]> files = libraries.isEmpty() ? Ear.libraries(LIBRARIES) : new LinkedHashMap<>();
+        files.put("WEB-INF/web.xml", WEB_XML.getBytes(StandardCharsets.UTF_8));
+        files.put("WEB-INF/beans.xml", new byte[0]);
+        files.put("WEB-INF/classes/META-INF/microprofile-config.properties", SETTINGS.getBytes(StandardCharsets.UTF_8));
         try {
-            Path war = Installed.newDirectory("wars").resolve(name + ".war");
-            try (ZipOutputStream out = new ZipOutputStream(Files.newOutputStream(war))) {
-                write(out);
+            for (Path jar : Stream.concat(libraries.stream(), jars.stream()).toList()) {
+                files.put(LIBRARIES + jar.getFileName(), Files.readAllBytes(jar));
             }
-            return war;
+            return Files.write(Installed.newDirectory("wars").resolve(name + ".war"), Ear.zip(files));
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }
-    }
-
-    private void write(ZipOutputStream out) throws IOException {
-        text(out, "WEB-INF/web.xml", WEB_XML);
-        text(out, "WEB-INF/beans.xml", "");
-        text(out, "WEB-INF/classes/META-INF/microprofile-config.properties", SETTINGS);
-        if (libraries.isEmpty()) {
-            copyLibraries(Installed.file("sample-war.war"), out);
-        }
-        for (Path library : libraries) {
-            file(out, library);
-        }
-        for (Path jar : jars) {
-            file(out, jar);
-        }
-    }
-
-    private static void text(ZipOutputStream out, String name, String text) throws IOException {
-        out.putNextEntry(new ZipEntry(name));
-        out.write(text.getBytes(StandardCharsets.UTF_8));
-        out.closeEntry();
-    }
-
-    private static void file(ZipOutputStream out, Path jar) throws IOException {
-        out.putNextEntry(new ZipEntry(LIBRARIES + jar.getFileName()));
-        Files.copy(jar, out);
-        out.closeEntry();
-    }
-
-    private static void copyLibraries(Path war, ZipOutputStream out) throws IOException {
-        try (ZipFile from = new ZipFile(war.toFile())) {
-            for (Enumeration<? extends ZipEntry> entries = from.entries(); entries.hasMoreElements(); ) {
-                ZipEntry entry = entries.nextElement();
-                if (entry.getName().startsWith(LIBRARIES) && !entry.isDirectory()) {
-                    copy(from, entry, out);
-                }
-            }
-        }
-    }
-
-    private static void copy(ZipFile from, ZipEntry entry, ZipOutputStream out) throws IOException {
-        out.putNextEntry(new ZipEntry(entry.getName()));
-        try (InputStream in = from.getInputStream(entry)) {
-            in.transferTo(out);
-        }
-        out.closeEntry();
     }
 }

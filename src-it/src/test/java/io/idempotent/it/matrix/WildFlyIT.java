@@ -15,6 +15,7 @@ import jakarta.json.Json;
 import io.idempotent.it.Patience;
 import io.idempotent.it.matrix.module.OrderDesk;
 import io.idempotent.it.matrix.module.Payments;
+import io.idempotent.it.matrix.module.Refunds;
 import io.idempotent.it.matrix.module.Tenants;
 import io.idempotent.it.matrix.shop.Entries;
 import io.idempotent.it.matrix.shop.Entry;
@@ -234,7 +235,10 @@ class WildFlyIT extends RedeploySuite {
     @Order(9)
     @DisplayName("EAR in the default layout")
     void defaultEarLayout() throws Exception {
-        Ear.assertDefaultLayoutDeduplicates(server(), DEFAULT_DATABASE);
+        Ear.assertDefaultLayoutDeduplicates(server(), DEFAULT_DATABASE, Refunds.class.getNestMembers());
+        assertThat(server().log().lines().filter(line -> line.matches(".*IDEMPOTENT-15\\d .*\\.module\\..*")))
+                .isNotEmpty()
+                .allMatch(line -> line.contains("IDEMPOTENT-158 " + Refunds.class.getName()));
         server().assertRejects(
                         Ear.inDefaultLayout("fat", DEFAULT_DATABASE, Ear.WebModule.FAT)
                                 .war(),

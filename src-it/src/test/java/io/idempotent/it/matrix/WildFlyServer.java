@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
+import io.idempotent.it.ServerJvm;
 import io.idempotent.testing.Loopback;
 
 /** WildFly's full profile, with a base directory of its own. */
@@ -46,8 +47,7 @@ final class WildFlyServer extends DroppingServer {
         program.environment()
                 .put(
                         "JAVA_OPTS",
-                        "-Xmx640m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:SoftRefLRUPolicyMSPerMB=0"
-                                + " -Djava.net.preferIPv4Stack=true");
+                        ServerJvm.line() + " -XX:SoftRefLRUPolicyMSPerMB=0" + " -Djava.net.preferIPv4Stack=true");
         return program;
     }
 

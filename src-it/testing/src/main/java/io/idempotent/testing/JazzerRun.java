@@ -29,6 +29,8 @@ public final class JazzerRun {
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-Xmx512m",
                         "-XX:+UseSerialGC",
+                        // The second compiler pays off only in a long run.
+                        "-XX:TieredStopAtLevel=" + (seconds < 30 ? 1 : 4),
                         "-cp",
                         System.getProperty("java.class.path"),
                         "com.code_intelligence.jazzer.Jazzer",
@@ -37,6 +39,7 @@ public final class JazzerRun {
                         "--target_class=" + JazzerRun.class.getName(),
                         "--target_args=" + type.getName(),
                         "--instrumentation_includes=io.idempotent.**",
+                        "--custom_hook_includes=io.idempotent.**",
                         "--reproducer_path=" + directory,
                         "-artifact_prefix=" + directory + "/",
                         "-max_total_time=" + seconds,

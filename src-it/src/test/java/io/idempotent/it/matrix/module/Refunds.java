@@ -14,7 +14,7 @@ import jakarta.interceptor.InvocationContext;
 
 import io.idempotent.Idempotent;
 
-/** This bean of an EJB jar checks authorization too late for duplicates. */
+/** This bean of a web module checks authorization too late for duplicates. */
 @Stateless
 public class Refunds {
 
