@@ -10,6 +10,8 @@
     <maven.compiler.parameters>true</maven.compiler.parameters>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <quarkus.version>3.33.2</quarkus.version>
+    <!-- Fixes the authorization bypass CVE-2026-50559. If you raise quarkus.version, set this to the same. -->
+    <quarkus-http.version>3.33.3.2</quarkus-http.version>
     <!-- For the process of the broker and the tests -->
     <argLine>-Djava.util.logging.manager=org.jboss.logmanager.LogManager -XX:TieredStopAtLevel=1</argLine>
     <port>8080</port>
@@ -23,6 +25,16 @@
         <version>${quarkus.version}</version>
         <type>pom</type>
         <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.quarkus</groupId>
+        <artifactId>quarkus-vertx-http</artifactId>
+        <version>${quarkus-http.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quarkus</groupId>
+        <artifactId>quarkus-vertx-http-deployment</artifactId>
+        <version>${quarkus-http.version}</version>
       </dependency>
     </dependencies>
   </dependencyManagement>

@@ -7,6 +7,7 @@ import java.math.BigDecimal;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
+import jakarta.transaction.Transactional.TxType;
 
 import io.idempotent.Idempotent;
 
@@ -17,7 +18,7 @@ public class TransferDesk {
     @Inject
     Ledger ledger;
 
-    @Transactional(rollbackOn = Exception.class)
+    @Transactional(value = TxType.REQUIRES_NEW, rollbackOn = Exception.class)
     @Idempotent(name = "book-transfer", key = "#{transfer.number}", payload = "#{transfer.amount}")
     public void book(Transfer transfer) {
         ledger.add(transfer.number(), transfer.amount());

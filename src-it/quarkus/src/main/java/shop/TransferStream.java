@@ -2,14 +2,13 @@
 // Copyright the Idempotent for Jakarta EE authors
 package shop;
 
-import java.time.temporal.ChronoUnit;
-
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.json.bind.Jsonb;
 import jakarta.json.bind.JsonbBuilder;
 
 import io.idempotent.OperationInProgressException;
+import io.idempotent.StoreUnavailableException;
 import io.smallrye.common.annotation.Blocking;
 import org.eclipse.microprofile.faulttolerance.Retry;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
@@ -23,8 +22,18 @@ public class TransferStream {
 
     @Incoming("transfers")
     @Blocking
-    @Retry(retryOn = OperationInProgressException.class, maxRetries = 60, delay = 1, delayUnit = ChronoUnit.SECONDS)
+    @Retry(
+            retryOn = {OperationInProgressException.class, StoreUnavailableException.class},
+            maxRetries = -1,
+            maxDuration = 0,
+            delay = 1000)
     public void receive(String text) {
-        desk.book(JSON.fromJson(text, TransferDesk.Transfer.class));
+        var transfer = JSON.fromJson(text, TransferDesk.Transfer.class);
+        try {
+            desk.book(transfer);
+        } catch (Exception failure) {
+            // An outage that began during the call looks like any failure. The next call reports it.
+            desk.book(transfer);
+        }
     }
 }

@@ -73,15 +73,20 @@ public class TransferConsumer {
                 .operation("book-transfers")
                 .retention(Duration.ofDays(30))
                 .build();
-        return book.runEach(
-                records,
-                record -> {
-                    Transfer transfer = Transfer.parse(record.value());
-                    return book.key(transfer.number()).payload(transfer.amount());
-                },
-                record -> {
-                    Transfer transfer = Transfer.parse(record.value());
-                    ledger.add(transfer.number(), transfer.amount());
-                });
+        try {
+            return book.runEach(
+                    records,
+                    record -> {
+                        Transfer transfer = Transfer.parse(record.value());
+                        return book.key(transfer.number()).payload(transfer.amount());
+                    },
+                    record -> {
+                        Transfer transfer = Transfer.parse(record.value());
+                        ledger.add(transfer.number(), transfer.amount());
+                    });
+        } catch (StoreUnavailableException outage) {
+            Log.warnf("The database is unavailable; retrying %d records", records.size());
+            throw outage;
+        }
     }
 }

@@ -11,7 +11,7 @@ import org.h2.tools.Server;
 /** An H2 server in the process of the tests, which share it with the service. */
 final class DatabaseServer implements AutoCloseable {
     private final Connection connection;
-    private final Server server;
+    private Server server;
 
     DatabaseServer() throws SQLException {
         System.setProperty("h2.bindAddress", "127.0.0.1");
@@ -21,6 +21,16 @@ final class DatabaseServer implements AutoCloseable {
 
     String url() {
         return "jdbc:h2:tcp://127.0.0.1:" + server.getPort() + "/mem:transfers";
+    }
+
+    /** Breaks the service's connections, and accepts no new ones. */
+    void stop() {
+        server.stop();
+    }
+
+    void restart() throws SQLException {
+        server = Server.createTcpServer("-tcpPort", String.valueOf(server.getPort()))
+                .start();
     }
 
     void execute(String sql) throws SQLException {

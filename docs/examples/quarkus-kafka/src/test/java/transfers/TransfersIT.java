@@ -126,6 +126,22 @@ class TransfersIT {
     }
 
     @Test
+    void databaseOutage_sendsNoGoodRecordToTheDeadLetterTopic() throws Exception {
+        long end;
+        database.stop();
+        try {
+            end = send(transfer("T-7", "5"), "no JSON", transfer("T-8", "5"));
+            await().until(() -> Files.readString(LOG).split("The database is unavailable", -1).length > 2);
+        } finally {
+            database.restart();
+        }
+
+        awaitCommitted(end);
+        assertThat(List.of("T-7", "T-8")).map(TransfersIT::rows).containsExactly(1, 1);
+        assertThat(newDeadLetters()).map(ConsumerRecord::value).containsExactly("no JSON");
+    }
+
+    @Test
     void postedTransfer_reachesTheLedger() throws Exception {
         URI base = URI.create("http://127.0.0.1:" + port + "/");
         var post = HttpRequest.newBuilder(base.resolve("transfers"))

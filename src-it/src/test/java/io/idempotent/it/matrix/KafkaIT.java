@@ -4,6 +4,7 @@ package io.idempotent.it.matrix;
 
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
@@ -29,6 +30,7 @@ class KafkaIT {
     private final Deque<AutoCloseable> started = new ArrayDeque<>();
     private final Map<String, String> settings = new HashMap<>();
     private KafkaBroker broker;
+    private DatabaseOutage outage;
 
     @AfterEach
     void stop() throws Exception {
@@ -38,7 +40,7 @@ class KafkaIT {
     }
 
     @Test
-    void eachTransfer_isBookedOnce_throughARebalanceFailuresAndARereadTopic() throws Exception {
+    void eachTransfer_isBookedOnce_throughARebalanceFailuresARereadTopicAndAnOutage() throws Exception {
         startInfrastructure();
         String held = transfer("HELD-1", 5);
         String changed = transfer("HELD-1", 6);
@@ -59,11 +61,11 @@ class KafkaIT {
         assertThat(outcomes(first)).containsExactly("EXECUTED");
         assertThat(outcomes(second)).containsOnly("IN_PROGRESS", "REPLAYED").endsWith("REPLAYED");
 
-        // A producer's retry, a reused number, a failure, and the failed record sent again.
+        // A producer's retry, a reused number, a failure that passes, and that record sent again.
         broker.send(TOPIC, held, changed, failing, failing);
         awaitCommitted("shop", 5);
-        assertThat(outcomes(second)).endsWith("REPLAYED", "KEY_REUSED", "FREED", "EXECUTED");
-        assertThat(broker.read(FAILED)).containsExactly(changed, failing);
+        assertThat(outcomes(second)).endsWith("REPLAYED", "KEY_REUSED", "KEY_REUSED", "FREED", "EXECUTED", "REPLAYED");
+        assertThat(broker.read(FAILED)).containsExactly(changed);
         // Not earlier: the rebalance after a member leaves could redeliver those records.
         first.close();
         second.close();
@@ -71,9 +73,22 @@ class KafkaIT {
         // Another group reads the topic from its beginning.
         QuarkusServer third = node("c", "rereading");
         awaitCommitted("rereading", 5);
-        assertThat(outcomes(third)).containsExactly("REPLAYED", "REPLAYED", "KEY_REUSED", "REPLAYED", "REPLAYED");
+        assertThat(outcomes(third))
+                .containsExactly("REPLAYED", "REPLAYED", "KEY_REUSED", "KEY_REUSED", "REPLAYED", "REPLAYED");
         assertThat(http(third).effects("HELD-1")).isOne();
         assertThat(http(third).effects("UNCHECKED_FIRST-2")).isOne();
+
+        // The database fails inside the method, and stays down for several tries.
+        outage.beginAt("INSERT INTO effect");
+        broker.send(TOPIC, transfer("NORMAL-3", 5), transfer("NORMAL-4", 5));
+        assertThat(Patience.of(LIMIT).until(() -> Collections.frequency(outcomes(third), "UNAVAILABLE") > 3))
+                .as(third.log())
+                .isTrue();
+        outage.end();
+        awaitCommitted("rereading", 7);
+
+        assertThat(broker.read(FAILED)).containsOnly(changed);
+        assertThat(List.of("NORMAL-3", "NORMAL-4")).map(http(third)::effects).containsOnly(1L);
     }
 
     private void startInfrastructure() throws Exception {
@@ -87,12 +102,10 @@ class KafkaIT {
         broker.create(FAILED);
 
         settings.putAll(Page.of(PAGE).settings());
-        settings.keySet().removeIf(name -> !name.startsWith(CHANNEL));
         settings.put("kafka.bootstrap.servers", broker.address());
         settings.put(CHANNEL + "enabled", "true");
         // Only to shorten the test.
         settings.put(CHANNEL + "heartbeat.interval.ms", "300");
-        settings.put(CHANNEL + "auto.commit.interval.ms", "200");
         settings.put("quarkus.datasource.jdbc.url", database);
         // Hibernate is not used here, and would leave a pooled connection in the schema of a tenant.
         settings.put("quarkus.hibernate-orm.database.start-offline", "true");
@@ -105,7 +118,9 @@ class KafkaIT {
     private String startDatabase() {
         H2Server database = H2Server.start("kafka");
         started.push(database.process());
-        return database.url();
+        outage = new DatabaseOutage(database);
+        started.push(outage);
+        return outage.url();
     }
 
     private QuarkusServer node(String member, String group) {

@@ -115,7 +115,7 @@ final class ShopWar {
         return file(CLASSES + path, text);
     }
 
-    private ShopWar file(String path, String text) {
+    ShopWar file(String path, String text) {
         files.put(path, text.getBytes(StandardCharsets.UTF_8));
         return this;
     }

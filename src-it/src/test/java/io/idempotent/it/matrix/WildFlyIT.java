@@ -75,6 +75,13 @@ class WildFlyIT extends RedeploySuite {
         server().undeploy(messages);
     }
 
+    @Test
+    @Order(9)
+    @DisplayName("messages in a database outage")
+    void messagesInAnOutage(@TempDir Path documented) throws Exception {
+        JmsRecipe.assertSurvivesAnOutage(server(), DELIVERY_LIMIT, documented);
+    }
+
     private static void redeliveredAfterRollback_hasOneEffect(Http http) {
         String key = fresh();
         send(http, "UNCHECKED_FIRST", key, false);

@@ -58,6 +58,11 @@ public final class Page {
         return new Page(source.file, "```java\n" + source.text + "```", Set.of());
     }
 
+    /** A class that a page leaves to its readers. */
+    public static Page ofJava(String source) {
+        return new Page(Path.of(PACKAGE), "```java\n" + source + "```", Set.of());
+    }
+
     /** Java files that pages show only in excerpts, as if a page showed them whole. The folder is relative to the repository. */
     public static Page ofSources(String folder, String... types) throws IOException {
         StringBuilder text = new StringBuilder();
