@@ -11,6 +11,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.regex.Pattern;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -129,6 +130,13 @@ class ShopIT {
                 .isEqualTo(first.headers().firstValue("Location"));
         assertThat(status(server.post("order", FORM, fields + 6))).isEqualTo(422);
         assertThat(rows("tea")).isOne();
+    }
+
+    @Test
+    void startPage_linksToPagesThatExist() {
+        assertThat(Pattern.compile("href=\"(.*?)\"").matcher(get("")).results())
+                .map(link -> status(server.request(link.group(1))))
+                .containsOnly(200);
     }
 
     @Test

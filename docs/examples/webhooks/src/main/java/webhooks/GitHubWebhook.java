@@ -37,9 +37,15 @@ public class GitHubWebhook {
     @Signed
     @Consumes("application/json")
     @Transactional(rollbackOn = Exception.class)
-    @Idempotent(name = "github-delivery", key = "#{deliveryId}", retention = "P35D")
-    public Response receive(@HeaderParam("X-GitHub-Delivery") String deliveryId, JsonObject event) {
-        inbox.add(deliveryId, event.toString());
+    @Idempotent(
+            name = "github-delivery",
+            key = {"#{hookId}", "#{deliveryId}"},
+            retention = "P35D")
+    public Response receive(
+            @HeaderParam("X-GitHub-Hook-ID") String hookId,
+            @HeaderParam("X-GitHub-Delivery") String deliveryId,
+            JsonObject event) {
+        inbox.add(hookId + "/" + deliveryId, event.toString());
         return Response.accepted().build();
     }
 

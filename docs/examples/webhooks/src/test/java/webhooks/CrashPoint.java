@@ -20,7 +20,7 @@ public class CrashPoint implements Trigger {
     public void fire(Connection connection, Object[] deletedTask, Object[] insertedBooking) throws SQLException {
         boolean reached = insertedBooking != null
                 ? BEFORE_COMMIT.equals(insertedBooking[0])
-                : AFTER_COMMIT.equals(deletedTask[1]);
+                : deletedTask[1].toString().endsWith(AFTER_COMMIT);
         if (reached && !KILLED.isDone()) {
             BOTH_REACHED.countDown();
             KILLED.join();

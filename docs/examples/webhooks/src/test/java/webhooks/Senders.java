@@ -175,6 +175,7 @@ final class Senders {
 
     private HttpRequest.Builder gitHub(String delivery, String body) throws GeneralSecurityException {
         return json("github", body)
+                .header("X-GitHub-Hook-ID", "1")
                 .header("X-GitHub-Delivery", delivery)
                 .header("X-Hub-Signature-256", "sha256=" + hmac(settings.getProperty("github.secret"), body));
     }

@@ -132,6 +132,17 @@ class WebhooksIT {
     }
 
     @Test
+    void twoHooksWithOneDeliveryId_bothGetTheirEvent() throws Exception {
+        for (String hook : List.of("7", "8")) {
+            var event = sponsorship("S-hook-" + hook)
+                    .setHeader("X-GitHub-Hook-ID", hook)
+                    .setHeader("X-GitHub-Delivery", "shared");
+            assertThat(status(event)).isEqualTo(202);
+            assertThat(booked("S-hook-" + hook)).isOne();
+        }
+    }
+
+    @Test
     void failedWork_isRetriedWithoutARedelivery() throws Exception {
         try (var outage = reject("ledger", "TRUE")) {
             assertThat(status(sponsorship("S-retried"))).isEqualTo(202);
