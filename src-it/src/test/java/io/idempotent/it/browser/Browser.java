@@ -49,7 +49,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 public final class Browser implements AutoCloseable {
     static final String MISSING = "No Chromium on the path; -Dbrowser=... names one";
 
-    private static final List<String> NAMES = List.of("chromium", "chromium-browser", "google-chrome", "chrome");
+    /** Chrome comes first, since Ubuntu's AppArmor allows only its sandbox. */
+    private static final List<String> NAMES = List.of("google-chrome", "chromium", "chromium-browser", "chrome");
+
     private static final Duration LIMIT = Duration.ofMinutes(4);
 
     private final ChildProcess process;
