@@ -233,6 +233,11 @@ public interface Dialect {
         return Optional.empty();
     }
 
+    /** Whether the driver can {@link #parse} a statement without running it. */
+    default boolean canParse(Session session) throws SQLException {
+        return true;
+    }
+
     /** The server's real name, if it is a known product that reports the name of this dialect's database. */
     default Optional<String> compatibleProduct(Session session) throws SQLException {
         return Optional.empty();

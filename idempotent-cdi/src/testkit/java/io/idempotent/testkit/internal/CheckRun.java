@@ -76,6 +76,7 @@ final class CheckRun {
         List<String> problems = SqlBackend.problems(
                 database, SchemaMode.CREATE, MAX_RESULT, warning -> report.warn("startup", warning.toString()));
         require(problems.isEmpty(), String.join(" ", problems));
+        database.findAborts();
         SqlAdmin.of(calls.node()).identity();
         return "the tables are created, and an application would start";
     }
@@ -83,6 +84,7 @@ final class CheckRun {
     private void checkBehaviour(Duration race) {
         RecordChecks records = new RecordChecks(calls);
         LockChecks locks = new LockChecks(calls, report);
+        TransactionChecks transactions = new TransactionChecks(calls);
         report.check("statements", this::statements);
         report.check("clock", records::clock);
         report.check("ids", records::ids);
@@ -92,6 +94,8 @@ final class CheckRun {
         report.check("claim-wait", locks::claim);
         report.check("reserve-wait", locks::reservation);
         report.check("locked-read", locks::uncommittedResult);
+        report.check("batches", transactions::batches);
+        report.check("aborts", transactions::aborts);
         report.check("leases", records::leases);
         report.check("purge", records::purge);
         report.check("race", () -> race(race));

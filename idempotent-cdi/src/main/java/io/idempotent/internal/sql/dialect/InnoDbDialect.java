@@ -297,7 +297,12 @@ abstract class InnoDbDialect extends StandardDialect {
 
     @Override
     public Optional<String> compatibleProduct(Session session) throws SQLException {
-        return version(session.connection()).contains("-TiDB-") ? Optional.of("TiDB") : Optional.empty();
+        // Vitess may pass the query on to MySQL, but names itself in the handshake.
+        Connection connection = session.connection();
+        String versions = version(connection) + " " + connection.getMetaData().getDatabaseProductVersion();
+        return Stream.of("TiDB", "Vitess")
+                .filter(name -> versions.contains("-" + name))
+                .findFirst();
     }
 
     @Override

@@ -12,9 +12,14 @@ import java.util.regex.Pattern;
  * @param product the name of the database
  * @param major its major version
  * @param minor its minor version
+ * @param exemption a query that returns a row if the server is always current, whatever version it reports
  */
-record OldestVersion(String product, int major, int minor) {
+record OldestVersion(String product, int major, int minor, Optional<String> exemption) {
     private static final Pattern NUMBERS = Pattern.compile("(\\d{1,9})\\.(\\d{1,9})");
+
+    OldestVersion(String product, int major, int minor) {
+        this(product, major, minor, Optional.empty());
+    }
 
     /** A sentence about a version that is older. One that cannot be read counts as new enough. */
     Optional<String> compare(String version) {

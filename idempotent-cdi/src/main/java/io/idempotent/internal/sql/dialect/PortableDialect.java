@@ -282,6 +282,14 @@ final class PortableDialect extends StandardDialect {
         return vendor.oldest();
     }
 
+    @Override
+    public Optional<String> unsupportedVersion(Session session) throws SQLException {
+        Optional<String> exemption = vendor.oldest().exemption();
+        return exemption.isPresent() && findsRow(session.connection(), exemption.get())
+                ? Optional.empty()
+                : super.unsupportedVersion(session);
+    }
+
     /** The version string of some drivers is prose or a code. */
     @Override
     String version(Connection connection) throws SQLException {

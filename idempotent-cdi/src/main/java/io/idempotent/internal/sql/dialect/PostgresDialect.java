@@ -307,6 +307,17 @@ final class PostgresDialect extends StandardDialect {
                         : "SELECT concat_ws('/', " + ADDRESS + ")");
     }
 
+    /** With {@code preferQueryMode=simple}, the driver writes the values into the statement, and prepares nothing. */
+    @Override
+    public boolean canParse(Session session) throws SQLException {
+        try (PreparedStatement statement = session.connection().prepareStatement("SELECT current_query(), ?")) {
+            statement.setInt(1, 0);
+            try (ResultSet sent = statement.executeQuery()) {
+                return sent.next() && String.valueOf(sent.getString(1)).contains("$1");
+            }
+        }
+    }
+
     @Override
     public Optional<String> compatibleProduct(Session session) throws SQLException {
         String version = query(session.connection(), "SELECT version()");

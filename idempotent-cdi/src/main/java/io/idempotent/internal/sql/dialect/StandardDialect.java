@@ -210,7 +210,7 @@ abstract class StandardDialect implements Dialect {
     }
 
     @Override
-    public final Optional<String> unsupportedVersion(Session session) throws SQLException {
+    public Optional<String> unsupportedVersion(Session session) throws SQLException {
         return oldestVersion().compare(version(session.connection()));
     }
 

@@ -44,10 +44,14 @@ final class Vendors {
                     WHERE name = ? AND (owner = ? OR precedence = 3) ORDER BY precedence"""),
             List.of());
 
-    /** Version 15 is SQL Server 2019. */
+    /** Version 15 is SQL Server 2019. Azure SQL Database and Managed Instance, editions 5 and 8, report 12. */
     static final Vendor SQL_SERVER = new Vendor(
             "sqlserver",
-            new OldestVersion("SQL Server", 15, 0),
+            new OldestVersion(
+                    "SQL Server",
+                    15,
+                    0,
+                    Optional.of("SELECT 1 WHERE CAST(SERVERPROPERTY('EngineEdition') AS INT) IN (5, 8)")),
             false,
             new Syntax("SYSUTCDATETIME()", "", "BIGINT", "SUBSTRING(r.result, 2, 1)")
                     .withTransactionId("CURRENT_TRANSACTION_ID()"),

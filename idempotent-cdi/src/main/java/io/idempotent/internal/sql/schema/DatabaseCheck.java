@@ -47,7 +47,8 @@ final class DatabaseCheck {
                             Message.UNTESTED_DATABASE,
                             "idempotent.datasource",
                             "The database is " + product
-                                    + ", which reports another product's name. The library is untested on it, and its locks and transactions differ. "
+                                    + ", which reports another product's name. It is unsupported, because its locks and"
+                                    + " transactions differ. "
                                     + CHECK_DATABASE));
         } catch (Exception failure) {
             // The next check reports a database that does not respond.
@@ -73,7 +74,7 @@ final class DatabaseCheck {
 
     private List<String> problems(Session session, int maxResult) throws SQLException {
         Optional<String> version = dialect.unsupportedVersion(session);
-        Optional<String> rejected = isUntested() ? Optional.empty() : rejectedStatement(session);
+        Optional<String> rejected = runsStatements(session) ? Optional.empty() : rejectedStatement(session);
         if (rejected.isPresent()) {
             return List.of(rejected.get() + " "
                     + version.orElse(
@@ -104,7 +105,7 @@ final class DatabaseCheck {
                     database.escapeNonAscii();
                 }
                 Optional<String> problem = ReservationProbe.problem(database);
-                if (problem.isEmpty() && isUntested()) {
+                if (problem.isEmpty() && database.read(this::runsStatements)) {
                     new StatementCheck(database).run();
                 }
                 return problem.stream().toList();
@@ -144,7 +145,11 @@ final class DatabaseCheck {
         }
     }
 
-    /** Its statements are run, not parsed: some drivers parse nothing on the server, and others reject statements that work. */
+    /** An untested driver may parse nothing on the server, or reject statements that work. */
+    private boolean runsStatements(Session session) throws SQLException {
+        return isUntested() || !dialect.canParse(session);
+    }
+
     private boolean isUntested() {
         return dialect.untested().isPresent();
     }

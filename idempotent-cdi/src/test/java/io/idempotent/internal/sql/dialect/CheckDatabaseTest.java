@@ -95,8 +95,39 @@ class CheckDatabaseTest {
                 .as(String.join("\n", lines))
                 .isZero();
 
-        assertThat(lines).endsWith("15 passed, 0 failed");
+        assertThat(lines).endsWith("17 passed, 0 failed");
         assertThat(tables(url)).isEmpty();
+    }
+
+    @Tag("databases")
+    @Test
+    void postgresInSimpleQueryMode_passes() {
+        check(Dialects::of, TestDatabase.POSTGRESQL.newUrl() + "&preferQueryMode=simple", SHORT_RACE);
+
+        assertThat(lines).endsWith("17 passed, 0 failed").noneMatch(line -> line.startsWith("WARN"));
+    }
+
+    @Tag("databases")
+    @Test
+    void brokenBatchesAndHiddenAborts_areCaught() throws SQLException {
+        Dialect real = Dialects.of("PostgreSQL");
+        Dialect limited = (Dialect) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {Dialect.class}, (self, method, arguments) -> {
+                    if (List.of("claimAll", "watchForAbort").contains(method.getName())) {
+                        throw new SQLException("This driver has no arrays");
+                    }
+                    try {
+                        return method.invoke(real, arguments);
+                    } catch (InvocationTargetException failure) {
+                        throw failure.getCause();
+                    }
+                });
+
+        assertThat(failuresWith(TestDatabase.POSTGRESQL.newUrl(), limited))
+                .satisfiesExactly(
+                        line -> assertThat(line).contains("statements"),
+                        line -> assertThat(line).contains("batches"),
+                        line -> assertThat(line).contains("aborts", "did not notice"));
     }
 
     @Tag("long")
@@ -258,7 +289,7 @@ class CheckDatabaseTest {
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
         assertThat(process.waitFor()).as(output).isZero();
-        assertThat(output.lines().filter(line -> line.startsWith("PASS"))).hasSize(15);
+        assertThat(output.lines().filter(line -> line.startsWith("PASS"))).hasSize(17);
         assertThat(output).doesNotContain("secret");
         assertThat(tables(asOwner)).containsExactly("idempotency_reservation");
     }

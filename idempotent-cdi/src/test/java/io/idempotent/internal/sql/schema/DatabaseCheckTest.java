@@ -202,7 +202,8 @@ class DatabaseCheckTest extends Samples {
     @CsvSource({
         "POSTGRESQL, CockroachDB CCL v24.3.0 (x86_64-pc-linux-gnu), CockroachDB",
         "POSTGRESQL, PostgreSQL 11.2-YB-2.20.1.0-b0 on x86_64-pc-linux-gnu, YugabyteDB",
-        "MARIADB, 8.0.11-TiDB-v8.5.1, TiDB"
+        "MARIADB, 8.0.11-TiDB-v8.5.1, TiDB",
+        "MARIADB, 8.0.40-Vitess, Vitess"
     })
     void productThatReportsAnothersName_isNamedInAWarning(TestDatabase server, String version, String product) {
         try (SqlFixture fixture = SqlFixture.start(server)) {
@@ -214,7 +215,23 @@ class DatabaseCheckTest extends Samples {
             assertThat(problems(fixture.database(imitation, SqlFixture.LONG_TIMEOUTS), 1024))
                     .isEmpty();
 
-            assertThat(warnings.get(0).toString()).contains("IDEMPOTENT-280", "is " + product, "untested");
+            assertThat(warnings.get(0).toString()).contains("IDEMPOTENT-280", "is " + product, "unsupported");
+        }
+    }
+
+    /** H2 stands in for a SQL Server with a low version number. */
+    @ParameterizedTest
+    @CsvSource({"3, true", "5, false", "8, false"})
+    void oldSqlServer_isAskedToUpgrade_unlessItIsAzureSql(String edition, boolean isAsked) throws Exception {
+        try (SqlFixture fixture = SqlFixture.start()) {
+            DataSource imitation = rewriting(
+                    DataSource.class,
+                    fixture.server().dataSource(),
+                    sql -> sql.replace("SERVERPROPERTY('EngineEdition')", edition));
+            Optional<String> advice = fixture.database(imitation, SqlFixture.LONG_TIMEOUTS)
+                    .read(Dialects.of("Microsoft SQL Server")::unsupportedVersion);
+
+            assertThat(advice.isPresent()).isEqualTo(isAsked);
         }
     }
 
