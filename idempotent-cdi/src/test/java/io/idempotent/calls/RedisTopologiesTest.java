@@ -77,35 +77,71 @@ class RedisTopologiesTest {
     }
 
     @Test
-    void cluster_spreadsRecordsOverItsNodes_andOneNodeLessIsNoSecondRun() throws Exception {
+    void cluster_withAKilledPrimary_warnsOnce_andReplaysAfterTheFailover() throws Exception {
         List<RedisProcess> nodes = IntStream.range(0, 3)
                 .mapToObj(any -> with(RedisProcess.clusterNode()))
                 .toList();
         meet(nodes);
+        RedisProcess primary = nodes.get(2);
+        RedisProcess replica = clusterReplicaOf(primary, nodes);
         String yaml = """
                 clusterServersConfig:
                   nodeAddresses: ["%s"]
+                  scanInterval: 500
                   timeout: 1000
                   retryAttempts: 1
                 """.formatted(nodes.get(0).address());
-        try (OnRedis on = OnRedis.byFile(yaml)) {
+
+        try (LogBook log = LogBook.open();
+                OnRedis on = OnRedis.byFile(yaml)) {
             Map<String, Receipt> receipts = new HashMap<>();
-            for (int i = 0; i < 40; i++) {
+            for (int i = 0; i < 60; i++) {
                 String order = OnRedis.anyOrder();
                 receipts.put(order, on.bookPatiently(order));
             }
-            for (Map.Entry<String, Receipt> known : receipts.entrySet()) {
-                assertThat(on.bookPatiently(known.getKey())).isEqualTo(known.getValue());
-            }
             assertThat(nodes)
                     .allSatisfy(node -> assertThat(node.command("DBSIZE")).doesNotContain("0"));
+            long written = replicationOffset(primary);
+            Eventually.holds(PATIENCE, () -> replicationOffset(replica) >= written);
 
-            nodes.get(2).kill();
-            assertThat(receipts.keySet().stream().limit(8).map(on::books)).hasSize(8);
-            for (String order : receipts.keySet()) {
-                assertThat(on.rows(order)).isEqualTo(1);
+            primary.kill();
+
+            assertThat(receipts.keySet().stream()
+                            .filter(order -> !on.books(order))
+                            .limit(2))
+                    .as("keys of the killed primary")
+                    .hasSize(2);
+            assertThat(receipts.keySet().stream().anyMatch(on::books))
+                    .as("the other primaries serve")
+                    .isTrue();
+            Eventually.holds(PATIENCE, () -> log.warnings().toString().contains("IDEMPOTENT-600"));
+            assertThat(log.warnings().toString()).containsOnlyOnce("IDEMPOTENT-600");
+
+            replica.command("CLUSTER", "FAILOVER", "TAKEOVER");
+
+            for (Map.Entry<String, Receipt> known : receipts.entrySet()) {
+                assertThat(on.bookPatiently(known.getKey())).isEqualTo(known.getValue());
+                assertThat(on.rows(known.getKey())).isEqualTo(1);
             }
         }
+    }
+
+    /** The replica takes over only on command, so that the test decides how long the outage lasts. */
+    private RedisProcess clusterReplicaOf(RedisProcess primary, List<RedisProcess> nodes) {
+        RedisProcess replica = with(RedisProcess.clusterNode());
+        replica.command("CONFIG", "SET", "cluster-replica-no-failover", "yes");
+        primary.command("CONFIG", "SET", "repl-diskless-sync-delay", "0");
+        nodes.forEach(node -> node.command("CLUSTER", "MEET", "127.0.0.1", "" + replica.port()));
+        Eventually.holds(PATIENCE, () -> servesTheWholeCluster(replica));
+        replica.command(
+                "CLUSTER", "REPLICATE", primary.command("CLUSTER", "MYID").get(0));
+        awaitLink(replica);
+        return replica;
+    }
+
+    private static long replicationOffset(RedisProcess node) {
+        String info = String.join(" ", node.command("INFO", "replication"));
+        return Long.parseLong(info.replaceFirst("(?s).*master_repl_offset:(\\d+).*", "$1"));
     }
 
     @Test

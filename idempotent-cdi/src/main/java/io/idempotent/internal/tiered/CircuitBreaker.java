@@ -5,6 +5,7 @@ package io.idempotent.internal.tiered;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -45,6 +46,9 @@ public final class CircuitBreaker implements IdempotencyStore, AutoCloseable {
     private final List<Runnable> whenClosed;
     private final ScheduledThreadPoolExecutor prober;
 
+    /** Only the first breaker has it: the calls of the others continue without the store. */
+    private final Optional<MissedReplies> missedReplies;
+
     private enum State {
         CLOSED,
         /** A step got no reply, and the probe is under way. */
@@ -65,6 +69,7 @@ public final class CircuitBreaker implements IdempotencyStore, AutoCloseable {
         this.server = server;
         this.interval = interval;
         this.probe = probe;
+        this.missedReplies = Optional.of(new MissedReplies(server));
         this.state = new AtomicReference<>(State.CLOSED);
         this.whenClosed = new CopyOnWriteArrayList<>();
         this.prober =
@@ -76,6 +81,7 @@ public final class CircuitBreaker implements IdempotencyStore, AutoCloseable {
         this.server = other.server;
         this.interval = other.interval;
         this.probe = other.probe;
+        this.missedReplies = Optional.empty();
         this.state = other.state;
         this.whenClosed = other.whenClosed;
         this.prober = other.prober;
@@ -132,8 +138,11 @@ public final class CircuitBreaker implements IdempotencyStore, AutoCloseable {
             return;
         }
         whenClosed.forEach(Runnable::run);
-        if (state.getAndSet(State.CLOSED) == State.OPEN) {
+        State before = state.getAndSet(State.CLOSED);
+        if (before == State.OPEN) {
             LOG.log(System.Logger.Level.INFO, server + " responds again.");
+        } else if (before == State.PROBING) {
+            missedReplies.ifPresent(MissedReplies::report);
         }
         whenClosed.forEach(Runnable::run);
     }
