@@ -15,9 +15,4 @@ record Observed(String answer, String row, String redis, String next, String led
     String line(End end) {
         return String.join(" | ", "| " + end.words, answer, row, redis, next, ledger + " |");
     }
-
-    /** For what cannot occur, or for what no test here can show. */
-    static String line(End end, String why) {
-        return String.join(" | ", "| " + end.words, why, "–", "–", "–", "– |");
-    }
 }

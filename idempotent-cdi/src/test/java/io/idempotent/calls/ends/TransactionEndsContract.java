@@ -63,16 +63,12 @@ abstract class TransactionEndsContract {
 
     /** All there are, so that the document can be written from what is found. */
     Stream<Cell> cells() {
-        return Cell.all().filter(cell -> WRITES || cell.impossible().isEmpty());
+        return Cell.all();
     }
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("cells")
     void asDocumented(Cell cell) throws Exception {
-        if (cell.impossible().isPresent()) {
-            found.put(cell, Observed.line(cell.end(), cell.impossible().get()));
-            return;
-        }
         Observed observed = new Play(stage, cell).observed();
         found.put(cell, observed.line(cell.end()));
         assertPromised(cell, observed);
