@@ -97,6 +97,7 @@ class ArchitectureTest {
      * the lock or the single thread that guards the field.
      */
     private static final Map<String, String> MUTABLE_BY_DESIGN = Map.ofEntries(
+            Map.entry("io.idempotent.spi.Bytes.hash", "every thread computes the same value"),
             Map.entry(CDI + ".Batch.hasMetHeldKey", "only the batch's thread uses it"),
             Map.entry(CDI + ".BatchDeadline.limit", "only the batch's thread uses it"),
             Map.entry(CDI + ".BatchDeadline.slowest", "only the batch's thread uses it"),

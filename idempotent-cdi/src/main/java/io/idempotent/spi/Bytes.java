@@ -14,6 +14,9 @@ public final class Bytes {
 
     private final byte[] content;
 
+    /** A digest is looked up a dozen times in a call. As in {@code String}, a race only computes this twice. */
+    private int hash;
+
     private Bytes(byte[] content) {
         this.content = content;
     }
@@ -119,7 +122,12 @@ public final class Bytes {
 
     @Override
     public int hashCode() {
-        return Arrays.hashCode(content);
+        int known = hash;
+        if (known == 0) {
+            known = Arrays.hashCode(content);
+            hash = known;
+        }
+        return known;
     }
 
     @Override

@@ -48,13 +48,13 @@ public record JtaTransaction(TransactionSynchronizationRegistry registry, Object
 
     @Override
     public boolean isActive() {
-        return isPresent() && registry.getTransactionStatus() == Status.STATUS_ACTIVE;
+        return key.equals(registry.getTransactionKey()) && registry.getTransactionStatus() == Status.STATUS_ACTIVE;
     }
 
     @Override
     public boolean isRolledBack() {
         int status = registry.getTransactionStatus();
-        return isPresent() && (status == Status.STATUS_ROLLING_BACK || status == Status.STATUS_ROLLEDBACK);
+        return (status == Status.STATUS_ROLLING_BACK || status == Status.STATUS_ROLLEDBACK) && isPresent();
     }
 
     /** Whether the calling thread is in it; it may be one that can only roll back, or has. */
