@@ -21,7 +21,7 @@ import io.idempotent.internal.tx.ContainerTransactions;
 /** A {@link SqlStore} without a container, for what an application cannot call. */
 final class BareSqlStore {
     private static final SqlDatabase.Options OPTIONS =
-            new SqlDatabase.Options(Duration.ofSeconds(1), Duration.ofSeconds(5), 8, Duration.ofSeconds(1), true);
+            new SqlDatabase.Options(Duration.ofSeconds(1), Duration.ofSeconds(5), 8, Duration.ofSeconds(1));
 
     private BareSqlStore() {}
 

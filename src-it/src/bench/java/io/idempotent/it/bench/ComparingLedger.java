@@ -37,6 +37,12 @@ public class ComparingLedger {
         ledger.book();
     }
 
+    @Idempotent(name = "notice", key = "#{key}", payload = "#{payload}", durability = Durability.DURABLE)
+    @Transactional(rollbackOn = Exception.class)
+    public void joined(String key, String payload) throws SQLException {
+        ledger.book();
+    }
+
     @Idempotent(name = "deposit", key = "#{key}", payload = "#{payload}", durability = Durability.CLAIMED)
     @Transactional(rollbackOn = Exception.class)
     public Shop.Receipt claimedWithResult(String key, String payload) throws SQLException {

@@ -4,6 +4,7 @@ package io.idempotent.it.bench;
 
 import java.io.IOException;
 import java.sql.SQLException;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.UUID;
 import javax.sql.DataSource;
@@ -21,31 +22,35 @@ import org.jboss.weld.environment.se.Weld;
 final class DurableApplication implements AutoCloseable {
     /** {@link ScalePart} runs the purge itself, to know when it begins and ends. */
     private static final Map<String, String> SETTINGS = Map.of(
-            "idempotent.datasource",
-            "default",
-            "idempotent.sql.auto-commit-reservation",
-            "true",
-            "idempotent.sql.purge-interval",
-            "PT24H");
+            "idempotent.datasource", "default", "idempotent.defaults", "1.1", "idempotent.sql.purge-interval", "PT24H");
 
     private final AgroalDataSource pool;
     private final SeContainer container;
 
     DurableApplication(DatabaseUnderTest server, int port, String database) throws IOException, SQLException {
+        this(server, port, database, Map.of());
+    }
+
+    DurableApplication(DatabaseUnderTest server, int port, String database, Map<String, String> options)
+            throws IOException, SQLException {
         pool = server.pool(port, database);
-        SETTINGS.forEach(System::setProperty);
+        Map<String, String> settings = new HashMap<>(SETTINGS);
+        settings.putAll(options);
+        settings.forEach(System::setProperty);
         try {
             container = new Weld(UUID.randomUUID().toString())
                     .addBeanClasses(
                             Ledger.class,
+                            TransactionalCaller.class,
                             Inbox.class,
                             IdempotentLedger.class,
                             CompleteInbox.class,
                             ComparingLedger.class)
                     .addExtension(new DatabaseBeans(pool, server.inboxSql()))
+                    .addExtension(new WithoutScenarios())
                     .initialize();
         } finally {
-            SETTINGS.keySet().forEach(System::clearProperty);
+            settings.keySet().forEach(System::clearProperty);
         }
     }
 

@@ -29,6 +29,7 @@ record GuardedShop(SeContainer container, Shop shop, Runnable closing) implement
         SeContainer container = new Weld()
                 .addBeanClass(Shop.class)
                 .addExtension(new ClientBean(client))
+                .addExtension(new WithoutScenarios())
                 .initialize();
         return new GuardedShop(container, container.select(Shop.class).get(), closing);
     }

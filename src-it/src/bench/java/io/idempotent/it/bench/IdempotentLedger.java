@@ -37,12 +37,6 @@ public class IdempotentLedger {
         ledger.book();
     }
 
-    @Idempotent(name = "payment", key = "#{key}", durability = Durability.CLAIMED)
-    @Transactional(rollbackOn = Exception.class)
-    public Shop.Receipt claimedWithResult(String key) throws SQLException {
-        return ledger.book();
-    }
-
     @Idempotent(name = "order", key = "#{key}", durability = Durability.DURABLE)
     @Transactional(rollbackOn = Exception.class)
     public Shop.Receipt reservedWithResult(String key) throws SQLException {

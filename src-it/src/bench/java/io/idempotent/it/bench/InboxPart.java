@@ -46,31 +46,35 @@ final class InboxPart implements Part {
     private void measure(Setting setting, DatabaseUnderTest server, int port, List<String> rows) throws Exception {
         String database = server.createDatabase();
         try (DurableApplication application = new DurableApplication(server, port, database);
-                InboxRows all = new InboxRows(application)) {
+                DurableApplication other = new DurableApplication(server, port, database, InboxRows.OTHER_SETTINGS);
+                InboxRows all = new InboxRows(application);
+                InboxRows ofOther = new InboxRows(other)) {
             Ledger ledger = application.bean(Ledger.class);
             if (rows.contains("reserved")) {
                 measureSize(
-                        server, database, ledger, all.pairs("reserved").get(0).library());
+                        server,
+                        database,
+                        ledger,
+                        Way.first("reserved", application.bean(IdempotentLedger.class)::reservedWithResult));
             }
             List<InboxRows.Pair> pairs = new ArrayList<>();
             for (String row : rows) {
-                pairs.addAll(all.pairs(row));
+                pairs.addAll((InboxRows.WITH_OTHER_SETTINGS.contains(row) ? ofOther : all).pairs(row));
             }
             Way.warmUp(pairs.stream()
                     .flatMap(pair -> Stream.of(pair.library(), pair.rival()))
                     .toList());
             server.analyze(database);
             for (InboxRows.Pair pair : pairs) {
-                compare(setting, server, ledger, pair);
+                compare(setting, server, pair);
             }
         }
     }
 
-    private void compare(Setting setting, DatabaseUnderTest server, Ledger ledger, InboxRows.Pair pair)
-            throws Exception {
+    private void compare(Setting setting, DatabaseUnderTest server, InboxRows.Pair pair) throws Exception {
         Load load = Load.of(Selection.callers(), Rounds.SLICE);
-        Meter library = new Meter(server, ledger, pair.library(), load);
-        Meter rival = new Meter(server, ledger, pair.rival(), load);
+        Meter library = new Meter(server, pair.ledger(), pair.library(), load);
+        Meter rival = new Meter(server, pair.ledger(), pair.rival(), load);
         ratiosByRival
                 .computeIfAbsent(pair.rival().name(), any -> new Grid())
                 .add(

@@ -5,12 +5,33 @@ package io.idempotent.it.bench;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 
 /** What {@link InboxPart} compares. The library compares a payload wherever its rival does. */
 final class InboxRows implements AutoCloseable {
-    static final List<String> NAMES =
-            List.of("claimed", "result", "reserved", "batch", "duplicate", "reserved-duplicate", "unguarded", "dbos");
+    static final List<String> NAMES = List.of(
+            "claimed",
+            "joined",
+            "result",
+            "reserved",
+            "auto-commit",
+            "batch",
+            "itemwise",
+            "duplicate",
+            "reserved-duplicate",
+            "unguarded",
+            "dbos");
 
+    /** These rows are measured in an application with {@link #OTHER_SETTINGS}. */
+    static final Set<String> WITH_OTHER_SETTINGS = Set.of("auto-commit", "itemwise");
+
+    static final Map<String, String> OTHER_SETTINGS = Map.of(
+            "idempotent.sql.auto-commit-reservation", "true", "idempotent.sql.deferred-batch-completion", "false");
+
+    private static final String BATCH = "batch of " + Way.BATCH;
+    private static final String BARE = "a bare inbox";
+    private static final String COMPLETE = "a complete inbox";
     private static final String PAYLOAD = "p".repeat(100);
 
     private final DurableApplication application;
@@ -21,10 +42,10 @@ final class InboxRows implements AutoCloseable {
     private final List<DbosLedger> started = new ArrayList<>();
 
     /** The library's name is that of a row in the report, and the rival's that of its table. */
-    record Pair(Way library, Way rival) {}
+    record Pair(Way library, Way rival, Ledger ledger) {}
 
-    private interface Kind<C> {
-        Way of(String name, C call) throws Exception;
+    private interface Kind {
+        Way of(String name, Way.Call call) throws Exception;
     }
 
     InboxRows(DurableApplication application) {
@@ -38,53 +59,49 @@ final class InboxRows implements AutoCloseable {
     List<Pair> pairs(String row) throws Exception {
         return switch (row) {
             case "claimed" ->
-                InboxRows.<Way.Call>both(
-                        "claimed",
-                        Way::first,
-                        library::claimed,
-                        bare::receive,
-                        key -> comparing.claimed(key, PAYLOAD),
-                        key -> complete.receive(key, PAYLOAD));
+                List.of(
+                        pair(
+                                Way.first("claimed", key -> comparing.claimed(key, PAYLOAD)),
+                                Way.first(COMPLETE, key -> complete.receive(key, PAYLOAD))),
+                        pair(Way.first("claimed", library::claimed), Way.first(BARE, bare::receive)));
+            case "joined" -> joined();
             case "result" -> withResult("claimed, with a result", Way::first);
             case "duplicate" -> withResult("duplicate, claimed", Way::duplicate);
-            case "reserved" -> reserved("reserved, with a result", Way::first);
+            case "reserved" -> reserved("reserved in `REQUIRES_NEW`, with a result", Way::first);
+            case "auto-commit" -> reserved("reserved with auto-commit, with a result", Way::first);
             case "reserved-duplicate" -> reserved("duplicate, reserved", Way::duplicate);
             case "batch" ->
-                InboxRows.<Way.BatchCall>both(
-                        "batch of " + Way.BATCH,
-                        Way::batch,
-                        library::batch,
-                        bare::receiveAll,
-                        keys -> comparing.batch(keys, PAYLOAD),
-                        keys -> complete.receiveAll(keys, PAYLOAD));
+                List.of(batch(BATCH), pair(Way.batch(BATCH, library::batch), Way.batch(BARE, bare::receiveAll)));
+            case "itemwise" -> List.of(batch(BATCH + ", without deferred completion"));
             case "unguarded" -> reservedBeside("no deduplication", key -> bare.withoutDeduplication());
             case "dbos" -> reservedBeside("DBOS Transact", dbos()::book);
             default -> throw new IllegalArgumentException(row);
         };
     }
 
-    private List<Pair> withResult(String name, Kind<Way.Call> kind) throws Exception {
-        return both(
-                name,
-                kind,
-                library::claimedWithResult,
-                bare::receiveWithResult,
-                key -> comparing.claimedWithResult(key, PAYLOAD),
-                key -> complete.receiveWithResult(key, PAYLOAD));
+    private List<Pair> joined() {
+        TransactionalCaller caller = application.bean(TransactionalCaller.class);
+        return List.of(pair(
+                Way.first("in the caller's transaction", key -> caller.run(() -> comparing.joined(key, PAYLOAD))),
+                Way.first(COMPLETE, key -> caller.run(() -> complete.receive(key, PAYLOAD)))));
     }
 
-    private List<Pair> reserved(String name, Kind<Way.Call> kind) throws Exception {
-        return both(
-                name,
-                kind,
-                library::reservedWithResult,
-                this::barePlaceholder,
-                key -> comparing.reservedWithResult(key, PAYLOAD),
-                this::completePlaceholder);
+    private List<Pair> withResult(String name, Kind kind) throws Exception {
+        return List.of(pair(
+                kind.of(name, key -> comparing.claimedWithResult(key, PAYLOAD)),
+                kind.of(COMPLETE, key -> complete.receiveWithResult(key, PAYLOAD))));
     }
 
-    private Shop.Receipt barePlaceholder(String key) throws SQLException {
-        return bare.reserve(key) ? bare.complete(key) : bare.read(key);
+    private List<Pair> reserved(String name, Kind kind) throws Exception {
+        return List.of(pair(
+                kind.of(name, key -> comparing.reservedWithResult(key, PAYLOAD)),
+                kind.of(COMPLETE, this::completePlaceholder)));
+    }
+
+    private Pair batch(String name) {
+        return pair(
+                Way.batch(name, keys -> comparing.batch(keys, PAYLOAD)),
+                Way.batch(COMPLETE, keys -> complete.receiveAll(keys, PAYLOAD)));
     }
 
     private Shop.Receipt completePlaceholder(String key) throws SQLException {
@@ -93,16 +110,12 @@ final class InboxRows implements AutoCloseable {
                 : complete.read(key, PAYLOAD).orElseThrow();
     }
 
-    private static <C> List<Pair> both(String name, Kind<C> kind, C library, C bare, C comparing, C complete)
-            throws Exception {
-        return List.of(
-                new Pair(kind.of(name, library), kind.of("a bare inbox", bare)),
-                new Pair(kind.of(name, comparing), kind.of("a complete inbox", complete)));
+    private Pair pair(Way ofLibrary, Way rival) {
+        return new Pair(ofLibrary, rival, application.bean(Ledger.class));
     }
 
     private List<Pair> reservedBeside(String name, Way.Call rival) {
-        return List.of(
-                new Pair(Way.first("reserved, with a result", library::reservedWithResult), Way.first(name, rival)));
+        return List.of(pair(Way.first("reserved, with a result", library::reservedWithResult), Way.first(name, rival)));
     }
 
     private DbosLedger dbos() {

@@ -11,7 +11,7 @@ final class Rounds {
     static final Duration SLICE = Duration.ofMillis(80);
 
     private static final int FEWEST = 24;
-    private static final int MOST = 120;
+    private static final int MOST = 80;
 
     /** A ratio whose interval is this narrow differs by less than 0.1 between two runs. */
     private static final double WIDTH = 0.07;

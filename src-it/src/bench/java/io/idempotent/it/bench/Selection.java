@@ -21,7 +21,7 @@ final class Selection {
     }
 
     static List<String> rows(List<String> known) {
-        return names("bench.row", "claimed,result,reserved,batch,duplicate", known);
+        return names("bench.row", "claimed,joined,result,reserved,auto-commit,batch,itemwise,duplicate", known);
     }
 
     static List<String> databases() {
