@@ -25,6 +25,7 @@ final class Backend {
                     + " then redis.call('DEL', key) end end";
 
     private final boolean isPostgres;
+    private final boolean isInnoDb;
     private final DataSource pool;
     private final int redisPort;
     private volatile boolean isDatabaseDown;
@@ -34,6 +35,7 @@ final class Backend {
         this.redisPort = redisPort;
         try (Connection connection = pool.getConnection()) {
             this.isPostgres = connection.getMetaData().getDatabaseProductName().equals("PostgreSQL");
+            this.isInnoDb = connection.getMetaData().getDatabaseProductName().matches("MariaDB|MySQL");
         }
         execute("CREATE TABLE booking(item VARCHAR(60))");
         execute("CREATE INDEX ix_booking ON booking(item)");
@@ -94,6 +96,18 @@ final class Backend {
     void expireLeases() throws SQLException {
         execute("UPDATE idempotency_reservation SET lease_until = 0 WHERE state = 'P'");
         Resp.send(redisPort, "EVAL", EXPIRE_LEASES, "0");
+    }
+
+    /**
+     * Acts as the operator of a deferred batch. A provisional claim, whose result is a header and a time, is released
+     * unless its item is booked.
+     */
+    void settle(String key, String item) throws SQLException {
+        if (isInnoDb) {
+            execute("UPDATE idempotency_reservation SET "
+                    + (rows(item) > 0 ? "result = LEFT(result, 2)" : "state = 'R'") + " WHERE key_text = '" + key
+                    + "' AND LENGTH(result) = 10");
+        }
     }
 
     void catchError() {

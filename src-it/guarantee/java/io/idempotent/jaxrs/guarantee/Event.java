@@ -146,6 +146,19 @@ public final class Event implements Oracle.Subject {
         if (isAbandoned || combination.ending().failsStore()) {
             assertDoesNotThrow(backend::expireLeases);
         }
+        if (combination.isBatch()) {
+            endedWithDdl().forEach(item -> assertDoesNotThrow(() -> backend.settle(item, row(item))));
+        }
+    }
+
+    /** Returns the only items of a batch that may wait for an operator. */
+    private List<String> endedWithDdl() {
+        return switch (combination.ending()) {
+            case DDL_AND_FAILURE, EARLY_DDL_AND_FAILURE -> items().subList(0, 1);
+            case DDL_AND_RESULT ->
+                combination.has(Boundary.CALLER_ROLLS_BACK, Boundary.CALLER_CATCHES_DEADLOCK) ? items() : List.of();
+            default -> List.of();
+        };
     }
 
     @Override

@@ -3,6 +3,7 @@
 package io.idempotent.internal.call;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -171,18 +172,20 @@ public final class BatchCall {
         try {
             Optional<BatchMarker> marker = markIfKeysAreMissing(items);
             takeKeys(items);
+            Optional<BatchCompletion> completion = beginCompletion(items);
             List<Integer> ran = new ArrayList<>();
             for (Item item : items) {
                 current.set(OptionalInt.of(item.index()));
                 Optional<Gate.Decision> decision = decisionOn(item.call());
                 if (decision.isPresent()) {
                     phase.set(Phase.RUNNING);
-                    proceed(decision.get(), item.work());
+                    proceed(decision.get(), item.work(), completion);
                     ran.add(item.index());
                 }
             }
             current.set(OptionalInt.empty());
             marker.ifPresent(BatchMarker::remove);
+            completion.ifPresent(BatchCompletion::finish);
             if (!ran.isEmpty()) {
                 phase.set(Phase.COMMITTING);
             }
@@ -201,6 +204,14 @@ public final class BatchCall {
                 .findFirst()
                 .filter(call -> transactions.get().filter(Transaction::isActive).isPresent())
                 .flatMap(BatchMarker::write);
+    }
+
+    private Optional<BatchCompletion> beginCompletion(List<Item> items) {
+        current.set(OptionalInt.empty());
+        int newItems = items.size() - Collections.frequency(waiting.values(), Optional.empty());
+        return transactions
+                .get()
+                .flatMap(found -> BatchCompletion.begin(found, items.get(0).call(), newItems));
     }
 
     private void takeKeys(List<Item> items) throws Exception {
@@ -260,19 +271,23 @@ public final class BatchCall {
         }
     }
 
-    private void proceed(Gate.Decision decision, KeyedCall.Action work) throws Exception {
+    private void proceed(Gate.Decision decision, KeyedCall.Action work, Optional<BatchCompletion> completion)
+            throws Exception {
         if (decision instanceof Gate.Decision.Run run) {
             Attempt attempt = run.attempt();
             attempts.add(attempt);
-            driver.run(attempt, Caller.UNKNOWN, same -> driver.inside(attempt, () -> runItem(attempt, work)));
+            driver.run(
+                    attempt, Caller.UNKNOWN, same -> driver.inside(attempt, () -> runItem(attempt, work, completion)));
         } else {
             work.run();
         }
     }
 
     /** Marks the transaction before the commit point sees an exception, which would record a checked one. */
-    private @Nullable Object runItem(Attempt attempt, KeyedCall.Action work) throws Exception {
+    private @Nullable Object runItem(Attempt attempt, KeyedCall.Action work, Optional<BatchCompletion> completion)
+            throws Exception {
         try {
+            completion.ifPresent(batch -> batch.starts(attempt));
             work.run();
         } catch (Throwable failure) {
             rollBack();

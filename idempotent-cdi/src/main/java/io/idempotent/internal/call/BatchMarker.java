@@ -3,11 +3,9 @@
 package io.idempotent.internal.call;
 
 import java.util.Optional;
-import java.util.OptionalLong;
 
 import io.idempotent.TransactionLostException;
 import io.idempotent.spi.Hold;
-import io.idempotent.spi.Owner;
 import io.idempotent.spi.Transition;
 
 /**
@@ -16,25 +14,24 @@ import io.idempotent.spi.Transition;
  */
 record BatchMarker(String operation, TransactionGuard guard, Hold hold) {
 
-    /** Marks the calling thread's transaction, if the store needs that. The digest of a call without a key is random. */
-    static Optional<BatchMarker> write(Call withoutKey) {
-        return TransactionGuard.open(withoutKey.configuredStore())
+    /** Marks the calling thread's transaction, if the store needs that. */
+    static Optional<BatchMarker> write(Call call) {
+        return TransactionGuard.open(call.configuredStore())
                 .filter(TransactionGuard::mayRestart)
                 .map(guard -> {
-                    Hold hold = new Hold(
-                            withoutKey.digest(), withoutKey.fingerprint(), Owner.fresh(), OptionalLong.empty());
-                    BatchMarker marker = new BatchMarker(withoutKey.operation().name(), guard, hold);
-                    marker.requireApplied(guard.mark(hold));
+                    Hold hold = TransactionGuard.newMarker();
+                    BatchMarker marker = new BatchMarker(call.operation().name(), guard, hold);
+                    requireApplied(marker.operation, guard.mark(hold));
                     return marker;
                 });
     }
 
     /** Throws if the database has rolled back meanwhile. */
     void remove() {
-        requireApplied(guard.unmark(hold));
+        requireApplied(operation, guard.unmark(hold));
     }
 
-    private void requireApplied(Transition reply) {
+    static void requireApplied(String operation, Transition reply) {
         if (reply != Transition.APPLIED) {
             throw new TransactionLostException(
                     operation,

@@ -269,11 +269,15 @@ final class CommitPoint {
 
     private static void write(Attempt attempt, StoreEntry entry) {
         attempt.report(state -> state.written(entry));
-        requireApplied(attempt, attempt.steps().write(attempt, entry.completion()));
-        if (attempt.state().transaction() instanceof TransactionState.Active active && active.scope() == Scope.SHARED) {
-            GuardedTransaction.of(active.transaction(), attempt.call())
-                    .ifPresent(guarded -> guarded.completed(attempt));
+        Optional<GuardedTransaction> guarded = attempt.state().transaction() instanceof TransactionState.Active active
+                        && active.scope() == Scope.SHARED
+                ? GuardedTransaction.of(active.transaction(), attempt.call())
+                : Optional.empty();
+        if (guarded.filter(found -> found.isDeferred(attempt)).isEmpty()) {
+            requireApplied(attempt, attempt.steps().write(attempt, entry.completion()));
+            guarded.ifPresent(found -> found.written(attempt));
         }
+        guarded.ifPresent(found -> found.completed(attempt));
     }
 
     private static void requireApplied(Attempt attempt, Transition reply) {

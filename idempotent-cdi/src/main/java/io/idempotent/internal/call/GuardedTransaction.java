@@ -3,9 +3,12 @@
 package io.idempotent.internal.call;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicReference;
@@ -13,11 +16,13 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import io.idempotent.TransactionLostException;
+import io.idempotent.internal.call.TransactionGuard.Cleanup;
 import io.idempotent.internal.call.TransactionGuard.Written;
 import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Warnings;
+import io.idempotent.spi.Completion;
 import io.idempotent.spi.Hold;
-import io.idempotent.spi.Transition;
+import io.idempotent.spi.IdempotencyStore;
 import org.jspecify.annotations.Nullable;
 
 /** The claims and completions of one transaction, in a database that {@link TransactionGuard#mayRestart}. Thread-safe. */
@@ -32,10 +37,19 @@ final class GuardedTransaction {
             "a savepoint or a deadlock has undone an earlier call with this key in the same transaction, which is"
                     + " rolled back. Retry the call in a new transaction.";
 
+    private static final String LEFT_TO_OPERATOR =
+            "a batch failed after DDL had committed a part of it. The items that had ended may have their effects, so"
+                    + " their retries are rejected: check each, and let those without an effect run again in the"
+                    + " console. Run DDL in a transaction of its own, or set idempotent.sql.deferred-batch-completion"
+                    + " to false";
+
     private final Transaction transaction;
     private final TransactionGuard guard;
     private final Queue<Attempt> claims = new ConcurrentLinkedQueue<>();
     private final AtomicReference<@Nullable Hold> lastCompleted = new AtomicReference<>();
+    private final Queue<Hold> unchecked = new ConcurrentLinkedQueue<>();
+    private final Set<Attempt> deferred = ConcurrentHashMap.newKeySet();
+    private final Map<Attempt, Hold> nextItems = new ConcurrentHashMap<>();
 
     private GuardedTransaction(Transaction transaction, TransactionGuard guard) {
         this.transaction = transaction;
@@ -44,7 +58,11 @@ final class GuardedTransaction {
 
     /** Empty if the store of the call needs no such guard. */
     static Optional<GuardedTransaction> of(Transaction transaction, Call call) {
-        return TransactionGuard.of(call)
+        return of(transaction, call.operation().store());
+    }
+
+    static Optional<GuardedTransaction> of(Transaction transaction, IdempotencyStore store) {
+        return TransactionGuard.of(store)
                 .filter(guard -> guard.mayRestart() && transaction.isActive())
                 .map(guard -> transaction
                         .get(guard)
@@ -65,6 +83,41 @@ final class GuardedTransaction {
         }
     }
 
+    boolean commitsBeforeDdl() {
+        return guard.commitsBeforeDdl();
+    }
+
+    /** Leaves the completion of an item to its batch. */
+    void defer(Attempt item) {
+        deferred.add(item);
+    }
+
+    boolean isDeferred(Attempt attempt) {
+        return deferred.contains(attempt);
+    }
+
+    /** Notes that nothing runs between the completion of one item and the callback of the next. */
+    void follows(Attempt item, Attempt next) {
+        nextItems.put(item, next.hold());
+    }
+
+    /** Notes that the database has a completion. */
+    void written(Attempt attempt) {
+        unchecked.add(attempt.hold());
+    }
+
+    /** Returns true if DDL has committed a claim, and a rollback has then undone its completion. */
+    boolean hasUndoneCompletion() {
+        List<Hold> holds = List.copyOf(unchecked);
+        if (holds.isEmpty()) {
+            return false;
+        }
+        // A later rollback that undoes any of them also undoes the last.
+        unchecked.clear();
+        unchecked.add(holds.get(holds.size() - 1));
+        return guard.hasProvisional(holds);
+    }
+
     private void ended(Transaction.End end, PendingEnds ends, UnreleasedKeys unreleased) {
         if (end == Transaction.End.COMMITTED
                 && claims.stream().allMatch(claim -> claim.completion().isPresent())) {
@@ -79,23 +132,31 @@ final class GuardedTransaction {
     }
 
     private void releaseProvisional(UnreleasedKeys unreleased) {
-        Transition reply = guard.releaseProvisional(
-                claims.stream().map(Attempt::hold).toList(),
-                first -> claims.stream()
-                        .filter(claim -> claim.hold().equals(first))
-                        .forEach(claim -> ProvisionalClaim.warn(claim.warnings())));
-        if (reply.isUnavailable()) {
-            claims.forEach(claim -> releaseLater(guard, claim, unreleased));
+        if (guard.releaseProvisional(claims.stream().map(this::cleanup).toList())
+                .isUnavailable()) {
+            claims.forEach(claim -> releaseLater(guard, claim, List.of(cleanup(claim)), unreleased));
         }
     }
 
-    /** A claim has no lease that could expire. */
-    private static void releaseLater(TransactionGuard guard, Attempt claim, UnreleasedKeys unreleased) {
-        List<Hold> hold = List.of(claim.hold());
+    private Cleanup cleanup(Attempt claim) {
         Warnings warnings = claim.warnings();
+        if (isDeferred(claim) && claim.completion().flatMap(Completion::outcome).isPresent()) {
+            // Nothing shows whether the item ran before the DDL or after it.
+            return new Cleanup(
+                    claim.hold(), List.of(), () -> warnings.each(Message.BATCH_PARTLY_COMMITTED, LEFT_TO_OPERATOR));
+        }
+        // If the next item is done all the same, it has caught the rollback, and later DDL has committed its record.
+        List<Hold> released = Stream.concat(Stream.ofNullable(nextItems.get(claim)), Stream.of(claim.hold()))
+                .toList();
+        return new Cleanup(claim.hold(), released, () -> ProvisionalClaim.warn(warnings));
+    }
+
+    /** A claim has no lease that could expire. */
+    private static void releaseLater(
+            TransactionGuard guard, Attempt claim, List<Cleanup> cleanup, UnreleasedKeys unreleased) {
         unreleased.add(
                 claim,
-                Optional.of(() -> guard.releaseProvisional(hold, any -> ProvisionalClaim.warn(warnings))),
+                Optional.of(() -> guard.releaseProvisional(cleanup)),
                 claim.call().definition().maximumHold());
     }
 
@@ -103,9 +164,9 @@ final class GuardedTransaction {
     void completed(Attempt attempt) {
         if (lastCompleted.getAndSet(attempt.hold()) == null
                 && !attempt.warnings().isSuppressed(Message.ROLLED_BACK_BY_DATABASE)) {
-            Optional<String> id = checked(attempt, guard::transactionId);
+            Optional<String> id = checked(attempt.call(), guard::transactionId);
             transaction.beforeCommit(() -> {
-                if (checked(attempt, () -> mayHaveRestarted(attempt.hold(), id))) {
+                if (checked(attempt.call(), () -> mayHaveRestarted(attempt.hold(), id))) {
                     attempt.warnings().each(Message.ROLLED_BACK_BY_DATABASE, LOST);
                     throw new TransactionLostException(attempt.operationName(), LOST + ".", null);
                 }
@@ -120,7 +181,8 @@ final class GuardedTransaction {
     private boolean mayHaveRestarted(Hold first, Optional<String> id) {
         Hold last = Objects.requireNonNull(lastCompleted.get());
         List<Written> found = Stream.of(first, last).distinct().map(guard::find).toList();
-        if (found.contains(Written.PROVISIONAL)) {
+        unchecked.removeAll(List.of(first, last));
+        if (found.contains(Written.PROVISIONAL) || (!found.contains(Written.UNREACHABLE) && hasUndoneCompletion())) {
             return true;
         }
         return found.contains(Written.ABSENT)
@@ -137,17 +199,17 @@ final class GuardedTransaction {
         CommitPoint.orRollBack(
                 transaction,
                 () -> TransactionGuard.of(held.call()).ifPresent(guard -> {
-                    if (checked(held, () -> guard.find(held.hold())) == Written.ABSENT) {
+                    if (checked(held.call(), () -> guard.find(held.hold())) == Written.ABSENT) {
                         throw new TransactionLostException(held.operationName(), UNDONE, null);
                     }
                 }));
     }
 
-    private static <T> T checked(Attempt attempt, Supplier<T> check) {
+    static <T> T checked(Call call, Supplier<T> check) {
         try {
             return check.get();
         } catch (IllegalStateException failure) {
-            throw new TransactionLostException(attempt.operationName(), CHECK_FAILED, failure);
+            throw new TransactionLostException(call.operation().name(), CHECK_FAILED, failure);
         }
     }
 }

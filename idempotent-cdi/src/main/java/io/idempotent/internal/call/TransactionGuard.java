@@ -4,11 +4,16 @@ package io.idempotent.internal.call;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
+import java.util.OptionalLong;
+import java.util.concurrent.ThreadLocalRandom;
 
 import io.idempotent.StoreUnavailableException;
+import io.idempotent.spi.Bytes;
+import io.idempotent.spi.Digest;
+import io.idempotent.spi.Fingerprint;
 import io.idempotent.spi.Hold;
 import io.idempotent.spi.IdempotencyStore;
+import io.idempotent.spi.Owner;
 import io.idempotent.spi.Transition;
 
 /**
@@ -43,11 +48,22 @@ public interface TransactionGuard {
         PROVISIONAL,
         ABSENT,
         /** The pool gives no connection of the transaction, as some do during a commit. */
-        UNREACHABLE
+        UNREACHABLE;
+
+        /** Classifies a row that has its owner and is completed or claimed. */
+        public static Written of(Optional<Bytes> outcome) {
+            return outcome.flatMap(ProvisionalClaim::timeOf).isPresent() ? PROVISIONAL : PRESENT;
+        }
     }
 
     /** Looks for a completion in the calling thread's transaction. */
     Written find(Hold hold);
+
+    /** Returns whether the database commits a transaction before DDL. */
+    boolean commitsBeforeDdl();
+
+    /** Returns true if the calling thread's transaction sees only the claim of one of its completions. */
+    boolean hasProvisional(List<Hold> completed);
 
     /** Returns true only if another connection does not see the completion. */
     boolean isUncommitted(Hold hold);
@@ -59,13 +75,26 @@ public interface TransactionGuard {
     boolean isStillIn(String transactionId);
 
     /**
-     * Releases each {@link ProvisionalClaim} that has outlived its transaction.
+     * What happens if a claim has outlived its transaction and is still provisional.
+     *
+     * @param released the records to release, in this order
+     */
+    record Cleanup(Hold claim, List<Hold> released, Runnable warning) {}
+
+    /**
+     * Cleans up each {@link ProvisionalClaim} that has outlived its transaction.
      *
      * @param claims those of one transaction that has ended, in the order in which it made them
-     * @param firstReleased gets the first one that is released now
      * @return applied or unavailable
      */
-    Transition releaseProvisional(List<Hold> claims, Consumer<Hold> firstReleased);
+    Transition releaseProvisional(List<Cleanup> claims);
+
+    /** Returns a hold with a digest that no record has. */
+    static Hold newMarker() {
+        byte[] digest = new byte[Digest.LENGTH];
+        ThreadLocalRandom.current().nextBytes(digest);
+        return new Hold(new Digest(Bytes.of(digest)), Fingerprint.NONE, Owner.fresh(), OptionalLong.empty());
+    }
 
     /**
      * Writes a marker in the calling thread's transaction, for work that has no record to show a rollback.

@@ -27,6 +27,7 @@ import io.idempotent.spi.HttpSettings;
  * @param sqlRetention how long the database retains a record whose operation names no retention
  * @param maxNested how many calls within a caller's transaction may reserve at once
  * @param reservesInAutoCommit whether a reservation does without {@code REQUIRES_NEW} if the database allows that
+ * @param defersBatchCompletion whether the items of a batch are completed together if the database allows that
  * @param numberBlock how many document numbers are drawn at once
  * @param reconcile how abandoned attempts are looked after
  * @param records what operators can see of keys
@@ -51,6 +52,7 @@ public record Settings(
         Duration sqlRetention,
         int maxNested,
         boolean reservesInAutoCommit,
+        boolean defersBatchCompletion,
         int numberBlock,
         Reconciling reconcile,
         Records records,

@@ -136,6 +136,7 @@ public final class SettingsReader {
                 duration("idempotent.sql.retention", "P7D", SHORTEST_LEASE, LONGEST),
                 number("idempotent.sql.max-nested", 8, 1, 10_000),
                 flag("idempotent.sql.auto-commit-reservation"),
+                flag("idempotent.sql.deferred-batch-completion", hasSaferDefaults),
                 number("idempotent.sql.number-block", 1, 1, 1_000_000),
                 reconcile(deprecated),
                 new Settings.Records(flag("idempotent.records.store-keys", true), flag("idempotent.records.show-keys")),

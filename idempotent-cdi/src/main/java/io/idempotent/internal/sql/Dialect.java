@@ -16,10 +16,12 @@ import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
 
 import io.idempotent.internal.call.KeyHint;
+import io.idempotent.internal.call.TransactionGuard.Written;
 import io.idempotent.internal.sql.Sql.Locks;
 import io.idempotent.internal.sql.SqlDatabase.Options;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Bytes;
+import io.idempotent.spi.Completion;
 import io.idempotent.spi.Digest;
 import io.idempotent.spi.Hold;
 import io.idempotent.spi.Owner;
@@ -169,6 +171,28 @@ public interface Dialect {
      * @return whether the row was this owner's
      */
     boolean completeClaim(Session session, Hold hold, Parameters completion) throws SQLException;
+
+    /** Begins a batch whose claims are completed together, if the database can show a rollback without them. */
+    default Optional<Completer> deferCompletions(Session session) throws SQLException {
+        return Optional.empty();
+    }
+
+    /** Completes the claims of a batch after its last item. */
+    interface Completer {
+        /** Stores successes. Returns false if the database may have rolled an item back. */
+        boolean complete(Session session, Map<Hold, Completion> completions) throws SQLException;
+    }
+
+    /** Looks for a completion in the transaction that wrote it. */
+    default Written findCompletion(Session session, Hold hold) throws SQLException {
+        return read(session, hold.digest())
+                .filter(row -> row.isCompletedBy(hold))
+                .map(row -> Written.of(row.outcome()))
+                .orElse(Written.ABSENT);
+    }
+
+    /** Returns true if the transaction sees only the claim of one of its completions. */
+    boolean hasProvisional(Session session, List<Hold> completed) throws SQLException;
 
     /** Renews leases in a transaction of the library. An owner without an entry in the result has lost its key. */
     Map<Owner, Renewal.Answer> renew(Session session, List<Renewal> renewals) throws SQLException;

@@ -105,6 +105,10 @@ public record Row(
         };
     }
 
+    boolean isCompletedBy(Hold hold) {
+        return owner.equals(hold.owner()) && state.committed();
+    }
+
     /** Whether its lease has expired, and it must be reconciled before it runs again, as far as the reader could see. */
     boolean expiredIntoDoubt() {
         return state == State.IN_PROGRESS && leaseLeft < 0 && reconciles;

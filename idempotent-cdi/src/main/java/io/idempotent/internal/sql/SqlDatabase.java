@@ -98,13 +98,15 @@ public final class SqlDatabase {
      * @param maxNested how many threads may ask for a second connection inside a transaction at once, at least one
      * @param nestedWait how long the others wait for a permit
      * @param reservesInAutoCommit whether the application prefers an auto-commit reservation to {@code REQUIRES_NEW}
+     * @param defersBatchCompletion whether the items of a batch are completed together if the dialect can do that
      */
     public record Options(
             Duration lockWait,
             Duration statementTimeout,
             int maxNested,
             Duration nestedWait,
-            boolean reservesInAutoCommit) {
+            boolean reservesInAutoCommit,
+            boolean defersBatchCompletion) {
         /** A caller that waits longer had better get "in progress" and retry. */
         private static final Duration LOCK_WAIT = Duration.ofSeconds(1);
 
@@ -113,7 +115,7 @@ public final class SqlDatabase {
 
         /** Creates options that reserve in {@code REQUIRES_NEW}. */
         public Options(Duration lockWait, Duration statementTimeout, int maxNested, Duration nestedWait) {
-            this(lockWait, statementTimeout, maxNested, nestedWait, false);
+            this(lockWait, statementTimeout, maxNested, nestedWait, false, false);
         }
 
         /** The options that the application has configured. */
@@ -124,7 +126,8 @@ public final class SqlDatabase {
                     bounds.statementTimeout().orElse(STATEMENT_TIMEOUT),
                     settings.maxNested(),
                     bounds.nestedWait().orElse(LOCK_WAIT),
-                    settings.reservesInAutoCommit());
+                    settings.reservesInAutoCommit(),
+                    settings.defersBatchCompletion());
         }
 
         /** The options of an application that may nest so many reservations. */

@@ -119,6 +119,9 @@ public enum SqlStatement implements Sql {
             UPDATE {reservation} SET state = 'R', {released}
             WHERE digest = :digest AND owner = :owner AND {unfinished}"""),
 
+    RESULTS(Locks.NONE, """
+            SELECT result FROM {reservation} WHERE digest IN (:digest) AND owner IN (:owner)"""),
+
     STATE_OF(Locks.NONE, """
             SELECT state FROM {reservation} WHERE id = :id AND owner = :owner"""),
 

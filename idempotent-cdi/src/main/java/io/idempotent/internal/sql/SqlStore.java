@@ -134,6 +134,22 @@ public final class SqlStore
     }
 
     @Override
+    public Optional<Completer> deferCompletions() {
+        try {
+            return database.options().defersBatchCompletion()
+                    ? database.inCallers(database.dialect()::deferCompletions).map(this::inCallers)
+                    : Optional.empty();
+        } catch (SQLException failure) {
+            throw new IllegalStateException("The database could not begin a batch", database.reported(failure));
+        }
+    }
+
+    private Completer inCallers(Dialect.Completer completer) {
+        return completions -> orUnavailable(() -> database.inCallers(
+                session -> completer.complete(session, completions) ? Transition.APPLIED : Transition.NOT_OWNER));
+    }
+
+    @Override
     public boolean claimWouldWait(Digest digest) {
         try {
             return database.read(session -> database.dialect().claimWouldWait(session, digest));

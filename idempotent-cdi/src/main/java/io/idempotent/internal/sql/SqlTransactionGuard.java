@@ -8,22 +8,14 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Consumer;
 
 import io.idempotent.internal.call.MisconfiguredStoreException;
-import io.idempotent.internal.call.ProvisionalClaim;
 import io.idempotent.internal.call.TransactionGuard;
 import io.idempotent.internal.sql.Session.SqlFunction;
-import io.idempotent.spi.Bytes;
-import io.idempotent.spi.Digest;
-import io.idempotent.spi.Fingerprint;
 import io.idempotent.spi.Hold;
-import io.idempotent.spi.Owner;
 import io.idempotent.spi.Transition;
 
 /** Asks the driver or the rows whether the database has ended a transaction by itself. */
@@ -85,10 +77,26 @@ record SqlTransactionGuard(SqlDatabase database) implements TransactionGuard {
 
     @Override
     public Written find(Hold hold) {
-        return askAtCommit(session -> completed(session, hold)
-                        .map(row -> isProvisional(row) ? Written.PROVISIONAL : Written.PRESENT)
-                        .orElse(Written.ABSENT))
+        return askAtCommit(session -> database.dialect().findCompletion(session, hold))
                 .orElse(Written.UNREACHABLE);
+    }
+
+    @Override
+    public boolean commitsBeforeDdl() {
+        return ask(database::inCallers, SqlTransactionGuard::commitsBeforeDdl).orElse(true);
+    }
+
+    private static boolean commitsBeforeDdl(Session session) throws SQLException {
+        return session.connection().getMetaData().dataDefinitionCausesTransactionCommit();
+    }
+
+    @Override
+    public boolean hasProvisional(List<Hold> completed) {
+        return ask(
+                        database::inCallers,
+                        session ->
+                                commitsBeforeDdl(session) && database.dialect().hasProvisional(session, completed))
+                .orElseThrow(() -> new IllegalStateException("The pool gave no connection of the transaction"));
     }
 
     @Override
@@ -115,9 +123,7 @@ record SqlTransactionGuard(SqlDatabase database) implements TransactionGuard {
 
     /** Some databases hide the id of a transaction without writes, so this inserts a marker and deletes it again. */
     private Optional<String> idAfterWrite(Session session) throws SQLException {
-        byte[] digest = new byte[Digest.LENGTH];
-        ThreadLocalRandom.current().nextBytes(digest);
-        Hold marker = new Hold(new Digest(Bytes.of(digest)), Fingerprint.NONE, Owner.fresh(), OptionalLong.empty());
+        Hold marker = TransactionGuard.newMarker();
         session.update(SqlStatement.INSERT_MARKER, markerRow(marker));
         session.update(SqlStatement.DELETE_MARKER, Row.parameters(marker));
         return database.dialect().transactionId(session);
@@ -157,26 +163,43 @@ record SqlTransactionGuard(SqlDatabase database) implements TransactionGuard {
     }
 
     @Override
-    public Transition releaseProvisional(List<Hold> claims, Consumer<Hold> firstReleased) {
-        List<Hold> released = new ArrayList<>();
+    public Transition releaseProvisional(List<Cleanup> claims) {
         try {
-            for (Hold claim : claims) {
-                Optional<Row> row = database.read(session -> completed(session, claim));
-                if (row.isEmpty()) {
-                    // No commit came after this claim, so none came after the later ones.
-                    break;
-                }
-                if (isProvisional(row.get()) && release(row.get())) {
-                    released.add(claim);
-                }
+            List<Cleanup> provisional = findProvisional(claims);
+            provisional.stream()
+                    .filter(it -> !it.released().isEmpty())
+                    .limit(1)
+                    .forEach(it -> it.warning().run());
+            provisional.stream()
+                    .filter(it -> it.released().isEmpty())
+                    .limit(1)
+                    .forEach(it -> it.warning().run());
+            for (Hold hold : provisional.stream()
+                    .flatMap(it -> it.released().stream())
+                    .distinct()
+                    .toList()) {
+                release(hold);
             }
             return Transition.APPLIED;
         } catch (Exception failure) {
             log(failure);
             return Transition.unavailable(RedactedSqlError.redact(failure));
-        } finally {
-            released.stream().findFirst().ifPresent(firstReleased);
         }
+    }
+
+    private List<Cleanup> findProvisional(List<Cleanup> claims) throws Exception {
+        List<Cleanup> provisional = new ArrayList<>();
+        for (Cleanup cleanup : claims) {
+            Optional<Row> row = database.read(session -> completed(session, cleanup.claim()));
+            if (row.isEmpty()) {
+                // No commit came after this claim, so none came after the later ones.
+                break;
+            }
+            if (Written.of(row.get().outcome()) == Written.PROVISIONAL) {
+                provisional.add(cleanup);
+            }
+        }
+        return provisional;
     }
 
     @Override
@@ -203,18 +226,15 @@ record SqlTransactionGuard(SqlDatabase database) implements TransactionGuard {
     }
 
     private Optional<Row> completed(Session session, Hold hold) throws SQLException {
-        return database.dialect()
-                .read(session, hold.digest())
-                .filter(row -> row.owner().equals(hold.owner()) && row.state().committed());
+        return database.dialect().read(session, hold.digest()).filter(row -> row.isCompletedBy(hold));
     }
 
-    private static boolean isProvisional(Row row) {
-        return row.outcome().flatMap(ProvisionalClaim::timeOf).isPresent();
-    }
-
-    private boolean release(Row row) throws Exception {
-        Parameters claim = Parameters.of("id", row.fence().row()).and("owner", row.owner());
-        return database.inNew(session -> session.update(SqlStatement.REVOKE, claim) == 1);
+    private void release(Hold hold) throws Exception {
+        Optional<Row> row = database.read(session -> completed(session, hold));
+        if (row.isPresent()) {
+            database.inNew(
+                    session -> session.update(SqlStatement.REVOKE, row.get().asRead()));
+        }
     }
 
     private static void log(Exception failure) {

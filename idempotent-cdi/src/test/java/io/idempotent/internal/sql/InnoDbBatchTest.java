@@ -3,7 +3,9 @@
 package io.idempotent.internal.sql;
 
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -17,6 +19,8 @@ import io.idempotent.spi.Acquisition.Acquired;
 import io.idempotent.spi.Acquisition.InProgress;
 import io.idempotent.spi.Acquisition.Succeeded;
 import io.idempotent.spi.Completion;
+import io.idempotent.spi.Digest;
+import io.idempotent.spi.Hold;
 import io.idempotent.spi.Reservation;
 import io.idempotent.spi.Transition;
 import io.idempotent.testing.JtaServer;
@@ -90,6 +94,48 @@ class InnoDbBatchTest extends OnDatabase {
         }
         assertThat(server().number(ROWS)).isEqualTo(13);
         assertThat(Stream.of(10, 20, 60, 70).map(key -> ask(digest(key)))).hasOnlyElementsOfType(Succeeded.class);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "mariadb, org.mariadb.jdbc.MariaDbDataSource, false, 250",
+        "mariadb, org.mariadb.jdbc.MariaDbDataSource, true, 3",
+        "mysql, com.mysql.cj.jdbc.MysqlXADataSource, false, 3",
+        "mysql, com.mysql.cj.jdbc.MysqlXADataSource, true, 20"
+    })
+    void deferredCompletion_storesEachOutcome_locksNoGap_andFixesNoSnapshot(
+            String driver, String provider, boolean preparesOnServer, int keys) throws Exception {
+        Duration timeout = Duration.ofSeconds(9);
+        SqlDatabase.Options deferring = new SqlDatabase.Options(timeout, timeout, 2, timeout, false, true);
+        Map<Hold, Completion> completions = new HashMap<>();
+        try (AgroalDataSource pool =
+                JtaServer.xaPool(url(driver) + "&useServerPrepStmts=" + preparesOnServer, 2, provider)) {
+            SqlStore node = new SqlStore(
+                    SqlDatabase.open(pool, server().newTransaction(), server().registry(), deferring, Dialects::of));
+            server().inTransaction(() -> {
+                node.claimAll(
+                                Stream.generate(() -> reservation(anyDigest()))
+                                        .limit(keys)
+                                        .toList(),
+                                keep("gone"))
+                        .forEach(reply -> completions.put(
+                                hold(reply),
+                                Completion.keep(anyDigest().value(), Duration.ofDays(1), Optional.empty())));
+
+                assertThat(node.deferCompletions().orElseThrow().complete(completions))
+                        .isEqualTo(Transition.APPLIED);
+                assertThat(node.guard().hasProvisional(List.copyOf(completions.keySet())))
+                        .isFalse();
+
+                Digest later = anyDigest();
+                other.runs(() -> acquired(later));
+                Optional<Row> seen = node.database()
+                        .inCallers(session -> node.database().dialect().read(session, later));
+                assertThat(seen).isPresent();
+            });
+        }
+        completions.forEach((hold, completion) ->
+                assertThat(completion.outcome()).contains(((Succeeded) ask(hold.digest())).outcome()));
     }
 
     @ParameterizedTest

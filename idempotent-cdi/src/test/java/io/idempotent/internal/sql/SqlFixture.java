@@ -44,7 +44,8 @@ public final class SqlFixture implements AutoCloseable {
                 timeouts.statementTimeout(),
                 timeouts.maxNested(),
                 timeouts.nestedWait(),
-                inAutoCommit);
+                inAutoCommit,
+                false);
     }
 
     public static SqlFixture start() {

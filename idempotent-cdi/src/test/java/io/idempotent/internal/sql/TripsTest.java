@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntUnaryOperator;
 import java.util.stream.Stream;
 
 import io.agroal.api.AgroalDataSource;
@@ -29,9 +30,9 @@ import io.idempotent.testing.FaultProxy;
 import io.idempotent.testing.JtaServer;
 import io.idempotent.testing.TestDatabase;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -97,18 +98,27 @@ class TripsTest extends Samples {
     }
 
     /** Beyond those of the same transaction without the library. */
-    @Test
-    void wholeCallsOnInnoDb_takeTheExpectedRoundTrips() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void wholeCallsOnInnoDb_takeTheExpectedRoundTrips(boolean isDeferred) throws Exception {
         boolean isMySql = TestDatabase.MARIADB.isMySql();
         int bounds = isMySql ? 2 : 0;
         int claim = (isMySql ? 2 : 1) + bounds;
         // On MySQL, queries return the ids and the digests that were set.
         int chunk = isMySql ? 4 : 1;
+        // A deferred batch counts rollbacks, sets and releases a savepoint, and updates. Another one reads its rows.
+        IntUnaryOperator completions = items -> isDeferred ? 4 : items + 1;
         try (TripCounter proxy = new TripCounter(TestDatabase.MARIADB.newUrl());
                 Application application = Application.start(
                         TestDatabase.MARIADB,
                         JtaServer.pool(proxy.url(), 5),
-                        Map.of("idempotent.datasource", "default", "idempotent.suppress-checks", "unchecked:346"))) {
+                        Map.of(
+                                "idempotent.datasource",
+                                "default",
+                                "idempotent.suppress-checks",
+                                "unchecked:346",
+                                "idempotent.sql.deferred-batch-completion",
+                                String.valueOf(isDeferred)))) {
             Idempotency idempotency = application.bean(Idempotency.class);
             ContainerTransactions caller = application.bean(ContainerTransactions.class);
             IdempotentOperation<Void> book = idempotency.operation("book").build();
@@ -143,8 +153,8 @@ class TripsTest extends Samples {
             book.runBatch(done, book::key, item -> {});
             int empty = plain - proxy.fewest(work::run);
             assertThat(proxy.fewest(() -> book.runBatch(keys(50), book::key, item -> {})) - empty)
-                    .as("one chunk, a completion for each item, and two checks")
-                    .isEqualTo(bounds + chunk + 50 + 2);
+                    .as("one chunk, the completions, and two checks")
+                    .isEqualTo(bounds + chunk + completions.applyAsInt(50) + 2);
             assertThat(proxy.fewest(() -> book.runBatch(
                                     Stream.concat(done.stream(), keys(25).stream())
                                             .toList(),
@@ -152,7 +162,7 @@ class TripsTest extends Samples {
                                     item -> {}))
                             - empty)
                     .as("one read for all duplicates, before which the driver asks for the isolation level")
-                    .isEqualTo(2 + bounds + chunk + 25 + 2);
+                    .isEqualTo(2 + bounds + chunk + completions.applyAsInt(25) + 2);
         }
     }
 

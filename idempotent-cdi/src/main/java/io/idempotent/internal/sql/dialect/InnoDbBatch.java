@@ -27,9 +27,6 @@ import io.idempotent.spi.Digest;
  * duplicates, one query reads their rows, and the keys that have none are inserted together. Only the rest are claimed one by one.
  */
 abstract class InnoDbBatch {
-    /** With the longest keys, a statement stays below a megabyte. */
-    static final int CHUNK = 200;
-
     static final Sql READ = Sql.of(Locks.NONE, """
             SELECT r.digest, {row_columns}, l.lease_until - {now} AS renewed_left
             FROM {reservation} r

@@ -18,6 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 import io.idempotent.internal.call.KeyHint;
+import io.idempotent.internal.call.TransactionGuard.Written;
 import io.idempotent.internal.sql.Claim;
 import io.idempotent.internal.sql.ClaimedRow;
 import io.idempotent.internal.sql.Dialect;
@@ -65,6 +66,17 @@ abstract class InnoDbDialect extends StandardDialect {
     static final Sql ADD_EXPIRED_LEASE = Sql.of(Locks.SEVERAL, """
             INSERT IGNORE INTO {lease} (reservation_id, owner, lease_until) VALUES (:id, :owner, 0)""");
 
+    /** A small table would otherwise be scanned, and all of it locked. */
+    static final String TABLE = "{reservation} FORCE INDEX (PRIMARY)";
+
+    static final String OWN_ROWS = " WHERE id IN (:ids) AND owner IN (:owners)";
+
+    private static final Sql RESULT =
+            Sql.of(Locks.NONE, "SELECT result FROM {reservation} WHERE id = :id AND owner = :owner");
+
+    /** A locking read fixes no snapshot for the rest of the caller's transaction. */
+    private static final Sql RESULTS = Sql.of(Locks.SEVERAL, "SELECT result FROM " + TABLE + OWN_ROWS + " FOR UPDATE");
+
     private static final Sql CHARSET = Sql.of(Locks.NONE, """
             SELECT CHARSET(MAX(key_text)) FROM {reservation} WHERE 1 = 0""");
 
@@ -105,6 +117,7 @@ abstract class InnoDbDialect extends StandardDialect {
         return Stream.of(
                         super.ownStatements(),
                         EMPTY_WRITES,
+                        List.of(RESULT, RESULTS, InnoDbCompleter.COMPLETE),
                         List.of(COMPLETE_CLAIM, SET_RESULT, ADD_EXPIRED_LEASE, InnoDbBatch.READ, lockRow))
                 .flatMap(List::stream)
                 .toList();
@@ -197,7 +210,7 @@ abstract class InnoDbDialect extends StandardDialect {
     List<Acquisition> claimInOrder(Session session, List<Claim> claims) throws SQLException {
         List<Acquisition> replies = new ArrayList<>();
         while (replies.size() < claims.size() && shouldContinue(replies)) {
-            int end = Math.min(replies.size() + InnoDbBatch.CHUNK, claims.size());
+            int end = Math.min(replies.size() + CHUNK, claims.size());
             replies.addAll(newBatch(session).run(claims.subList(replies.size(), end)));
         }
         return replies;
@@ -234,6 +247,39 @@ abstract class InnoDbDialect extends StandardDialect {
         }
         Sql update = row.get().lacksOnlyResult(completion) ? SET_RESULT : COMPLETE_CLAIM;
         return session.update(update, completion.and("id", row.get().id())) == 1;
+    }
+
+    @Override
+    public Optional<Completer> deferCompletions(Session session) throws SQLException {
+        return InnoDbCompleter.begin(session);
+    }
+
+    @Override
+    public Written findCompletion(Session session, Hold hold) throws SQLException {
+        Optional<ClaimedRow> row = session.resource(hold.owner(), ClaimedRow.class);
+        if (row.isEmpty()) {
+            return super.findCompletion(session, hold);
+        }
+        Parameters claim = Parameters.of("id", row.get().id()).and("owner", hold.owner());
+        return session.first(RESULT, StandardDialect::written, claim).orElse(Written.ABSENT);
+    }
+
+    @Override
+    List<Written> findCompletions(Session session, List<Hold> chunk) throws SQLException {
+        List<Hold> claims =
+                chunk.stream().filter(hold -> hold.fence().isEmpty()).toList();
+        return claims.isEmpty() ? List.of() : session.find(RESULTS, StandardDialect::written, ownRows(session, claims));
+    }
+
+    /** Returns the parameters of {@link #OWN_ROWS} for claims of the present transaction. */
+    static Parameters ownRows(Session session, List<Hold> claims) {
+        List<Long> ids = claims.stream()
+                .map(hold -> session.resource(hold.owner(), ClaimedRow.class)
+                        .orElseThrow()
+                        .id())
+                .toList();
+        return Parameters.of("ids", ids)
+                .and("owners", claims.stream().map(Hold::owner).toList());
     }
 
     /** By code first: MySQL's driver gives a lock timeout the SQLState of a deadlock. */

@@ -18,13 +18,11 @@ import io.idempotent.internal.sql.Sql.Locks;
 import io.idempotent.spi.Digest;
 import io.idempotent.spi.Owner;
 
+import static io.idempotent.internal.sql.dialect.InnoDbDialect.OWN_ROWS;
+import static io.idempotent.internal.sql.dialect.InnoDbDialect.TABLE;
+
 /** Does what {@link MySqlClaim} does, for many keys: one insert under temporary digests, and one update that sets the real ones. */
 final class MySqlBatch extends InnoDbBatch {
-    /** A small table would otherwise be scanned, and all of it locked. */
-    private static final String TABLE = "{reservation} FORCE INDEX (PRIMARY)";
-
-    private static final String OWN_ROWS = " WHERE id IN (:ids) AND owner IN (:owners)";
-
     /** Not the driver's generated keys: MariaDB's returns only the first, and MySQL's caches the increment, which clusters change. */
     private static final Sql LAST_ID =
             Sql.of(Locks.NONE, "SELECT LAST_INSERT_ID(), @@SESSION.auto_increment_increment");

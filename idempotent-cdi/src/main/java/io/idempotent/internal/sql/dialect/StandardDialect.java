@@ -17,6 +17,7 @@ import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
+import io.idempotent.internal.call.TransactionGuard.Written;
 import io.idempotent.internal.sql.Claim;
 import io.idempotent.internal.sql.Dialect;
 import io.idempotent.internal.sql.Insertion;
@@ -46,6 +47,9 @@ abstract class StandardDialect implements Dialect {
     static final List<Sql> EMPTY_WRITES = List.of(
             Sql.of(Locks.NONE, "UPDATE {reservation} SET asked = asked WHERE 1 = 0"),
             Sql.of(Locks.NONE, "UPDATE {lease} SET lease_until = lease_until WHERE 1 = 0"));
+
+    /** With this many of the longest keys, a statement stays below a megabyte. */
+    static final int CHUNK = 200;
 
     abstract OldestVersion oldestVersion();
 
@@ -172,6 +176,35 @@ abstract class StandardDialect implements Dialect {
     @Override
     public boolean completeClaim(Session session, Hold hold, Parameters completion) throws SQLException {
         return session.update(SqlStatement.COMPLETE_CLAIM, completion) == 1;
+    }
+
+    @Override
+    public final boolean hasProvisional(Session session, List<Hold> completed) throws SQLException {
+        for (List<Hold> chunk : chunks(completed)) {
+            if (findCompletions(session, chunk).contains(Written.PROVISIONAL)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Returns an element for each claim that still has its row. */
+    List<Written> findCompletions(Session session, List<Hold> chunk) throws SQLException {
+        return session.find(
+                SqlStatement.RESULTS,
+                StandardDialect::written,
+                Parameters.of("digest", chunk.stream().map(Hold::digest).toList())
+                        .and("owner", chunk.stream().map(Hold::owner).toList()));
+    }
+
+    static Written written(ResultSet result) throws SQLException {
+        return Written.of(Optional.ofNullable(result.getBytes(1)).map(Bytes::of));
+    }
+
+    static <T> List<List<T>> chunks(List<T> all) {
+        return Stream.iterate(0, from -> from < all.size(), from -> from + CHUNK)
+                .map(from -> all.subList(from, Math.min(from + CHUNK, all.size())))
+                .toList();
     }
 
     @Override

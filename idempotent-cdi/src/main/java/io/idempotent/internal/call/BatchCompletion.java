@@ -1,0 +1,111 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.internal.call;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+import io.idempotent.TransactionLostException;
+import io.idempotent.WhenSucceeded;
+import io.idempotent.internal.settings.Message;
+import io.idempotent.spi.Completion;
+import io.idempotent.spi.Hold;
+import io.idempotent.spi.Transition;
+
+/**
+ * Completes the items of one batch in a database that {@link TransactionGuard#mayRestart}, and fails the batch if an
+ * item has caught a rollback. The claims alone do not show that, since DDL in an earlier item commits all of them.
+ */
+sealed interface BatchCompletion {
+    /** For fewer items, the check for a rollback costs more than their own statements. */
+    int FEWEST_DEFERRED = 3;
+
+    /** Runs before the callback of an item. */
+    void starts(Attempt item);
+
+    /** Runs after the last item. */
+    void finish();
+
+    /** Returns empty if the items need no more than their own commit points. */
+    static Optional<BatchCompletion> begin(Transaction transaction, Call call, int newItems) {
+        if (newItems < 2 || !(LayeredStore.innermost(call.configuredStore()) instanceof BatchStore store)) {
+            return Optional.empty();
+        }
+        return GuardedTransaction.of(transaction, store)
+                .flatMap(guarded -> GuardedTransaction.checked(call, () -> choose(guarded, store, call, newItems)));
+    }
+
+    private static Optional<BatchCompletion> choose(
+            GuardedTransaction guarded, BatchStore store, Call call, int newItems) {
+        Optional<BatchStore.Completer> completer =
+                newItems >= FEWEST_DEFERRED ? store.deferCompletions() : Optional.empty();
+        if (completer.isPresent()) {
+            return Optional.of(new Deferred(guarded, call, completer.get(), new ArrayList<>()));
+        }
+        return guarded.commitsBeforeDdl()
+                ? Optional.of(new OneByOne(guarded, call, new ArrayDeque<>(), new ArrayList<>()))
+                : Optional.empty();
+    }
+
+    private static boolean leavesRecord(Attempt item) {
+        return item.call().hasKey() && item.call().definition().whenSucceeded() != WhenSucceeded.RUN_AGAIN;
+    }
+
+    /** A rollback in an item undoes the completion of the item before it, or the marker that takes its place. */
+    record OneByOne(GuardedTransaction guarded, Call call, Deque<Attempt> items, List<BatchMarker> markers)
+            implements BatchCompletion {
+        @Override
+        public void starts(Attempt item) {
+            Attempt previous = items.peekLast();
+            if (previous != null && leavesRecord(previous)) {
+                guarded.follows(previous, item);
+            } else if (previous != null) {
+                BatchMarker.write(call).ifPresent(markers::add);
+            }
+            items.add(item);
+        }
+
+        @Override
+        public void finish() {
+            markers.forEach(BatchMarker::remove);
+            if (GuardedTransaction.checked(call, guarded::hasUndoneCompletion)) {
+                BatchMarker.requireApplied(call.operation().name(), Transition.NOT_OWNER);
+            }
+        }
+    }
+
+    /** The claims stay provisional until the last item has ended. */
+    record Deferred(GuardedTransaction guarded, Call call, BatchStore.Completer completer, List<Attempt> items)
+            implements BatchCompletion {
+        private static final String ROLLED_BACK =
+                "a batch is rolled back, because an item has caught a deadlock, or any SQL error in a batch with DDL."
+                        + " DDL commits the writes before it, so check those of such a batch. Rethrow the SQLException,"
+                        + " and run DDL in a transaction of its own";
+
+        @Override
+        public void starts(Attempt item) {
+            if (leavesRecord(item) && !call.definition().hasPeriod()) {
+                guarded.defer(item);
+                items.add(item);
+            }
+        }
+
+        @Override
+        public void finish() {
+            Map<Hold, Completion> completions = new LinkedHashMap<>();
+            items.forEach(item -> completions.put(item.hold(), item.completion().orElseThrow()));
+            Transition reply = completer.complete(completions);
+            if (reply == Transition.NOT_OWNER) {
+                call.operation().warnings().each(Message.BATCH_ROLLED_BACK, ROLLED_BACK);
+                throw new TransactionLostException(call.operation().name(), ROLLED_BACK + ".", null);
+            }
+            BatchMarker.requireApplied(call.operation().name(), reply);
+            items.stream().findFirst().ifPresent(guarded::written);
+        }
+    }
+}
