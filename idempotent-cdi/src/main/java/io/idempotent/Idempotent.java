@@ -42,7 +42,8 @@ import jakarta.interceptor.InterceptorBinding;
  *
  * <p>The annotated method must be public, protected or package-private, neither static nor final, and called through
  * the bean's contextual reference: only ArC intercepts self-invocation. A method that cannot be intercepted fails
- * deployment. Durations are ISO-8601 strings such as {@code PT30S}; an empty string takes the default from the
+ * deployment. Durations are written as {@code 500ms}, {@code 30s}, {@code 5m}, {@code 12h}, {@code 7d}, or in
+ * ISO-8601; an empty string takes the default from the
  * settings. Durations and enums can be overridden by MicroProfile Config under
  * {@code <class>/<method>/Idempotent/<attribute>}, for a class-level annotation also under
  * {@code <class>/Idempotent/<attribute>}.
@@ -160,7 +161,7 @@ public @interface Idempotent {
     /**
      * How long a duplicate waits under {@link WhenInProgress#WAIT}; positive, at most the lease.
      *
-     * @return an ISO-8601 duration; empty for the default in {@code docs/settings.md}
+     * @return a duration; empty for the default in {@code docs/settings.md}
      */
     @Nonbinding
     String waitLimit() default "";
@@ -168,7 +169,7 @@ public @interface Idempotent {
     /**
      * How long a rejected caller should wait before it retries. Capped at the remaining lease.
      *
-     * @return an ISO-8601 duration of at least one second; empty for the default in {@code docs/settings.md}
+     * @return a duration of at least one second; empty for the default in {@code docs/settings.md}
      */
     @Nonbinding
     String retryAfter() default "";
@@ -254,7 +255,7 @@ public @interface Idempotent {
      * How long the key stays locked without renewal, for example after a crash. Renewed at a third of it, or a little
      * earlier together with others, while the method runs.
      *
-     * @return an ISO-8601 duration between 1 second and 1 day; empty for {@code idempotent.lease}
+     * @return a duration between 1 second and 1 day; empty for {@code idempotent.lease}
      */
     @Nonbinding
     String lease() default "";
@@ -262,7 +263,7 @@ public @interface Idempotent {
     /**
      * How long the lease of a running method is renewed at most; afterwards it expires, and another call may take over.
      *
-     * @return an ISO-8601 duration, at least the lease; empty for the default in {@code docs/settings.md}
+     * @return a duration, at least the lease; empty for the default in {@code docs/settings.md}
      */
     @Nonbinding
     String maximumHold() default "";
@@ -270,7 +271,7 @@ public @interface Idempotent {
     /**
      * How long the record of a finished call is retained. A later duplicate runs again.
      *
-     * @return an ISO-8601 duration, at least the lease; empty for {@code idempotent.sql.retention} if the
+     * @return a duration, at least the lease; empty for {@code idempotent.sql.retention} if the
      *     operation is durable, {@code idempotent.redis.retention} otherwise
      */
     @Nonbinding
@@ -290,7 +291,7 @@ public @interface Idempotent {
      * own period. {@link WhenInProgress#SKIP} replaces {@link WhenInProgress#REJECT}, except with
      * {@link WhenSucceeded#REJECT}. No {@link #recovery()} is needed: the next call repeats a run that crashed.
      *
-     * @return an ISO-8601 duration of at least one second, in place of {@link #retention()}; empty for no period
+     * @return a duration of at least one second, in place of {@link #retention()}; empty for no period
      */
     @Nonbinding
     String period() default "";

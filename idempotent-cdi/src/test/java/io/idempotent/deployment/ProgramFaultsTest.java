@@ -74,7 +74,7 @@ class ProgramFaultsTest {
 
     @Test
     void durationThatIsNone() {
-        String text = "'lease' must be an ISO-8601 duration such as PT30S";
+        String text = "'lease' must be a duration such as 500ms, 30s, 5m, 12h, 7d or PT30S";
         assertThat(of(WrongDuration.class)).containsExactly(problem(103, "WrongDuration#pay(String)", text));
         assertThat(Refusal.of(Refusal.memoryAnd(PLACE + "Plain/pay/Idempotent/lease", "soon"), Plain.class))
                 .containsExactly(problem(103, "Plain#pay(String)", text));
@@ -85,20 +85,20 @@ class ProgramFaultsTest {
         String place = "DurationsOutOfRange#pay(String)";
         assertThat(of(DurationsOutOfRange.class))
                 .containsExactly(
-                        problem(104, place, "'lease' is PT0.5S, but must be from PT1S to PT24H"),
+                        problem(104, place, "'lease' is 500ms, but must be from 1s to 1d"),
                         problem(
                                 104,
                                 place,
-                                "'maximumHold' is PT0.1S, but must be from PT0.5S to PT87600H; the lease sets the lower bound"),
+                                "'maximumHold' is 100ms, but must be from 500ms to 3650d; the lease sets the lower bound"),
                         problem(
                                 104,
                                 place,
-                                "'retention' is PT0.2S, but must be from PT0.5S to PT87600H; the lease sets the lower bound"),
-                        problem(104, place, "'retryAfter' is PT0S, but must be from PT1S to PT24H"),
+                                "'retention' is 200ms, but must be from 500ms to 3650d; the lease sets the lower bound"),
+                        problem(104, place, "'retryAfter' is 0s, but must be from 1s to 1d"),
                         problem(
                                 104,
                                 place,
-                                "'waitLimit' is PT1S, but must be from PT0.001S to PT0.5S; the lease sets the upper bound"));
+                                "'waitLimit' is 1s, but must be from 1ms to 500ms; the lease sets the upper bound"));
     }
 
     @Test
@@ -106,20 +106,20 @@ class ProgramFaultsTest {
         String place = "EndlessDurations#pay(String)";
         assertThat(of(EndlessDurations.class))
                 .containsExactly(
-                        problem(104, place, "'lease' is PT24H0.001S, but must be from PT1S to PT24H"),
+                        problem(104, place, "'lease' is 86400001ms, but must be from 1s to 1d"),
                         problem(
                                 104,
                                 place,
-                                "'maximumHold' is PT87600H1S, but must be from PT24H0.001S to PT87600H; the lease sets the lower bound"),
+                                "'maximumHold' is 315360001s, but must be from 86400001ms to 3650d; the lease sets the lower bound"),
                         problem(
                                 104,
                                 place,
-                                "'retention' is PT2400000H, but must be from PT24H0.001S to PT87600H; the lease sets the lower bound"),
-                        problem(104, place, "'retryAfter' is PT48H, but must be from PT1S to PT24H"),
+                                "'retention' is 100000d, but must be from 86400001ms to 3650d; the lease sets the lower bound"),
+                        problem(104, place, "'retryAfter' is 2d, but must be from 1s to 1d"),
                         problem(
                                 104,
                                 place,
-                                "'waitLimit' is PT0S, but must be from PT0.001S to PT24H0.001S; the lease sets the upper bound"));
+                                "'waitLimit' is 0s, but must be from 1ms to 86400001ms; the lease sets the upper bound"));
     }
 
     @Test
@@ -419,7 +419,7 @@ class ProgramFaultsTest {
     void manyFaults_areReportedAtOnce() {
         assertThat(of(ManyFaults.class, NoKey.class))
                 .containsExactlyInAnyOrder(
-                        problem(103, "ManyFaults#order(String)", "'lease' must be an ISO-8601 duration such as PT30S"),
+                        problem(103, "ManyFaults#order(String)", "'lease' must be a duration such as 500ms, 30s, 5m, 12h, 7d or PT30S"),
                         problem(
                                 110,
                                 "ManyFaults#order(String)",

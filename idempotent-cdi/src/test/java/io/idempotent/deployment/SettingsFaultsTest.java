@@ -37,6 +37,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** Wrong settings are rejected at the start, all at once, each by its name. */
 class SettingsFaultsTest {
+    private static final String NOTATIONS = ", with a unit (ms, s, m, h, d) or in ISO-8601";
     private static final String NO_STORE =
             "IDEMPOTENT-204 idempotent.store: there is no store; set idempotent.datasource, idempotent.redis.address,"
                     + " or both";
@@ -61,13 +62,13 @@ class SettingsFaultsTest {
         return Map.ofEntries(
                 Map.entry("idempotent.store", "one of auto, memory"),
                 Map.entry("idempotent.schema", "one of create, validate, none"),
-                Map.entry("idempotent.lease", "an ISO-8601 duration from PT1S to PT24H, as PT30S"),
+                Map.entry("idempotent.lease", "a duration from 1s to 1d" + NOTATIONS),
                 Map.entry("idempotent.max-result", "a whole number from 1 to 67108864"),
-                Map.entry("idempotent.redis.timeout", "an ISO-8601 duration from PT0.01S to PT1M, as PT0.9S"),
+                Map.entry("idempotent.redis.timeout", "a duration from 10ms to 1m" + NOTATIONS),
                 Map.entry(
-                        "idempotent.redis.max-durable-timeout", "an ISO-8601 duration from PT0.01S to PT1M, as PT0.4S"),
-                Map.entry("idempotent.redis.retention", "an ISO-8601 duration from PT1S to PT87600H, as PT24H"),
-                Map.entry("idempotent.sql.retention", "an ISO-8601 duration from PT1S to PT87600H, as P7D"),
+                        "idempotent.redis.max-durable-timeout", "a duration from 10ms to 1m" + NOTATIONS),
+                Map.entry("idempotent.redis.retention", "a duration from 1s to 3650d" + NOTATIONS),
+                Map.entry("idempotent.sql.retention", "a duration from 1s to 3650d" + NOTATIONS),
                 Map.entry("idempotent.sql.max-nested", "a whole number from 1 to 10000"),
                 Map.entry("idempotent.sql.number-block", "a whole number from 1 to 1000000"));
     }
@@ -85,10 +86,8 @@ class SettingsFaultsTest {
                 .containsExactlyInAnyOrder(
                         "IDEMPOTENT-201 setting idempotent.max-result: must be a whole number from 1 to 67108864",
                         "IDEMPOTENT-201 setting idempotent.sql.max-nested: must be a whole number from 1 to 10000",
-                        "IDEMPOTENT-201 setting idempotent.lease: must be an ISO-8601 duration from PT1S to PT24H, as"
-                                + " PT30S",
-                        "IDEMPOTENT-201 setting idempotent.sql.retention: must be an ISO-8601 duration from PT1S to"
-                                + " PT87600H, as P7D");
+                        "IDEMPOTENT-201 setting idempotent.lease: must be a duration from 1s to 1d" + NOTATIONS,
+                        "IDEMPOTENT-201 setting idempotent.sql.retention: must be a duration from 1s to 3650d" + NOTATIONS);
     }
 
     @Test

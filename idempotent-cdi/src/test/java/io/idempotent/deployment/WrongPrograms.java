@@ -47,7 +47,7 @@ final class WrongPrograms {
 
     @ApplicationScoped
     static class WrongDuration {
-        @Idempotent(key = "#{order}", lease = "30s")
+        @Idempotent(key = "#{order}", lease = "30")
         public void pay(String order) {}
     }
 

@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.call;
 
+import io.idempotent.internal.settings.Durations;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
@@ -280,18 +281,16 @@ public record Definition(
                 String member, String declared, Duration otherwise, Duration least, Duration most, String bound) {
             Duration value = parsed(member, override(member).orElse(declared)).orElse(otherwise);
             if (value.compareTo(least) < 0 || value.compareTo(most) > 0) {
-                problem(
-                        Message.DURATION_OUT_OF_RANGE,
-                        "'" + member + "' is " + value + ", but must be from " + least + " to " + most + bound);
+                problem(Message.DURATION_OUT_OF_RANGE, "'" + member + "' is " + Durations.format(value) + ", but must be " + Durations.range(least, most) + bound);
             }
             return value;
         }
 
         private Optional<Duration> parsed(String member, String text) {
             try {
-                return text.isEmpty() ? Optional.empty() : Optional.of(Duration.parse(text));
+                return text.isEmpty() ? Optional.empty() : Optional.of(Durations.parse(text));
             } catch (DateTimeParseException wrong) {
-                problem(Message.INVALID_DURATION, "'" + member + "' must be an ISO-8601 duration such as PT30S");
+                problem(Message.INVALID_DURATION, "'" + member + "' must be a duration such as 500ms, 30s, 5m, 12h, 7d or PT30S");
                 return Optional.empty();
             }
         }

@@ -52,19 +52,19 @@ public record DeprecatedSettings(
                         "setting " + name,
                         "has no effect and can be removed: " + OBSOLETE.get(name))));
         return new DeprecatedSettings(
-                in.duration("idempotent.maximum-hold", "PT1S", "PT87600H"),
-                in.duration("idempotent.retry-after", "PT1S", "PT24H"),
-                in.duration("idempotent.wait-limit", "PT0.001S", "PT24H"),
+                in.duration("idempotent.maximum-hold", "1s", "3650d"),
+                in.duration("idempotent.retry-after", "1s", "1d"),
+                in.duration("idempotent.wait-limit", "1ms", "1d"),
                 in.number("idempotent.max-waiting", 0, 100_000),
                 in.number("idempotent.redis.connections", 2, 1024),
-                in.duration("idempotent.sql.lock-wait", "PT0.01S", "PT1M"),
-                in.duration("idempotent.sql.statement-timeout", "PT1S", "PT5M"),
-                in.duration("idempotent.sql.nested-wait", "PT0.001S", "PT1M"),
-                in.duration("idempotent.sql.purge-interval", "PT1S", "PT24H"),
+                in.duration("idempotent.sql.lock-wait", "10ms", "1m"),
+                in.duration("idempotent.sql.statement-timeout", "1s", "5m"),
+                in.duration("idempotent.sql.nested-wait", "1ms", "1m"),
+                in.duration("idempotent.sql.purge-interval", "1s", "1d"),
                 in.number("idempotent.sql.purge-batch", 1, 10_000),
                 in.number("idempotent.reconcile.batch", 1, 10_000),
-                in.duration("idempotent.reconcile.pause", "PT1S", "PT24H"),
-                in.duration("idempotent.reconcile.longest-pause", "PT1S", "PT87600H"),
+                in.duration("idempotent.reconcile.pause", "1s", "1d"),
+                in.duration("idempotent.reconcile.longest-pause", "1s", "3650d"),
                 source.apply("idempotent.http.strict")
                         .map(Boolean::parseBoolean)
                         .orElse(false),
@@ -76,15 +76,17 @@ public record DeprecatedSettings(
     private record Reader(Function<String, Optional<String>> source, List<Problem> warnings) {
 
         Optional<Duration> duration(String name, String least, String most) {
-            return value(name, "an ISO-8601 duration", Duration::parse, Duration.parse(least), Duration.parse(most));
+            Duration shortest = Durations.parse(least);
+Duration longest = Durations.parse(most);
+return value(name, Durations.describe(shortest, longest), Durations::parse, shortest, longest);
         }
 
         Optional<Integer> number(String name, int least, int most) {
-            return value(name, "a whole number", Integer::valueOf, least, most);
+            return value(name, "a whole number from " + least + " to " + most, Integer::valueOf, least, most);
         }
 
         private <T extends Comparable<T>> Optional<T> value(
-                String name, String kind, Function<String, T> parser, T least, T most) {
+                String name, String allowed, Function<String, T> parser, T least, T most) {
             try {
                 Optional<T> value = source.apply(name).map(parser);
                 if (value.isEmpty()
@@ -95,9 +97,7 @@ public record DeprecatedSettings(
                 // Reported below, like a value that is out of range.
             }
             warnings.add(new Problem(
-                    Message.IGNORED_SETTING,
-                    "setting " + name,
-                    "is ignored: it must be " + kind + " from " + least + " to " + most));
+                    Message.IGNORED_SETTING, "setting " + name, "is ignored: it must be " + allowed));
             return Optional.empty();
         }
     }

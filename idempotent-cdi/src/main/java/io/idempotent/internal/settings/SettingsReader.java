@@ -322,15 +322,15 @@ public final class SettingsReader {
 
     private Duration duration(String name, String otherwise, Duration least, Duration most) {
         try {
-            Duration duration = Duration.parse(text(name).orElse(otherwise));
+            Duration duration = Durations.parse(text(name).orElse(otherwise));
             if (duration.compareTo(least) >= 0 && duration.compareTo(most) <= 0) {
                 return duration;
             }
         } catch (DateTimeParseException notADuration) {
             // Reported below, like a duration that is out of range.
         }
-        problem(name, "must be an ISO-8601 duration from " + least + " to " + most + ", as " + otherwise);
-        return Duration.parse(otherwise);
+        problem(name, "must be " + Durations.describe(least, most));
+        return Durations.parse(otherwise);
     }
 
     private void problem(String name, String text) {

@@ -164,7 +164,7 @@ class SettingsPageTest {
         if (row.allowed().startsWith("id:secret")) {
             return "a:" + "A".repeat(44);
         }
-        if (row.byDefault().startsWith("P")) {
+        if (row.byDefault().matches("\\d+(ms|[smhd])\\b.*")) {
             return row.allowed().startsWith("the lease") ? "PT31S" : "PT1.5S";
         }
         return switch (row.byDefault().replaceAll(",.*", "")) {
@@ -188,8 +188,8 @@ class SettingsPageTest {
                 String range = text.replaceAll(".* from (\\S+ to [^ ,]+).*", "$1");
                 assertThat(SETTINGS.get(name)
                                 .allowed()
-                                .replaceAll("^the lease", "PT30S")
-                                .replaceAll("to the lease", "to PT30S"))
+                                .replaceAll("^the lease", "30s")
+                                .replaceAll("to the lease", "to 30s"))
                         .as(name)
                         .startsWith(range);
             }
@@ -249,7 +249,7 @@ class SettingsPageTest {
     void overrideOnTheMethod_goesBeforeOneOnTheClass() throws Exception {
         Method method = Guarded.class.getDeclaredMethod("pay");
         Map<String, String> config = Map.of(
-                Guarded.class.getName() + "/pay/Idempotent/lease", "PT7S",
+                Guarded.class.getName() + "/pay/Idempotent/lease", "7s",
                 Guarded.class.getName() + "/Idempotent/lease", "PT8S",
                 Guarded.class.getName() + "/Idempotent/retention", "PT9S");
         Definition definition = definition(method, name -> Optional.ofNullable(config.get(name)));
