@@ -30,6 +30,7 @@
     <module>src-it/dependencies</module>
     <module>src-it/testing</module>
     <module>idempotent-cdi</module>
+    <module>idempotent-cdi/junit</module>
     <module>idempotent-jaxrs-filter</module>
     <module>sample-war</module>
     <module>src-it/releases</module>

@@ -341,6 +341,7 @@
               <goal>testCompile</goal>
             </goals>
             <configuration>
+              <skip>false</skip>
               <compileSourceRoots>
                 <root>${project.basedir}/src/testkit/java</root>
               </compileSourceRoots>
@@ -368,12 +369,15 @@
         </configuration>
         <executions>
           <execution>
-            <!-- For the tests of applications, and of stores of their own. -->
+            <!-- For the tests of applications, and of stores of their own. idempotent-junit depends on it, so it is
+                 also built by "mvn test", and if tests are skipped. -->
             <id>test-kit</id>
+            <phase>process-test-sources</phase>
             <goals>
               <goal>test-jar</goal>
             </goals>
             <configuration>
+              <skip>false</skip>
               <classifier>testkit</classifier>
               <includes>
                 <include>io/idempotent/testkit/**</include>

@@ -44,6 +44,11 @@
         <artifactId>idempotent-jaxrs-filter</artifactId>
         <version>${project.version}</version>
       </dependency>
+      <dependency>
+        <groupId>io.idempotent</groupId>
+        <artifactId>idempotent-junit</artifactId>
+        <version>${project.version}</version>
+      </dependency>
     </dependencies>
   </dependencyManagement>
 

@@ -28,6 +28,11 @@
       <groupId>io.idempotent</groupId>
       <artifactId>idempotent-jaxrs-filter</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.idempotent</groupId>
+      <artifactId>idempotent-junit</artifactId>
+      <version>${project.version}</version>
+    </dependency>
   </dependencies>
 
   <build>
@@ -59,6 +64,14 @@
                   <classifier>javadoc</classifier>
                   <overWrite>true</overWrite>
                   <outputDirectory>${pages}/resources/javadoc/http</outputDirectory>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>io.idempotent</groupId>
+                  <artifactId>idempotent-junit</artifactId>
+                  <version>${project.version}</version>
+                  <classifier>javadoc</classifier>
+                  <overWrite>true</overWrite>
+                  <outputDirectory>${pages}/resources/javadoc/junit</outputDirectory>
                 </artifactItem>
               </artifactItems>
             </configuration>

@@ -68,6 +68,7 @@
       <item name="Error messages" href="docs/messages.html"/>
       <item name="Javadoc" href="javadoc/cdi/index.html"/>
       <item name="Javadoc for HTTP" href="javadoc/http/index.html"/>
+      <item name="Javadoc for JUnit" href="javadoc/junit/index.html"/>
     </menu>
     <menu name="Production">
       <item name="Checklist" href="docs/checklist.html"/>

@@ -268,6 +268,11 @@
       </dependency>
       <dependency>
         <groupId>org.jboss.weld.module</groupId>
+        <artifactId>weld-jta</artifactId>
+        <version>${weld.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.jboss.weld.module</groupId>
         <artifactId>weld-web</artifactId>
         <version>${weld.version}</version>
       </dependency>

@@ -39,9 +39,9 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>org.junit.jupiter</groupId>
-      <artifactId>junit-jupiter</artifactId>
-      <version>5.13.4</version>
+      <groupId>io.idempotent</groupId>
+      <artifactId>idempotent-junit</artifactId>
+      <version>1.1.0-SNAPSHOT</version>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent;
 
-import java.lang.annotation.Annotation;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
@@ -13,21 +12,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-import jakarta.enterprise.inject.spi.CDI;
-import jakarta.enterprise.inject.spi.Unmanaged;
-
 import io.idempotent.testing.Application;
 import io.idempotent.testing.Page;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** What the guide and the recipes show runs, and does what they say. Those about HTTP are run by the module for HTTP. */
+/** What the recipes show runs, and does what they say. Those about HTTP are run by the module for HTTP. */
 @Tag("slow")
 class HowToPagesTest {
     private static final String TRANSFER = "{\"number\": \"T-1\", \"amount\": 5}";
@@ -41,11 +34,6 @@ class HowToPagesTest {
 
     /** Starts an application of what a page and its ledger show, but for the beans that only a server can make. */
     private void play(List<Page> pages, List<String> madeByServers, Play play) throws Exception {
-        play(pages, madeByServers, Map.of(), play);
-    }
-
-    private void play(List<Page> pages, List<String> madeByServers, Map<String, String> overrides, Play play)
-            throws Exception {
         Thread thread = Thread.currentThread();
         ClassLoader tests = thread.getContextClassLoader();
         Page ledger = Page.of("guide/first-method.md", "Ledger");
@@ -56,7 +44,6 @@ class HowToPagesTest {
         for (Page page : pages) {
             settings.putAll(page.settings());
         }
-        settings.putAll(overrides);
         Class<?>[] beans = Stream.of(types.types())
                 .filter(type -> !type.isInterface() && !type.isRecord())
                 .filter(type -> !madeByServers.contains(type.getSimpleName()))
@@ -79,36 +66,6 @@ class HowToPagesTest {
                 .orElseThrow();
         called.setAccessible(true);
         called.invoke(bean, arguments);
-    }
-
-    /** Runs the tests that a page shows, as JUnit does, with what they inject. */
-    private static int runTests(Class<?> type) throws Exception {
-        int run = 0;
-        for (Method test : annotated(type, Test.class)) {
-            Object instance = injected(type);
-            for (Method before : annotated(type, BeforeEach.class)) {
-                before.invoke(instance);
-            }
-            test.invoke(instance);
-            run++;
-        }
-        return run;
-    }
-
-    private static List<Method> annotated(Class<?> type, Class<? extends Annotation> annotation) {
-        List<Method> found = Stream.of(type.getDeclaredMethods())
-                .filter(method -> method.isAnnotationPresent(annotation))
-                .toList();
-        found.forEach(method -> method.setAccessible(true));
-        return found;
-    }
-
-    private static Object injected(Class<?> type) {
-        return new Unmanaged<>(CDI.current().getBeanManager(), type)
-                .newInstance()
-                .produce()
-                .inject()
-                .get();
     }
 
     /** Stubs some methods, returns itself where it can, and notes all calls. */
@@ -156,23 +113,6 @@ class HowToPagesTest {
             onMessage.invoke(listener, message);
             assertThat(sent).contains("setDeliveryDelay 1000", "send " + TRANSFER);
             assertThat(rows(application, "T-1")).isOne();
-        });
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"memory", "auto"})
-    void guide(String store) throws Exception {
-        List<Page> pages = List.of(
-                Page.of("guide/keys.md", "Payment", "PaymentDesk"),
-                Page.of("guide/remote-calls.md"),
-                Page.of("guide/testing.md"));
-        List<String> tests = List.of("PaymentDeskTest", "ChargesTest", "OnWeld", "TestDatabase");
-        play(pages, tests, Map.of("idempotent.store", store), (types, application) -> {
-            assertThat(runTests(types.type("ChargesTest"))).isOne();
-            // TestRecords works only in memory.
-            if (store.equals("memory")) {
-                assertThat(runTests(types.type("PaymentDeskTest"))).isEqualTo(3);
-            }
         });
     }
 }

@@ -10,16 +10,20 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.context.RequestScoped;
 import jakarta.enterprise.event.Observes;
 
+import io.idempotent.AlreadySucceededException;
 import io.idempotent.IdempotencyEvent;
 import io.idempotent.Idempotent;
+import io.idempotent.WhenSucceeded;
 import io.idempotent.testing.Application;
 import io.idempotent.testkit.Deliveries;
 import io.idempotent.testkit.TestRecords;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** What the test kit does for applications. */
 class TestKitTest {
@@ -58,6 +62,27 @@ class TestKitTest {
         }
     }
 
+    @RequestScoped
+    static class Ballot {
+        static final AtomicInteger VOTES = new AtomicInteger();
+
+        @Idempotent(name = "vote", key = "#{voter}", whenSucceeded = WhenSucceeded.REJECT)
+        public String vote(String voter) {
+            VOTES.incrementAndGet();
+            return "counted";
+        }
+
+        @Idempotent(name = "mail-vote", key = "#{voter}", whenSucceeded = WhenSucceeded.REJECT)
+        public CompletionStage<String> mail(String voter) {
+            VOTES.incrementAndGet();
+            return CompletableFuture.completedFuture("counted");
+        }
+
+        public int votes() {
+            return VOTES.get();
+        }
+    }
+
     private static Application start(Class<?> bean) {
         return Application.start(Map.of("idempotent.store", "memory"), bean);
     }
@@ -78,6 +103,37 @@ class TestKitTest {
             assertThat(Deliveries.assertOnce(
                             () -> later.book("1").toCompletableFuture().get(), later::runs))
                     .isOne();
+        }
+    }
+
+    @Test
+    void assertOnce_acceptsRejectedDuplicates_ofARequestScopedBean() throws Exception {
+        try (Application application = start(Ballot.class)) {
+            Ballot ballot = application.bean(Ballot.class);
+            assertThat(Deliveries.assertOnce(() -> ballot.vote("ann"), ballot::votes))
+                    .isEqualTo("counted");
+            assertThat(Deliveries.assertOnce(() -> ballot.mail("bob"), ballot::votes))
+                    .isCompletedWithValue("counted");
+
+            assertThatThrownBy(() -> Deliveries.assertOnce(() -> ballot.vote("ann"), ballot::votes))
+                    .hasMessageContaining("had 0 effects");
+            assertThatThrownBy(() -> Deliveries.inTurn(1, () -> ballot.vote("ann")))
+                    .isInstanceOf(AlreadySucceededException.class);
+        }
+    }
+
+    @Test
+    void assertOnce_needsNoContainer() {
+        AtomicInteger runs = new AtomicInteger();
+        assertThatThrownBy(() -> Deliveries.assertOnce(() -> runs.incrementAndGet(), runs::get))
+                .hasMessageContaining("had 7 effects");
+    }
+
+    @Test
+    void keyThatIsNotStored_cannotBeForgotten() {
+        try (Application application =
+                Application.start(Map.of("idempotent.store", "memory", "idempotent.records.store-keys", "false"))) {
+            assertThatThrownBy(() -> TestRecords.forget("vote", "ann")).hasMessageContaining("store-keys=true");
         }
     }
 

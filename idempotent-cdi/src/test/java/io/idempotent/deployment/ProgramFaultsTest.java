@@ -419,7 +419,10 @@ class ProgramFaultsTest {
     void manyFaults_areReportedAtOnce() {
         assertThat(of(ManyFaults.class, NoKey.class))
                 .containsExactlyInAnyOrder(
-                        problem(103, "ManyFaults#order(String)", "'lease' must be a duration such as 500ms, 30s, 5m, 12h, 7d or PT30S"),
+                        problem(
+                                103,
+                                "ManyFaults#order(String)",
+                                "'lease' must be a duration such as 500ms, 30s, 5m, 12h, 7d or PT30S"),
                         problem(
                                 110,
                                 "ManyFaults#order(String)",

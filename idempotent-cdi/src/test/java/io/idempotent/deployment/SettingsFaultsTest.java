@@ -65,8 +65,7 @@ class SettingsFaultsTest {
                 Map.entry("idempotent.lease", "a duration from 1s to 1d" + NOTATIONS),
                 Map.entry("idempotent.max-result", "a whole number from 1 to 67108864"),
                 Map.entry("idempotent.redis.timeout", "a duration from 10ms to 1m" + NOTATIONS),
-                Map.entry(
-                        "idempotent.redis.max-durable-timeout", "a duration from 10ms to 1m" + NOTATIONS),
+                Map.entry("idempotent.redis.max-durable-timeout", "a duration from 10ms to 1m" + NOTATIONS),
                 Map.entry("idempotent.redis.retention", "a duration from 1s to 3650d" + NOTATIONS),
                 Map.entry("idempotent.sql.retention", "a duration from 1s to 3650d" + NOTATIONS),
                 Map.entry("idempotent.sql.max-nested", "a whole number from 1 to 10000"),
@@ -87,7 +86,8 @@ class SettingsFaultsTest {
                         "IDEMPOTENT-201 setting idempotent.max-result: must be a whole number from 1 to 67108864",
                         "IDEMPOTENT-201 setting idempotent.sql.max-nested: must be a whole number from 1 to 10000",
                         "IDEMPOTENT-201 setting idempotent.lease: must be a duration from 1s to 1d" + NOTATIONS,
-                        "IDEMPOTENT-201 setting idempotent.sql.retention: must be a duration from 1s to 3650d" + NOTATIONS);
+                        "IDEMPOTENT-201 setting idempotent.sql.retention: must be a duration from 1s to 3650d"
+                                + NOTATIONS);
     }
 
     @Test

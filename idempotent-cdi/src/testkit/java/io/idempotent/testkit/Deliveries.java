@@ -4,6 +4,7 @@ package io.idempotent.testkit;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -18,6 +19,7 @@ import java.util.concurrent.TimeUnit;
 
 import jakarta.enterprise.inject.spi.CDI;
 
+import io.idempotent.AlreadySucceededException;
 import io.idempotent.IdempotencyException;
 import io.idempotent.InDoubtException;
 import io.idempotent.OperationInProgressException;
@@ -29,8 +31,9 @@ import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.function.ThrowingSupplier;
 
 /**
- * Delivers a call as senders do, who repeat what they got no answer to. A call that is rejected because another one is in
- * progress or in doubt comes again until it is answered, for a minute at most.
+ * Delivers a call as a sender that retries. A delivery that is rejected because another one is in progress or in doubt
+ * is retried for up to a minute. A delivery gets a new request context unless its thread has one, so fill
+ * request-scoped beans inside the call.
  *
  * <pre>{@code
  * Deliveries.crashBeforeCommit(() -> desk.book(payment));
@@ -49,22 +52,48 @@ public final class Deliveries {
 
     /**
      * Delivers a call five times at once and twice more afterwards, and fails unless it has had exactly one effect.
+     * Duplicates may be replayed, or rejected with {@link AlreadySucceededException}.
      *
      * @param call the call, with the same key each time
      * @param effects counts the effects, as the rows of a table
      * @param <T> the type of the result
-     * @return the result of the last delivery
+     * @return the result of the last delivery that was not rejected
      * @throws Exception what a delivery threw
      */
     public static <T> T assertOnce(ThrowingSupplier<T> call, Callable<? extends Number> effects) throws Exception {
-        long before = effects.call().longValue();
-        atOnce(AT_ONCE, call);
-        List<T> later = inTurn(LATER, call);
-        long made = effects.call().longValue() - before;
+        RequestContexts requests = new RequestContexts();
+        List<T> results = Collections.synchronizedList(new ArrayList<>());
+        Callable<Boolean> delivery = () -> collect(() -> answered(call, requests), results);
+        long before = requests.within(effects).longValue();
+        concurrently(AT_ONCE, delivery);
+        for (int i = 0; i < LATER; i++) {
+            delivery.call();
+        }
+        long made = requests.within(effects).longValue() - before;
         if (made != 1) {
             throw new AssertionError((AT_ONCE + LATER) + " deliveries of one call had " + made + " effects, not 1");
         }
-        return later.get(LATER - 1);
+        if (results.isEmpty()) {
+            throw new AssertionError("All deliveries were rejected as duplicates, so the effect was not this call's");
+        }
+        return results.get(results.size() - 1);
+    }
+
+    /** Adds the result of a delivery, or returns false if it was rejected as a duplicate. */
+    private static <T> boolean collect(Callable<T> delivery, List<T> results) throws Exception {
+        try {
+            T result = delivery.call();
+            return !(result instanceof CompletionStage<?> stage && isDuplicate(failure(stage))) && results.add(result);
+        } catch (Exception failure) {
+            if (isDuplicate(failure)) {
+                return false;
+            }
+            throw failure;
+        }
+    }
+
+    private static boolean isDuplicate(@Nullable Throwable failure) {
+        return unwrapped(failure) instanceof AlreadySucceededException;
     }
 
     /**
@@ -90,7 +119,7 @@ public final class Deliveries {
     public static <T> List<T> inTurn(int times, ThrowingSupplier<T> call) throws Exception {
         List<T> results = new ArrayList<>();
         for (int i = 0; i < times; i++) {
-            results.add(answered(call));
+            results.add(answered(call, new RequestContexts()));
         }
         return results;
     }
@@ -105,6 +134,11 @@ public final class Deliveries {
      * @throws Exception what a delivery threw
      */
     public static <T> List<T> atOnce(int times, ThrowingSupplier<T> call) throws Exception {
+        RequestContexts requests = new RequestContexts();
+        return concurrently(times, () -> answered(call, requests));
+    }
+
+    private static <T> List<T> concurrently(int times, Callable<T> delivery) throws Exception {
         ClassLoader application = Thread.currentThread().getContextClassLoader();
         ExecutorService senders = Executors.newFixedThreadPool(times);
         CyclicBarrier moment = new CyclicBarrier(times);
@@ -114,7 +148,7 @@ public final class Deliveries {
                 running.add(senders.submit(() -> {
                     Thread.currentThread().setContextClassLoader(application);
                     moment.await(PATIENCE.toSeconds(), TimeUnit.SECONDS);
-                    return answered(call);
+                    return delivery.call();
                 }));
             }
             List<T> results = new ArrayList<>();
@@ -140,10 +174,11 @@ public final class Deliveries {
         ContainerTransactions transaction =
                 CDI.current().select(ContainerTransactions.class).get();
         try {
-            new OwnTransactions(transaction).within(TransactionBoundary.REQUIRES_NEW, () -> {
-                run(supplier(call));
-                throw new Crash();
-            });
+            new RequestContexts()
+                    .within(() -> new OwnTransactions(transaction).within(TransactionBoundary.REQUIRES_NEW, () -> {
+                        run(supplier(call));
+                        throw new Crash();
+                    }));
         } catch (Crash expected) {
             // The transaction is gone, and with it the record of the call.
         }
@@ -161,24 +196,26 @@ public final class Deliveries {
         };
     }
 
-    private static <T> T answered(ThrowingSupplier<T> call) throws Exception {
+    private static <T> T answered(ThrowingSupplier<T> call, RequestContexts requests) throws Exception {
         long end = System.nanoTime() + PATIENCE.toNanos();
         while (true) {
-            Optional<IdempotencyException> refusal;
             try {
-                T answer = run(call);
-                refusal = answer instanceof CompletionStage<?> stage ? refusal(failure(stage)) : Optional.empty();
-                if (refusal.isEmpty()) {
-                    return answer;
-                }
+                return requests.within(() -> awaited(call));
             } catch (Exception failure) {
-                refusal = refusal(failure);
-                if (refusal.isEmpty()) {
-                    throw failure;
-                }
+                pause(refusal(failure).orElseThrow(() -> failure), end);
             }
-            pause(refusal.get(), end);
         }
+    }
+
+    /** Waits for a returned stage, and throws its rejection if that calls for a retry. */
+    private static <T> T awaited(ThrowingSupplier<T> call) throws Exception {
+        T result = run(call);
+        Optional<IdempotencyException> refusal =
+                result instanceof CompletionStage<?> stage ? refusal(failure(stage)) : Optional.empty();
+        if (refusal.isPresent()) {
+            throw refusal.get();
+        }
+        return result;
     }
 
     private static @Nullable Throwable failure(CompletionStage<?> stage) throws Exception {
@@ -189,12 +226,16 @@ public final class Deliveries {
 
     /** Why a call comes again, also where the test has waited for a stage. */
     private static Optional<IdempotencyException> refusal(@Nullable Throwable failure) {
-        Throwable told = failure instanceof ExecutionException || failure instanceof CompletionException
-                ? failure.getCause()
-                : failure;
+        Throwable told = unwrapped(failure);
         return told instanceof OperationInProgressException || told instanceof InDoubtException
                 ? Optional.of((IdempotencyException) told)
                 : Optional.empty();
+    }
+
+    private static @Nullable Throwable unwrapped(@Nullable Throwable failure) {
+        return failure instanceof ExecutionException || failure instanceof CompletionException
+                ? failure.getCause()
+                : failure;
     }
 
     private static void pause(IdempotencyException refused, long end) throws InterruptedException {

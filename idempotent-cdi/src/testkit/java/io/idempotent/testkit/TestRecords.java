@@ -3,21 +3,27 @@
 package io.idempotent.testkit;
 
 import java.time.Duration;
+import java.util.function.Consumer;
 
 import jakarta.enterprise.inject.spi.CDI;
 
+import io.idempotent.internal.cdi.DeployedStores;
 import io.idempotent.internal.cdi.IdempotencyRuntime;
 import io.idempotent.internal.key.KeyCompiler;
 import io.idempotent.internal.key.KeyTemplate;
 import io.idempotent.internal.memory.MemoryStore;
+import io.idempotent.internal.settings.SettingsReader;
 
-/** What the library remembers of earlier calls, in tests with {@code idempotent.store=memory}. */
+/**
+ * Deletes and ages the records of earlier calls, in memory or in the test's database. With a database per tenant, that
+ * is the current tenant's. Records in Redis or in a custom store cannot be changed.
+ */
 public final class TestRecords {
     private TestRecords() {}
 
     /** Forgets all calls, as between two tests. */
     public static void forgetAll() {
-        store().forget(origin -> true);
+        change(memory -> memory.forget(origin -> true), RecordTables::forgetAll);
     }
 
     /**
@@ -27,27 +33,38 @@ public final class TestRecords {
      * @param key the parts of the key, in order; none for a job without a key
      */
     public static void forget(String operation, Object... key) {
+        if (!SettingsReader.read(SettingsReader::value).records().storesKeys()) {
+            throw new IllegalStateException(
+                    "The records have no keys; set idempotent.records.store-keys=true, or call forgetAll()");
+        }
         String text = KeyTemplate.ofValues(operation, KeyCompiler.searched(key), new Object[0])
                 .text();
-        store().forget(origin ->
-                origin.operation().equals(operation) && origin.key().equals(text));
+        change(
+                memory -> memory.forget(origin ->
+                        origin.operation().equals(operation) && origin.key().equals(text)),
+                tables -> tables.forget(operation, text));
     }
 
     /**
-     * Lets time pass for all records: leases, retentions and periods end as if it had.
+     * Lets time pass for all records: leases, retentions and periods end as if it had. As in production, a database
+     * may retain a record for up to ten seconds longer.
      *
      * @param time how much
      */
     public static void letPass(Duration time) {
-        store().letPass(time);
+        change(memory -> memory.letPass(time), tables -> tables.letPass(time));
     }
 
-    private static MemoryStore store() {
-        return CDI.current()
-                .select(IdempotencyRuntime.class)
-                .get()
-                .memory()
-                .orElseThrow(() -> new IllegalStateException(
-                        "The records are in a database or in Redis; set idempotent.store=memory for this test"));
+    private static void change(Consumer<MemoryStore> inMemory, Consumer<RecordTables> inDatabase) {
+        DeployedStores stores =
+                DeployedStores.of(CDI.current().select(IdempotencyRuntime.class).get());
+        stores.volatileStore().ifPresent(store -> {
+            if (!(store instanceof MemoryStore memory)) {
+                throw new IllegalStateException(
+                        "Records are in Redis or a custom store; set idempotent.store=memory for this test");
+            }
+            inMemory.accept(memory);
+        });
+        stores.database().map(RecordTables::new).ifPresent(inDatabase);
     }
 }

@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.call;
 
-import io.idempotent.internal.settings.Durations;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
@@ -26,6 +25,7 @@ import io.idempotent.Recovery;
 import io.idempotent.WhenInProgress;
 import io.idempotent.WhenSucceeded;
 import io.idempotent.internal.settings.DeprecatedSettings;
+import io.idempotent.internal.settings.Durations;
 import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Overrides;
 import io.idempotent.internal.settings.Problem;
@@ -281,7 +281,10 @@ public record Definition(
                 String member, String declared, Duration otherwise, Duration least, Duration most, String bound) {
             Duration value = parsed(member, override(member).orElse(declared)).orElse(otherwise);
             if (value.compareTo(least) < 0 || value.compareTo(most) > 0) {
-                problem(Message.DURATION_OUT_OF_RANGE, "'" + member + "' is " + Durations.format(value) + ", but must be " + Durations.range(least, most) + bound);
+                problem(
+                        Message.DURATION_OUT_OF_RANGE,
+                        "'" + member + "' is " + Durations.format(value) + ", but must be "
+                                + Durations.range(least, most) + bound);
             }
             return value;
         }
@@ -290,7 +293,9 @@ public record Definition(
             try {
                 return text.isEmpty() ? Optional.empty() : Optional.of(Durations.parse(text));
             } catch (DateTimeParseException wrong) {
-                problem(Message.INVALID_DURATION, "'" + member + "' must be a duration such as 500ms, 30s, 5m, 12h, 7d or PT30S");
+                problem(
+                        Message.INVALID_DURATION,
+                        "'" + member + "' must be a duration such as 500ms, 30s, 5m, 12h, 7d or PT30S");
                 return Optional.empty();
             }
         }

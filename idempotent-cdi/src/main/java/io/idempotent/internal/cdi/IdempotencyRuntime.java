@@ -180,7 +180,7 @@ public class IdempotencyRuntime {
     }
 
     /**
-     * The records under {@code idempotent.store=memory}, for the test kit.
+     * The records under {@code idempotent.store=memory}, for tests.
      *
      * @return the store; empty if another one holds the records
      */

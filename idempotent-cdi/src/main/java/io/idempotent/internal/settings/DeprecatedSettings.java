@@ -77,8 +77,8 @@ public record DeprecatedSettings(
 
         Optional<Duration> duration(String name, String least, String most) {
             Duration shortest = Durations.parse(least);
-Duration longest = Durations.parse(most);
-return value(name, Durations.describe(shortest, longest), Durations::parse, shortest, longest);
+            Duration longest = Durations.parse(most);
+            return value(name, Durations.describe(shortest, longest), Durations::parse, shortest, longest);
         }
 
         Optional<Integer> number(String name, int least, int most) {
@@ -96,8 +96,7 @@ return value(name, Durations.describe(shortest, longest), Durations::parse, shor
             } catch (DateTimeParseException | NumberFormatException malformed) {
                 // Reported below, like a value that is out of range.
             }
-            warnings.add(new Problem(
-                    Message.IGNORED_SETTING, "setting " + name, "is ignored: it must be " + allowed));
+            warnings.add(new Problem(Message.IGNORED_SETTING, "setting " + name, "is ignored: it must be " + allowed));
             return Optional.empty();
         }
     }

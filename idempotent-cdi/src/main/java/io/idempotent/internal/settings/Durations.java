@@ -2,11 +2,11 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.settings;
 
-import java.util.List;
-import java.util.regex.Pattern;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Reads and writes the durations of annotations and settings. */
 public final class Durations {
@@ -44,9 +44,10 @@ public final class Durations {
             return "0s";
         }
         // ISO-8601 can express more milliseconds than a long holds.
-        boolean isCountable = !duration.isNegative() && duration.getSeconds() < Long.MAX_VALUE / 1000;
+        boolean isCountable = !duration.isNegative() && duration.toSeconds() < Long.MAX_VALUE / 1000;
         return UNITS.stream()
-                .filter(unit -> isCountable && duration.truncatedTo(unit.length()).equals(duration))
+                .filter(unit ->
+                        isCountable && duration.truncatedTo(unit.length()).equals(duration))
                 .findFirst()
                 .map(unit -> duration.dividedBy(unit.length().getDuration()) + unit.symbol())
                 .orElseGet(duration::toString);

@@ -46,9 +46,9 @@ public final class Page {
         this.types = types;
     }
 
-    /** Reads a page of the documentation, from a module next to it; of its Java only some types, if any are named. */
+    /** Reads a page of the documentation; of its Java only some types, if any are named. */
     public static Page of(String name, String... types) throws IOException {
-        Path file = Path.of(System.getProperty("basedir", "."), "..", "docs", name);
+        Path file = repository().resolve("docs").resolve(name);
         return new Page(file, Files.readString(file), Set.of(types));
     }
 
@@ -76,7 +76,15 @@ public final class Page {
 
     /** Reads a file of the repository. */
     public static String source(String file) throws IOException {
-        return Files.readString(Path.of(System.getProperty("basedir", "."), "..", file));
+        return Files.readString(repository().resolve(file));
+    }
+
+    private static Path repository() {
+        Path folder = Path.of(System.getProperty("basedir", ".")).toAbsolutePath();
+        while (!Files.isDirectory(folder.resolve(".mvn"))) {
+            folder = folder.getParent();
+        }
+        return folder;
     }
 
     /** What stands on the page in one language. */

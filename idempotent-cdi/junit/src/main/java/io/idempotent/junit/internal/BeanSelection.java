@@ -1,0 +1,128 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.junit.internal;
+
+import java.lang.annotation.Annotation;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+import jakarta.annotation.Priority;
+import jakarta.decorator.Decorator;
+import jakarta.enterprise.context.Dependent;
+import jakarta.enterprise.context.NormalScope;
+import jakarta.enterprise.event.Observes;
+import jakarta.enterprise.inject.Alternative;
+import jakarta.enterprise.inject.Stereotype;
+import jakarta.enterprise.inject.spi.BeforeBeanDiscovery;
+import jakarta.enterprise.inject.spi.Extension;
+import jakarta.enterprise.inject.spi.ProcessAnnotatedType;
+import jakarta.enterprise.util.AnnotationLiteral;
+import jakarta.interceptor.Interceptor;
+
+import io.idempotent.junit.IdempotentTest;
+import org.junit.jupiter.api.Nested;
+import org.junit.platform.commons.annotation.Testable;
+import org.junit.platform.commons.support.AnnotationSupport;
+import org.junit.platform.commons.support.HierarchyTraversalMode;
+
+/** Decides which classes are the beans of a test. */
+class BeanSelection implements Extension {
+    private static final Set<Class<?>> DEFINING =
+            Set.of(Dependent.class, Interceptor.class, Decorator.class, Alternative.class);
+    private static final Pattern EJB = Pattern.compile("jakarta\\.ejb\\.(Stateless|Stateful|Singleton|MessageDriven)");
+
+    private final Declaration test;
+    private final List<Class<?>> included;
+    private final List<Class<?>> excluded;
+    private final List<Class<?>> candidates;
+    private final Set<Class<?>> seen = ConcurrentHashMap.newKeySet();
+
+    /** A test's alternative replaces those of the application, but not the test's database. */
+    private static final class HighPriority extends AnnotationLiteral<Priority> implements Priority {
+        @Override
+        public int value() {
+            return Integer.MAX_VALUE - 1;
+        }
+    }
+
+    BeanSelection(Declaration test) {
+        this.test = test;
+        this.included = test.all(IdempotentTest::include);
+        this.excluded = test.all(IdempotentTest::exclude);
+        this.candidates = Stream.concat(
+                        ProjectClasses.all().stream().filter(type -> isAnnotated(type) || isEjb(type)),
+                        included.stream())
+                .distinct()
+                .toList();
+    }
+
+    List<Class<?>> selected() {
+        return candidates.stream().filter(type -> !isLeftOut(type)).toList();
+    }
+
+    List<Class<?>> leftOut() {
+        return candidates.stream().filter(this::isLeftOut).toList();
+    }
+
+    /** Weld finds the annotated classes beside a {@code beans.xml} by itself. */
+    void add(@Observes BeforeBeanDiscovery types) {
+        selected().stream()
+                .filter(type -> isOfTest(type) || !ProjectClasses.hasBeansXml(type))
+                .forEach(type -> types.addAnnotatedType(type, type.getName()));
+    }
+
+    void adjust(@Observes ProcessAnnotatedType<?> found) {
+        Class<?> type = found.getAnnotatedType().getJavaClass();
+        boolean isFoundTwice = isOfTest(type) && !seen.add(type);
+        if (isLeftOut(type) || isFoundTwice) {
+            found.veto();
+        } else if (isOfTest(type)
+                && type.isAnnotationPresent(Alternative.class)
+                && !type.isAnnotationPresent(Priority.class)) {
+            found.configureAnnotatedType().add(new HighPriority());
+        }
+    }
+
+    private boolean isOfTest(Class<?> type) {
+        return included.contains(type) || test.classes().contains(type.getEnclosingClass());
+    }
+
+    boolean isEjbView(Class<?> type) {
+        return isEjb(type) || candidates.stream().filter(type::isAssignableFrom).anyMatch(BeanSelection::isEjb);
+    }
+
+    /** An EJB would run without its transaction. */
+    private boolean isLeftOut(Class<?> type) {
+        return excluded.contains(type) || isEjb(type) || (!included.contains(type) && isOfOtherTest(type));
+    }
+
+    private boolean isOfOtherTest(Class<?> type) {
+        Class<?> outer = type.getEnclosingClass();
+        return outer != null && !test.classes().contains(outer) && (isTest(outer) || isOfOtherTest(outer));
+    }
+
+    private static boolean isTest(Class<?> type) {
+        return AnnotationSupport.isAnnotated(type, IdempotentTest.class)
+                || !AnnotationSupport.findAnnotatedMethods(type, Testable.class, HierarchyTraversalMode.TOP_DOWN)
+                        .isEmpty()
+                || Stream.of(type.getDeclaredClasses()).anyMatch(inner -> inner.isAnnotationPresent(Nested.class));
+    }
+
+    private static boolean isAnnotated(Class<?> type) {
+        return !type.isAnnotation()
+                && Stream.of(type.getAnnotations())
+                        .map(Annotation::annotationType)
+                        .anyMatch(each -> DEFINING.contains(each)
+                                || each.isAnnotationPresent(NormalScope.class)
+                                || each.isAnnotationPresent(Stereotype.class));
+    }
+
+    private static boolean isEjb(Class<?> type) {
+        return Stream.of(type.getAnnotations())
+                .map(each -> each.annotationType().getName())
+                .anyMatch(EJB.asMatchPredicate());
+    }
+}

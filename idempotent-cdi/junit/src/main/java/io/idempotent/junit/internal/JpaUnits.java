@@ -1,0 +1,105 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.junit.internal;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import javax.sql.DataSource;
+
+import jakarta.enterprise.inject.spi.CDI;
+import jakarta.persistence.EntityManager;
+import jakarta.persistence.EntityManagerFactory;
+import jakarta.persistence.TransactionRequiredException;
+import jakarta.transaction.Synchronization;
+import jakarta.transaction.TransactionSynchronizationRegistry;
+
+import org.hibernate.jpa.HibernatePersistenceProvider;
+
+/** Runs the application's persistence units with Hibernate on the test's database. It is thread-safe. */
+final class JpaUnits {
+    private static final Set<String> NEED_TRANSACTION = Set.of("persist", "merge", "remove", "refresh");
+
+    private final DataSource database;
+    private final Map<String, UnitDescriptor> units = UnitDescriptor.all();
+    private final Map<String, EntityManagerFactory> factories = new ConcurrentHashMap<>();
+
+    JpaUnits(DataSource database) {
+        this.database = database;
+    }
+
+    void openAll() {
+        units.keySet().forEach(this::factory);
+    }
+
+    /** The empty name stands for the only unit. */
+    EntityManagerFactory factory(String name) {
+        UnitDescriptor unit =
+                name.isEmpty() && units.size() == 1 ? units.values().iterator().next() : units.get(name);
+        if (unit == null) {
+            throw new IllegalStateException("There is no persistence unit '" + name + "'; add it to"
+                    + " META-INF/persistence.xml, or set 'unitName' to one of " + units.keySet());
+        }
+        return factories.computeIfAbsent(unit.name(), any -> open(unit));
+    }
+
+    private EntityManagerFactory open(UnitDescriptor unit) {
+        Map<String, Object> overrides = new HashMap<>();
+        overrides.put("jakarta.persistence.provider", HibernatePersistenceProvider.class.getName());
+        overrides.put("jakarta.persistence.transactionType", unit.isJta() ? "JTA" : "RESOURCE_LOCAL");
+        overrides.put(
+                unit.isJta() ? "jakarta.persistence.jtaDataSource" : "jakarta.persistence.nonJtaDataSource", database);
+        overrides.put("jakarta.persistence.bean.manager", CDI.current().getBeanManager());
+        overrides.put("hibernate.transaction.jta.platform", "JBossTS");
+        overrides.put("hibernate.dialect", "");
+        if (!unit.createsTables()) {
+            overrides.put(UnitDescriptor.SCHEMA_ACTION, "update");
+        }
+        return new HibernatePersistenceProvider().createEntityManagerFactory(unit.name(), overrides);
+    }
+
+    /** Returns an entity manager that has one persistence context per transaction, as a server's does. */
+    EntityManager entityManager(String unit) {
+        return Proxies.of(EntityManager.class, method -> {
+            if (Transactions.isActive()) {
+                return ofTransaction(factory(unit));
+            }
+            if (NEED_TRANSACTION.contains(method.getName())) {
+                throw new TransactionRequiredException(
+                        method.getName() + " needs a transaction; add @Transactional to the bean's method");
+            }
+            // It stays open for the query that it may return, and holds no connection between statements.
+            return factory(unit).createEntityManager();
+        });
+    }
+
+    private static EntityManager ofTransaction(EntityManagerFactory factory) {
+        TransactionSynchronizationRegistry transaction = Transactions.registry();
+        if (transaction.getResource(factory) instanceof EntityManager known) {
+            return known;
+        }
+        EntityManager entities = factory.createEntityManager();
+        transaction.putResource(factory, entities);
+        if (!transaction.getRollbackOnly()) {
+            transaction.registerInterposedSynchronization(new Closer(entities));
+        }
+        return entities;
+    }
+
+    private record Closer(EntityManager entities) implements Synchronization {
+        @Override
+        public void beforeCompletion() {
+            // Hibernate flushes by itself.
+        }
+
+        @Override
+        public void afterCompletion(int status) {
+            entities.close();
+        }
+    }
+
+    void close() {
+        factories.values().stream().filter(EntityManagerFactory::isOpen).forEach(EntityManagerFactory::close);
+    }
+}

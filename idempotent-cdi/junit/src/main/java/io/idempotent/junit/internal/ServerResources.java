@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.junit.internal;
+
+import java.lang.annotation.Annotation;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
+import javax.sql.DataSource;
+
+import jakarta.enterprise.inject.Produces;
+import jakarta.enterprise.inject.spi.Annotated;
+import jakarta.enterprise.inject.spi.AnnotatedParameter;
+import jakarta.enterprise.inject.spi.BeanManager;
+import jakarta.enterprise.inject.spi.CDI;
+import jakarta.enterprise.inject.spi.InjectionPoint;
+import jakarta.persistence.EntityManager;
+import jakarta.persistence.EntityManagerFactory;
+import jakarta.persistence.PersistenceContext;
+import jakarta.persistence.PersistenceUnit;
+
+import org.jboss.weld.injection.spi.JpaInjectionServices;
+import org.jboss.weld.injection.spi.ResourceInjectionServices;
+import org.jboss.weld.injection.spi.ResourceReferenceFactory;
+import org.jboss.weld.injection.spi.helpers.SimpleResourceReference;
+
+/** Serves {@code @Resource}, {@code @PersistenceContext} and {@code @PersistenceUnit}. JNDI names are ignored. */
+final class ServerResources implements ResourceInjectionServices, JpaInjectionServices {
+    private final JpaUnits units;
+
+    ServerResources(JpaUnits units) {
+        this.units = units;
+    }
+
+    /** Returns a bean of the required type if there is one, and otherwise a placeholder that fails when it is used. */
+    Object resolve(InjectionPoint point) {
+        BeanManager beans = CDI.current().getBeanManager();
+        Class<?> type = rawType(point);
+        // A field with @Produces and @Resource cannot be its own source.
+        boolean isProducer = point.getAnnotated().isAnnotationPresent(Produces.class);
+        if (type == DataSource.class) {
+            return CDI.current().select(DataSource.class).get();
+        }
+        if (!isProducer
+                && !beans.getBeans(point.getType(), point.getQualifiers().toArray(Annotation[]::new))
+                        .isEmpty()) {
+            return beans.getInjectableReference(point, beans.createCreationalContext(null));
+        }
+        return placeholder(type, point);
+    }
+
+    private static Object placeholder(Class<?> type, InjectionPoint point) {
+        String message = point.getMember().getDeclaringClass().getName() + "."
+                + point.getMember().getName()
+                + " needs " + type.getName() + ", which only a server provides; add a bean or a @Produces method of"
+                + " that type to the test";
+        if (!type.isInterface()) {
+            throw new IllegalStateException(message);
+        }
+        return Proxies.of(type, method -> {
+            throw new IllegalStateException(message);
+        });
+    }
+
+    static Class<?> rawType(InjectionPoint point) {
+        Type type = point.getType() instanceof ParameterizedType generic ? generic.getRawType() : point.getType();
+        return type instanceof Class<?> raw ? raw : Object.class;
+    }
+
+    @Override
+    public ResourceReferenceFactory<Object> registerResourceInjectionPoint(InjectionPoint point) {
+        return () -> new SimpleResourceReference<>(resolve(point));
+    }
+
+    @Override
+    public ResourceReferenceFactory<Object> registerResourceInjectionPoint(String jndiName, String mappedName) {
+        throw new UnsupportedOperationException("@IdempotentTest has no JNDI");
+    }
+
+    @Override
+    public ResourceReferenceFactory<EntityManager> registerPersistenceContextInjectionPoint(InjectionPoint point) {
+        String unit = member(point).getAnnotation(PersistenceContext.class).unitName();
+        return () -> new SimpleResourceReference<>(units.entityManager(unit));
+    }
+
+    @Override
+    public ResourceReferenceFactory<EntityManagerFactory> registerPersistenceUnitInjectionPoint(InjectionPoint point) {
+        String unit = member(point).getAnnotation(PersistenceUnit.class).unitName();
+        return () ->
+                new SimpleResourceReference<>(Proxies.of(EntityManagerFactory.class, method -> units.factory(unit)));
+    }
+
+    private static Annotated member(InjectionPoint point) {
+        return point.getAnnotated() instanceof AnnotatedParameter<?> ofSetter
+                ? ofSetter.getDeclaringCallable()
+                : point.getAnnotated();
+    }
+
+    @Override
+    public void cleanup() {
+        // The test server closes the units.
+    }
+}

@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.junit.internal;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+import io.smallrye.config.PropertiesConfigSource;
+import org.eclipse.microprofile.config.Config;
+import org.eclipse.microprofile.config.spi.ConfigProviderResolver;
+
+/** Registers the settings of a test: its own override those that select the stores, and those the application's. */
+final class TestSettings {
+    private static final List<String> REDIS = List.of("idempotent.redis.address", "idempotent.redis.config-file");
+    private static final String SUPPRESSED = "idempotent.suppress-checks";
+
+    private final ConfigProviderResolver resolver = ConfigProviderResolver.instance();
+    private final ClassLoader loader = Thread.currentThread().getContextClassLoader();
+    private final Config application = resolver.getConfig(loader);
+    private final Config config;
+
+    /** The classes that are left out on purpose get no warning that they are not beans. */
+    TestSettings(Map<String, String> ofTest, List<Class<?>> leftOut) {
+        Map<String, String> overrides = new HashMap<>(Map.of(
+                "idempotent.store", "auto",
+                "idempotent.datasource", ServerBeans.DATASOURCE,
+                "idempotent.schema", "create",
+                "idempotent.sql.schema-name", "",
+                "idempotent.reconcile.interval", "100ms"));
+        REDIS.forEach(name -> overrides.put(name, ""));
+        application.getOptionalValue(SUPPRESSED, String.class).ifPresent(value -> overrides.put(SUPPRESSED, value));
+        overrides.putAll(ofTest);
+        leftOut.forEach(type -> overrides.merge(
+                SUPPRESSED,
+                type.getName().replace('$', '.') + ":390",
+                (others, one) -> others.isEmpty() ? one : others + "," + one));
+        config = resolver.getBuilder()
+                .forClassLoader(loader)
+                .addDefaultSources()
+                .addDiscoveredSources()
+                .addDiscoveredConverters()
+                .withSources(new PropertiesConfigSource(overrides, "@IdempotentTest", Integer.MAX_VALUE))
+                .build();
+        resolver.releaseConfig(application);
+        resolver.registerConfig(config, loader);
+    }
+
+    /** Returns whether the application names a Redis, and the test does not. */
+    boolean replacesRedis() {
+        return hasRedis(application) && !hasRedis(config);
+    }
+
+    /** The raw value counts, since it may refer to an environment variable that only production has. */
+    private static boolean hasRedis(Config settings) {
+        return REDIS.stream()
+                .map(name -> settings.getConfigValue(name).getRawValue())
+                .anyMatch(value -> value != null && !value.isEmpty());
+    }
+
+    void close() {
+        resolver.releaseConfig(config);
+        resolver.registerConfig(application, loader);
+    }
+}

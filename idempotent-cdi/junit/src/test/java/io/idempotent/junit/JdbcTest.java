@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.junit;
+
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import javax.sql.DataSource;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.context.Dependent;
+import jakarta.enterprise.event.Observes;
+import jakarta.enterprise.event.TransactionPhase;
+import jakarta.enterprise.inject.Produces;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+
+import io.idempotent.testkit.Deliveries;
+import org.junit.jupiter.api.RepeatedTest;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+@IdempotentTest(scripts = "sales.sql")
+class JdbcTest {
+    @Inject
+    Sales sales;
+
+    @Inject
+    @Named("reports")
+    DataSource replaced;
+
+    /** The repetition finds nothing of the first run. */
+    @RepeatedTest(2)
+    void rowAndRecord_commitTogether(Mail mail) throws Exception {
+        Deliveries.crashBeforeCommit(() -> sales.sell("S-1"));
+        assertThat(sales.rows("sale")).isZero();
+        assertThat(sales.rows("idempotency_reservation")).isZero();
+        assertThat(mail.sent()).isEmpty();
+
+        Deliveries.assertOnce(() -> sales.sell("S-1"), () -> sales.rows("sale"));
+        assertThat(sales.rows("idempotency_reservation")).isOne();
+        assertThat(mail.sent()).containsExactly("S-1");
+    }
+
+    @ApplicationScoped
+    static class Mail {
+        private final List<String> sent = new CopyOnWriteArrayList<>();
+
+        void send(@Observes(during = TransactionPhase.AFTER_SUCCESS) Sales.Sold sold) {
+            sent.add(sold.id());
+        }
+
+        List<String> sent() {
+            return sent;
+        }
+    }
+
+    @Dependent
+    static class ProductionPool {
+        @Produces
+        @Named("reports")
+        DataSource open() {
+            throw new AssertionError("The test must not reach the real database");
+        }
+    }
+}

@@ -1,0 +1,1 @@
+CREATE TABLE sale (id VARCHAR(20));

@@ -1,0 +1,23 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.internal.cdi;
+
+import java.util.Optional;
+
+import io.idempotent.internal.sql.SqlDatabase;
+import io.idempotent.spi.IdempotencyStore;
+
+/**
+ * Shows the test kit where a running application has its records.
+ *
+ * @param database the database of the current tenant
+ * @param volatileStore Redis, memory, or the application's own store
+ */
+public record DeployedStores(Optional<SqlDatabase> database, Optional<IdempotencyStore> volatileStore) {
+    /** Opens the database if no call has done so. */
+    public static DeployedStores of(IdempotencyRuntime runtime) {
+        Stores stores = runtime.started().stores();
+        return new DeployedStores(
+                stores.databases().map(all -> all.current().sql().database()), stores.volatileStore());
+    }
+}
