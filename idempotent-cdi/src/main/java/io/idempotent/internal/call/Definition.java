@@ -283,7 +283,7 @@ public record Definition(
             if (value.compareTo(least) < 0 || value.compareTo(most) > 0) {
                 problem(
                         Message.DURATION_OUT_OF_RANGE,
-                        "'" + member + "' is " + Durations.format(value) + ", but must be "
+                        "'" + member + "' is " + Durations.format(value) + ", but must be from "
                                 + Durations.range(least, most) + bound);
             }
             return value;

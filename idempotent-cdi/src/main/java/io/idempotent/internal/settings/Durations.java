@@ -55,11 +55,11 @@ public final class Durations {
 
     /** Describes the allowed values of a setting. */
     static String describe(Duration least, Duration most) {
-        return "a duration " + range(least, most) + ", with a unit (ms, s, m, h, d) or in ISO-8601";
+        return "a duration from " + range(least, most) + ", with a unit (ms, s, m, h, d) or in ISO-8601";
     }
 
     /** Writes two bounds for a message. */
     public static String range(Duration least, Duration most) {
-        return "from " + format(least) + " to " + format(most);
+        return format(least) + " to " + format(most);
     }
 }
