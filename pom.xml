@@ -66,6 +66,7 @@
     <microprofile-health-api.version>4.0.1</microprofile-health-api.version>
     <microprofile-openapi-api.version>3.1.1</microprofile-openapi-api.version>
     <jspecify.version>1.0.1</jspecify.version>
+    <micrometer.version>1.16.3</micrometer.version>
     <opentelemetry.version>1.66.0</opentelemetry.version>
 
     <mutiny.version>3.1.1</mutiny.version>
@@ -163,6 +164,11 @@
         <groupId>jakarta.ws.rs</groupId>
         <artifactId>jakarta.ws.rs-api</artifactId>
         <version>${jakarta.ws.rs-api.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.micrometer</groupId>
+        <artifactId>micrometer-core</artifactId>
+        <version>${micrometer.version}</version>
       </dependency>
       <dependency>
         <groupId>io.opentelemetry</groupId>

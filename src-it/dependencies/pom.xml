@@ -39,6 +39,7 @@
     <mysql-connector-j.version>9.6.0</mysql-connector-j.version>
     <ojdbc.version>23.26.3.0.0</ojdbc.version>
     <narayana.version>7.0.2.Final</narayana.version>
+    <micrometer.version>1.16.3</micrometer.version>
     <opentelemetry.version>1.66.0</opentelemetry.version>
     <parsson.version>1.1.7</parsson.version>
     <postgresql.version>42.7.13</postgresql.version>
@@ -335,6 +336,11 @@
         <groupId>jakarta.persistence</groupId>
         <artifactId>jakarta.persistence-api</artifactId>
         <version>${jakarta.persistence-api.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.micrometer</groupId>
+        <artifactId>micrometer-registry-prometheus-simpleclient</artifactId>
+        <version>${micrometer.version}</version>
       </dependency>
       <dependency>
         <groupId>io.opentelemetry</groupId>

@@ -285,7 +285,7 @@ class ArchitectureTest {
 
     @ArchTest
     static final ArchRule only_monitoring_knows_what_servers_need_not_have =
-            onlyOne(ROOM + "monitoring", "io.opentelemetry..", "org.eclipse.microprofile.health..");
+            onlyOne(ROOM + "monitoring", "io.opentelemetry..", "io.micrometer..", "org.eclipse.microprofile.health..");
 
     @ArchTest
     static final ArchRule one_class_each_knows_mutiny_and_vertx = noClasses()

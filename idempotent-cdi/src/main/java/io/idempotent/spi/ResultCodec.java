@@ -11,13 +11,13 @@ import java.util.ServiceLoader;
  * Implementations are thread-safe.
  *
  * <p>Such a bean also gets everything else that is stored of an outcome, as {@code byte[]}: HTTP responses, and the
- * messages of replayed exceptions. So one that encrypts leaves nothing in the clear.
+ * messages of replayed exceptions. The setting {@code idempotent.encryption.keys} encrypts what it has written.
  */
 public interface ResultCodec {
 
     /**
      * The default: JSON, of what an object shows to its callers. For a codec that adds something to it, such as
-     * encryption.
+     * compression.
      *
      * @return a new codec, which can be reused
      */

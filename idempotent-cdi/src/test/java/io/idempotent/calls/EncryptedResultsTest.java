@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-/** The codec that {@code docs/annotation.md} shows leaves nothing in the clear. */
+/** The codec that the manual of 1.0.0 had users copy leaves nothing in the clear. */
 class EncryptedResultsTest {
     public record Card(String owner, String number) {}
 

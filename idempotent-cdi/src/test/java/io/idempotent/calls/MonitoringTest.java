@@ -28,6 +28,7 @@ import io.idempotent.Idempotency;
 import io.idempotent.IdempotencyEvent.Outcome;
 import io.idempotent.IdempotentOperation;
 import io.idempotent.testing.Application;
+import io.idempotent.testing.Dashboards;
 import io.idempotent.testing.Eventually;
 import io.idempotent.testing.RedisProcess;
 import io.opentelemetry.api.OpenTelemetry;
@@ -57,7 +58,7 @@ import org.junit.jupiter.api.TestInstance;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-/** What operators see where a server has OpenTelemetry and MicroProfile Health: by their real names, without a line of code. */
+/** Operators see the library in OpenTelemetry, Micrometer and MicroProfile Health, without a line of code. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class MonitoringTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -82,6 +83,11 @@ class MonitoringTest {
                         .addSpanProcessor(SimpleSpanProcessor.create(spans))
                         .build())
                 .build();
+
+        @Produces
+        @SuppressWarnings("deprecation") // Quarkus uses this registry.
+        final io.micrometer.prometheus.PrometheusMeterRegistry micrometer =
+                new io.micrometer.prometheus.PrometheusMeterRegistry(name -> null);
 
         @Inject
         @Readiness
@@ -140,6 +146,7 @@ class MonitoringTest {
     void undeploy() {
         application.close();
         assertThat(server.scraped()).as("a server may outlive the application").doesNotContain("idempotent_redis_up");
+        assertThat(server.micrometer.scrape()).doesNotContain("idempotent_redis_up");
         redis.close();
     }
 
@@ -234,6 +241,12 @@ class MonitoringTest {
         Eventually.holds(PATIENCE, () -> server.scraped().contains("idempotent_in_doubt_age_seconds{"));
         String scraped = server.scraped();
         assertThat(scraped).doesNotContain(order);
+        Dashboards.assertServedBy(scraped);
+        Eventually.holds(PATIENCE, () -> names(server.micrometer.scrape()).containsAll(names(scraped)));
+        Dashboards.assertServedBy(server.micrometer.scrape());
+        assertThat(server.micrometer.scrape())
+                .containsPattern("idempotent_job_period_seconds.*collect.*} 3600")
+                .containsPattern("_count.*collect.*executed.*} 1.0");
         Set<String> emitted = names(scraped);
 
         String dashboard = Files.readString(Path.of("..", "docs", "grafana.json"));

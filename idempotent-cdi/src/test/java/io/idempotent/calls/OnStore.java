@@ -29,7 +29,12 @@ enum OnStore {
     }
 
     Deployed deploy(Class<?>... beans) {
+        return deploy(Map.of(), beans);
+    }
+
+    Deployed deploy(Map<String, String> more, Class<?>... beans) {
         Map<String, String> settings = new HashMap<>(Map.of("idempotent.max-result", "10000"));
+        settings.putAll(more);
         Optional<RedisProcess> process = redis ? Optional.of(RedisProcess.started()) : Optional.empty();
         process.ifPresent(started -> settings.put("idempotent.redis.address", started.address()));
         if (durable) {

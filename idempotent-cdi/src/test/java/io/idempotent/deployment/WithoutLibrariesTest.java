@@ -145,7 +145,9 @@ class WithoutLibrariesTest {
 
     @Test
     void databaseAlone_deduplicates_withoutAnyOptionalLibrary() throws Exception {
-        assertThat(run(Program.class, "redisson|netty|opentelemetry|prometheus|microprofile-health|mutiny|vertx"))
+        assertThat(run(
+                        Program.class,
+                        "redisson|netty|opentelemetry|micrometer|prometheus|microprofile-health|mutiny|vertx"))
                 .contains("booked 112", "later 33");
     }
 

@@ -21,6 +21,8 @@ import io.agroal.api.AgroalDataSource;
 import io.agroal.api.AgroalDataSourceMetrics;
 import io.idempotent.internal.cdi.Beans;
 import io.idempotent.internal.cdi.InterceptedObservers;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import io.opentelemetry.api.OpenTelemetry;
 import io.opentelemetry.api.metrics.Meter;
 import io.smallrye.config.PropertiesConfigSource;
@@ -100,13 +102,17 @@ public final class Application implements AutoCloseable {
                         .addBeanClasses(beans));
     }
 
-    /** Fault Tolerance asks for it where the classes of OpenTelemetry are there. */
+    /** Fault Tolerance asks for these beans if the classes of OpenTelemetry and Micrometer are there. */
     static final class MeterBean implements Extension {
         void add(@Observes AfterBeanDiscovery event) {
             event.addBean()
                     .types(Meter.class)
                     .scope(Dependent.class)
                     .produceWith(any -> OpenTelemetry.noop().getMeter("tests"));
+            event.addBean()
+                    .types(MeterRegistry.class)
+                    .scope(Dependent.class)
+                    .produceWith(any -> new CompositeMeterRegistry());
         }
     }
 

@@ -20,10 +20,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** The codec that {@code docs/annotation.md} shows encrypts the responses of HTTP requests, too. */
+/** The setting encrypts HTTP responses, and so does the codec that the manual of 1.0.0 had users copy. */
 @Tag("one-runtime")
 class EncryptedResponsesTest {
-    /** The file that the page shows. */
     private static final Path CODEC = Path.of(
             System.getProperty("basedir", "."),
             "../idempotent-cdi/src/test/java/io/idempotent/calls/EncryptedResults.java");
@@ -31,13 +30,14 @@ class EncryptedResponsesTest {
     @TempDir
     Path folder;
 
-    /** Without the codec the same search finds the secret. */
+    /** Without either, the same search finds the secret. */
     @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void response_isReplayed_andStoredEncryptedWhereThereIsTheCodec(boolean isEncrypted) throws Exception {
+    @ValueSource(strings = {"setting", "codec", "neither"})
+    void response_isReplayed_andStoredEncrypted(String by) throws Exception {
+        boolean isEncrypted = !by.equals("neither");
         Thread thread = Thread.currentThread();
         ClassLoader tests = thread.getContextClassLoader();
-        if (isEncrypted) {
+        if (by.equals("codec")) {
             compileCodec();
         }
         try (RedisProcess redis = RedisProcess.started();
@@ -45,10 +45,16 @@ class EncryptedResponsesTest {
                         new URLClassLoader(new URL[] {folder.toUri().toURL()}, tests)) {
             thread.setContextClassLoader(application);
             Map<String, String> settings = Map.of(
-                    "idempotent.store", "auto",
-                    "idempotent.datasource", "default",
-                    "idempotent.redis.address", redis.address(),
-                    "results.key", "AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8=");
+                    "idempotent.store",
+                    "auto",
+                    "idempotent.datasource",
+                    "default",
+                    "idempotent.redis.address",
+                    redis.address(),
+                    "idempotent.encryption.keys",
+                    by.equals("setting") ? "a:" + "A".repeat(44) : "none",
+                    "results.key",
+                    "AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8=");
             try (RunningServer server = RunningServer.with(settings, Types.class, Deliveries.class, TestLogin.class)) {
                 Database database = server.bean(Database.class);
                 database.execute("CREATE TABLE effect(id BIGINT GENERATED ALWAYS AS IDENTITY, kind VARCHAR(40))");

@@ -108,6 +108,9 @@ abstract class OpaqueProvidersContract {
     void start() throws Exception {
         server = RunningServer.with(
                 Map.of(
+                        // A response that is stored later must amend an encrypted outcome, too.
+                        "idempotent.encryption.keys",
+                        "a:" + "A".repeat(44),
                         "idempotent.defaults",
                         defaults,
                         "idempotent.http.repeatable-providers",

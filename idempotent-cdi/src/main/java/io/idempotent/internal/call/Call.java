@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.function.UnaryOperator;
 
 import io.idempotent.WhenSucceeded;
 import io.idempotent.internal.platform.Schedule;
@@ -224,9 +225,19 @@ public record Call(
         return completion(operation.outcomes().answered(content), Optional.empty());
     }
 
+    /** Returns one of its stored outcomes in clear text. */
+    Bytes decrypted(Bytes stored) {
+        return operation.cipher().decrypt(digest, stored);
+    }
+
+    /** Applies a change to the clear text of one of its stored outcomes. */
+    Bytes amended(Bytes stored, UnaryOperator<Bytes> change) {
+        return operation.cipher().encrypt(digest, change.apply(decrypted(stored)));
+    }
+
     private Completion completion(Bytes outcome, Optional<String> failure) {
         return definition().whenSucceeded() == WhenSucceeded.RUN_AGAIN
                 ? Completion.FREE
-                : Completion.keep(outcome, retention, failure);
+                : Completion.keep(operation.cipher().encrypt(digest, outcome), retention, failure);
     }
 }

@@ -315,7 +315,9 @@ final class Gate {
         return call.operation()
                 .outcomes()
                 .http()
-                .flatMap(any -> FilteredOutcome.read(outcome))
+                .filter(any -> FilteredOutcome.isFiltered(outcome))
+                .flatMap(any -> call.operation().cipher().tryDecrypt(call.digest(), outcome))
+                .flatMap(FilteredOutcome::read)
                 .filter(filtered -> filtered.isAwaited(clock.instant()));
     }
 
@@ -430,7 +432,7 @@ final class Gate {
             throw inProgress(call, FilteredOutcome.RESPONSE_TIMEOUT);
         }
         if (call.definition().whenSucceeded() == WhenSucceeded.REPLAY) {
-            return new Decision.Replay(outcome);
+            return new Decision.Replay(call.decrypted(outcome));
         }
         throw OutcomeKind.isFailure(outcome)
                 ? IdempotencyException.of(Refusal.FAILED, call.operation().name())

@@ -46,8 +46,11 @@ public final class LateResponse implements PendingAnswer {
             return;
         }
         Bytes before = stored.get();
-        Bytes latest = response.map(sent -> attempt.outcomes().sent(before, sent))
-                .orElseGet(() -> FilteredOutcome.unsent(before));
+        Bytes latest = attempt.call()
+                .amended(
+                        before,
+                        plain -> response.map(sent -> attempt.outcomes().sent(plain, sent))
+                                .orElseGet(() -> FilteredOutcome.unsent(plain)));
         if (latest.equals(before)) {
             return;
         }

@@ -7,7 +7,9 @@ import java.util.List;
 import io.idempotent.Recovery;
 import io.idempotent.TransactionBoundary;
 import io.idempotent.internal.key.KeyTemplate;
+import io.idempotent.internal.result.OutcomeCipher;
 import io.idempotent.internal.result.OutcomeFormat;
+import io.idempotent.internal.settings.EncryptionKeys;
 import io.idempotent.internal.settings.Warnings;
 import io.idempotent.spi.AnswerFormat;
 import io.idempotent.spi.IdempotencyStore;
@@ -19,6 +21,7 @@ import io.idempotent.spi.ServedRequest;
  * @param definition what the program says of it
  * @param store where its records live
  * @param outcomes how its outcomes are written and read
+ * @param cipher encrypts them for the store
  * @param transaction in which transaction its method runs, or starts if it is staged
  * @param keys how its key is read from the arguments of its method; {@link KeyTemplate#none()} if each call names its key
  * @param isStaged whether its method returns before its result is there
@@ -30,6 +33,7 @@ public record Operation(
         Definition definition,
         IdempotencyStore store,
         OutcomeFormat outcomes,
+        OutcomeCipher cipher,
         TransactionBoundary transaction,
         KeyTemplate keys,
         boolean isStaged,
@@ -37,7 +41,7 @@ public record Operation(
         TransactionRules rules,
         Warnings warnings) {
 
-    /** One with the default rules. */
+    /** Creates one with the default rules, and without encryption. */
     public Operation(
             Definition definition,
             IdempotencyStore store,
@@ -50,6 +54,7 @@ public record Operation(
                 definition,
                 store,
                 outcomes,
+                new OutcomeCipher(EncryptionKeys.NONE, new Warnings(definition.name(), List.of())),
                 transaction,
                 keys,
                 isStaged,
@@ -74,7 +79,8 @@ public record Operation(
     }
 
     private Operation with(OutcomeFormat format) {
-        return new Operation(definition, store, format, transaction, keys, isStaged, asyncCommit, rules, warnings);
+        return new Operation(
+                definition, store, format, cipher, transaction, keys, isStaged, asyncCommit, rules, warnings);
     }
 
     /**
@@ -87,6 +93,7 @@ public record Operation(
                 definition,
                 authoritative,
                 outcomes,
+                cipher,
                 TransactionBoundary.REQUIRED,
                 keys,
                 isStaged,
@@ -101,6 +108,7 @@ public record Operation(
                 definition,
                 new NoRecords(store),
                 outcomes,
+                cipher,
                 transaction,
                 keys,
                 isStaged,

@@ -286,8 +286,8 @@ final class OutcomeRecorder {
                 .outcome()
                 .filter(FilteredOutcome::isFiltered)
                 .filter(any -> attempt.state().response() instanceof ResponseState.Sent)
-                .map(outcome ->
-                        Completion.keep(FilteredOutcome.unsent(outcome), completion.retention(), completion.failure()))
+                .map(outcome -> attempt.call().amended(outcome, FilteredOutcome::unsent))
+                .map(outcome -> Completion.keep(outcome, completion.retention(), completion.failure()))
                 .orElse(completion);
     }
 

@@ -30,12 +30,16 @@ import io.idempotent.internal.deployment.BeanMethod;
 import io.idempotent.internal.deployment.DefinitionCheck;
 import io.idempotent.internal.deployment.OverrideCheck;
 import io.idempotent.internal.monitoring.ActivityLog;
+import io.idempotent.internal.monitoring.Instrument;
+import io.idempotent.internal.monitoring.Metrics;
+import io.idempotent.internal.monitoring.MicrometerMetrics;
 import io.idempotent.internal.monitoring.NodeMonitoring;
 import io.idempotent.internal.monitoring.StoreStatus;
 import io.idempotent.internal.monitoring.Telemetry;
 import io.idempotent.internal.platform.Quarkus;
 import io.idempotent.internal.reconcile.ReconciliationJob;
 import io.idempotent.internal.settings.ByteOrderMarks;
+import io.idempotent.internal.settings.EncryptionKeys;
 import io.idempotent.internal.settings.Findings;
 import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
@@ -90,6 +94,7 @@ record Bootstrap(
     static Optional<Bootstrap> start(DeployedApplication application) {
         Config config = ConfigProvider.getConfig();
         ByteOrderMarks.warnings(config).forEach(Warnings::log);
+        EncryptionKeys.warning(config).ifPresent(Warnings::log);
         SettingsReader.unknown(config)
                 .forEach(name -> Warnings.log(new Problem(
                         Message.UNKNOWN_SETTING,
@@ -185,7 +190,15 @@ record Bootstrap(
         monitors.add(ActivityLog::decided);
         settings.http().operatorsRole().ifPresent(role -> monitors.add(monitoring));
         telemetry.ifPresent(monitors::add);
-        EventPublisher events = server.events(monitors);
+        Optional<MicrometerMetrics> micrometer =
+                settings.usesMicrometer() && ServerLookup.hasClass("io.micrometer.core.instrument.MeterRegistry")
+                        ? MicrometerMetrics.of(server, telemetry.isPresent())
+                        : Optional.empty();
+        Metrics metrics = new Metrics(operations.byName(), CLOCK);
+        if (telemetry.isPresent() || micrometer.isPresent()) {
+            monitors.add(metrics);
+        }
+        EventPublisher events = server.events(monitors, micrometer);
         Optional<ReconciliationJob> reconciliation = stores.memory()
                 .map(doubts -> new ReconciliationJob(
                         doubts, operations.reconciled(), server::reconcile, events, settings.reconcile()));
@@ -201,15 +214,19 @@ record Bootstrap(
         });
         Waiters waiting = new Waiters(
                 settings.deprecated().maxWaiting().orElse(MOST_WAITING), Bootstrap::pause, System::nanoTime);
-        telemetry.ifPresent(present -> resources.addAll(present.observe(
+        List<Instrument> instruments = metrics.instruments(
                 () -> reconciliation
                         .map(ReconciliationJob::inDoubt)
                         .or(() -> databases.map(Databases::inDoubtAtLastRound))
                         .orElse(List.of()),
                 waiting,
                 renewals,
-                stores.redis())));
-        telemetry.ifPresent(present -> resources.addAll(present.observeJobs(operations.byName())));
+                stores.redis());
+        telemetry.ifPresent(present -> resources.addAll(present.observe(instruments)));
+        micrometer.ifPresent(present -> {
+            resources.add(present);
+            present.observe(instruments, background);
+        });
         Drivers drivers = new Drivers(
                 ServerTransactions.of(server), renewals, waiting, background.ends(), System::nanoTime, events);
         GracefulShutdown shutdown = new GracefulShutdown(drivers.running(), settings.shutdownTimeout());

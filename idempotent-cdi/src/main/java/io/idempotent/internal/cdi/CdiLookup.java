@@ -99,9 +99,11 @@ final class CdiLookup implements ServerLookup {
     /**
      * Tells the application's observers of events: who they are is known once it is deployed, and does not change.
      *
-     * @param monitors are notified as well
+     * @param monitors are notified before them
+     * @param last is notified after them
      */
-    EventPublisher events(List<Consumer<IdempotencyEvent>> monitors) {
+    EventPublisher events(
+            List<Consumer<IdempotencyEvent>> monitors, Optional<? extends Consumer<IdempotencyEvent>> last) {
         List<Consumer<IdempotencyEvent>> receivers = new ArrayList<>(monitors);
         IdempotencyEvent example =
                 new IdempotencyEvent(IdempotencyEvent.Outcome.EXECUTED, "", Optional.empty(), Duration.ZERO);
@@ -109,6 +111,7 @@ final class CdiLookup implements ServerLookup {
             Event<IdempotencyEvent> observers = container.getEvent().select(IdempotencyEvent.class);
             receivers.add(observers::fire);
         }
+        last.ifPresent(receivers::add);
         return receivers.stream()
                 .map(CdiLookup::asGuest)
                 .reduce(Consumer::andThen)

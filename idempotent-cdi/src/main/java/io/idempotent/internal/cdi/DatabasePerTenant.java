@@ -120,6 +120,7 @@ final class DatabasePerTenant implements Databases {
                 operation.definition(),
                 tenants.store(tenant),
                 operation.outcomes(),
+                operation.cipher(),
                 operation.transaction(),
                 operation.keys(),
                 operation.isStaged(),

@@ -32,6 +32,7 @@ import io.idempotent.internal.deployment.RouteCheck;
 import io.idempotent.internal.key.KeyTemplate;
 import io.idempotent.internal.memory.MemoryStore;
 import io.idempotent.internal.result.JsonbResultCodec;
+import io.idempotent.internal.result.OutcomeCipher;
 import io.idempotent.internal.result.OutcomeFormat;
 import io.idempotent.internal.result.ResponseResults;
 import io.idempotent.internal.settings.Message;
@@ -299,6 +300,7 @@ final class Operations {
                 definition,
                 stores.of(isDurable),
                 outcomes.warningTo(warnings::once),
+                new OutcomeCipher(settings.encryption(), warnings),
                 transaction,
                 keys,
                 isStaged,

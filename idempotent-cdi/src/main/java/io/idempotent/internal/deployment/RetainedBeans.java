@@ -28,6 +28,7 @@ import io.idempotent.spi.Reconciler;
 import io.idempotent.spi.ResultCodec;
 import io.idempotent.spi.TenantDatabases;
 import io.idempotent.spi.TenantResolver;
+import io.micrometer.core.instrument.MeterRegistry;
 import io.opentelemetry.api.OpenTelemetry;
 import org.redisson.api.RedissonClient;
 
@@ -91,6 +92,12 @@ public interface RetainedBeans {
     class Telemetry implements RetainedBeans {
         @Inject
         void retain(@Any Instance<OpenTelemetry> beans) {}
+    }
+
+    /** Micrometer is optional. */
+    class Micrometer implements RetainedBeans {
+        @Inject
+        void retain(@Any Instance<MeterRegistry> beans) {}
     }
 
     /** Jakarta Servlet is optional. */

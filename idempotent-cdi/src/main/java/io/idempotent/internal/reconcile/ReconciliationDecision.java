@@ -4,11 +4,13 @@ package io.idempotent.internal.reconcile;
 
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Function;
 
 import io.idempotent.IdempotencyEvent.Outcome;
 import io.idempotent.ResultNotStorableException;
 import io.idempotent.WhenSucceeded;
 import io.idempotent.internal.call.Operation;
+import io.idempotent.internal.reconcile.InDoubtRecords.InDoubtRecord;
 import io.idempotent.internal.result.OutcomeFormat;
 import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
@@ -33,6 +35,16 @@ public record ReconciliationDecision(Outcome event, Optional<Bytes> outcome, Dur
         return new ReconciliationDecision(Outcome.FOUND_DONE, outcome, Duration.ZERO, note);
     }
 
+    /** The call is done, and its outcome is stored as the call itself would have stored it. */
+    public static ReconciliationDecision done(
+            Operation operation, InDoubtRecord record, Function<OutcomeFormat, Bytes> outcome, String note) {
+        if (operation.definition().whenSucceeded() == WhenSucceeded.RUN_AGAIN) {
+            return done(Optional.empty(), note);
+        }
+        Bytes plain = outcome.apply(operation.outcomes());
+        return done(Optional.of(operation.cipher().encrypt(record.hold().digest(), plain)), note);
+    }
+
     /** The key is released. */
     public static ReconciliationDecision notDone(String note) {
         return new ReconciliationDecision(Outcome.FOUND_NOT_DONE, Optional.empty(), Duration.ZERO, note);
@@ -53,36 +65,32 @@ public record ReconciliationDecision(Outcome event, Optional<Bytes> outcome, Dur
      *
      * @param found what it found; null, which a bean may return against its contract, counts as unknown
      * @param operation the operation of the record
-     * @param timesAsked how often it was asked about the record
+     * @param record the record that it was asked about
      * @param settings how long the pauses are
      * @return the decision
      */
     static ReconciliationDecision of(
-            @Nullable Verdict found, Operation operation, int timesAsked, Settings.Reconciling settings) {
+            @Nullable Verdict found, Operation operation, InDoubtRecord record, Settings.Reconciling settings) {
         Verdict verdict = found == null ? Verdict.unknown("the reconciler returned null") : found;
         return switch (verdict.finding()) {
-            case FOUND_DONE -> done(outcome(operation, verdict), "happened: " + verdict.reason());
+            case FOUND_DONE ->
+                done(operation, record, format -> outcome(format, verdict), "happened: " + verdict.reason());
             case FOUND_NOT_DONE -> notDone("did not happen: " + verdict.reason());
-            default -> open(pause(timesAsked, settings), "unknown: " + verdict.reason());
+            default -> open(pause(record.timesAsked(), settings), "unknown: " + verdict.reason());
         };
     }
 
     /** It happened: a result that cannot be stored must not make it look undone. */
-    private static Optional<Bytes> outcome(Operation operation, Verdict verdict) {
-        if (operation.definition().whenSucceeded() == WhenSucceeded.RUN_AGAIN) {
-            return Optional.empty();
-        }
-        OutcomeFormat outcomes = operation.outcomes();
+    private static Bytes outcome(OutcomeFormat outcomes, Verdict verdict) {
         try {
-            return Optional.of(
-                    verdict.hasResult() ? outcomes.found(verdict.result().orElse(null)) : outcomes.gone());
+            return verdict.hasResult() ? outcomes.found(verdict.result().orElse(null)) : outcomes.gone();
         } catch (ResultNotStorableException unstorable) {
             Warnings.log(new Problem(
                     Message.RESULT_NOT_STORED,
                     "operation '" + unstorable.operation() + "'",
                     "Duplicates of a call that a reconciler settled will get no result. "
                             + OutcomeFormat.describe(unstorable)));
-            return Optional.of(outcomes.gone());
+            return outcomes.gone();
         }
     }
 

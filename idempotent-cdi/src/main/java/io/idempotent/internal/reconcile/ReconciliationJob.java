@@ -214,7 +214,7 @@ public final class ReconciliationJob implements AutoCloseable {
         private void reconcileOne(InDoubtRecord turn) {
             try {
                 Operation operation = Objects.requireNonNull(operations.get(name));
-                record(turn, ReconciliationDecision.of(verdict(turn), operation, turn.timesAsked(), settings));
+                record(turn, ReconciliationDecision.of(verdict(turn), operation, turn, settings));
             } catch (Throwable failure) {
                 warn(
                         "An attempt in doubt of operation '" + name + "' was not settled; the reconciler is called"

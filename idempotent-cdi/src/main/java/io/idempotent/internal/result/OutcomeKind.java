@@ -15,8 +15,8 @@ import io.idempotent.spi.Bytes;
  *   last     version 2: the ids of the trace (16 bytes) and of the span (8 bytes) in which the call ran
  * </pre>
  *
- * An envelope of another version, or one that cannot be read, is {@link #GONE}: it proves that the operation is done, so it is
- * never run again.
+ * Version 3 is written by {@link OutcomeCipher}, and shows only its kind. An envelope of another version, or one that
+ * cannot be read, is {@link #GONE}: it proves that the operation is done, so it is never run again.
  */
 public enum OutcomeKind {
     /** Void or null; the content is a zero if the method returns nothing. */
@@ -39,6 +39,8 @@ public enum OutcomeKind {
     FILTERED(8, Outcome.EXECUTED),
     /** The same for a listed exception. */
     FILTERED_REJECTION(9, Outcome.REJECTED);
+
+    static final byte ENCRYPTED = 3;
 
     private static final byte VERSION = 1;
     private static final byte TRACED = 2;
@@ -80,7 +82,7 @@ public enum OutcomeKind {
     }
 
     static OutcomeKind of(Bytes envelope) {
-        if (isTraced(envelope) || (envelope.length() >= HEADER && envelope.byteAt(0) == VERSION)) {
+        if (isPlain(envelope) || isEncrypted(envelope)) {
             for (OutcomeKind kind : ALL) {
                 if (kind.code == envelope.byteAt(1)) {
                     return kind;
@@ -99,12 +101,29 @@ public enum OutcomeKind {
     public static boolean mayBeFormat1(Bytes envelope) {
         boolean hasContent = envelope.length() > HEADER;
         return !isTraced(envelope)
+                && !isEncrypted(envelope)
                 && switch (of(envelope)) {
                     case RESULT, REJECTION, FAILURE, GONE -> true;
                     case NOTHING -> !hasContent;
                     case RESPONSE -> hasContent && envelope.byteAt(HEADER) == 1;
                     case CODED_RESPONSE, CODED_REJECTION, FILTERED, FILTERED_REJECTION -> false;
                 };
+    }
+
+    /** Whether a plain envelope holds a result, a response or the message of an exception. */
+    static boolean hasData(Bytes envelope) {
+        OutcomeKind kind = of(envelope);
+        return kind != NOTHING
+                && kind != GONE
+                && envelope.length() > HEADER + trace(envelope).length();
+    }
+
+    static boolean isPlain(Bytes envelope) {
+        return isTraced(envelope) || (envelope.length() >= HEADER && envelope.byteAt(0) == VERSION);
+    }
+
+    static boolean isEncrypted(Bytes envelope) {
+        return envelope.length() >= HEADER && envelope.byteAt(0) == ENCRYPTED;
     }
 
     private static boolean isTraced(Bytes envelope) {

@@ -31,6 +31,8 @@ import io.idempotent.spi.HttpSettings;
  * @param numberBlock how many document numbers are drawn at once
  * @param reconcile how abandoned attempts are looked after
  * @param records what operators can see of keys
+ * @param encryption the keys that encrypt stored outcomes
+ * @param usesMicrometer whether a {@code MeterRegistry} bean gets the metrics
  * @param http how requests with an idempotency key are handled
  * @param replays what is replayed behind the application's providers
  * @param suppressedChecks the checks that the application has turned off
@@ -56,6 +58,8 @@ public record Settings(
         int numberBlock,
         Reconciling reconcile,
         Records records,
+        EncryptionKeys encryption,
+        boolean usesMicrometer,
         HttpSettings http,
         Replays replays,
         Set<Findings.Suppression> suppressedChecks,

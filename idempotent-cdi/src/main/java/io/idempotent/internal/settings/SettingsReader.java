@@ -140,6 +140,8 @@ public final class SettingsReader {
                 number("idempotent.sql.number-block", 1, 1, 1_000_000),
                 reconcile(deprecated),
                 new Settings.Records(flag("idempotent.records.store-keys", true), flag("idempotent.records.show-keys")),
+                encryptionKeys(EncryptionKeys.SETTING),
+                flag("idempotent.micrometer.enabled", true),
                 http(maxResult, deprecated),
                 new Settings.Replays(
                         flag("idempotent.http.strict-replay", hasSaferDefaults),
@@ -238,13 +240,34 @@ public final class SettingsReader {
         return Set.copyOf(all);
     }
 
-    /** What is reported shows no part of a secret. */
+    /** After a first entry {@code none}, the keys only decrypt. */
+    private EncryptionKeys encryptionKeys(String name) {
+        List<String> all = entries(name);
+        boolean encrypts = all.isEmpty() || !all.get(0).strip().equalsIgnoreCase("none");
+        List<String> entries = encrypts ? all : all.subList(1, all.size());
+        Map<String, Bytes> keys = namedKeys(name, entries);
+        if (!keys.isEmpty() && keys.size() < entries.size()) {
+            problem(name, "must have another id for each secret");
+        }
+        return new EncryptionKeys(keys.keySet().stream().findFirst().filter(id -> encrypts), keys);
+    }
+
     private Map<String, Bytes> signingKeys(String name) {
+        return namedKeys(name, entries(name));
+    }
+
+    private List<String> entries(String name) {
+        return text(name).map(all -> List.of(all.split(",", -1))).orElse(List.of());
+    }
+
+    /** What is reported shows no part of a secret. */
+    private Map<String, Bytes> namedKeys(String name, List<String> entries) {
         Map<String, Bytes> keys = new LinkedHashMap<>();
-        for (String entry : text(name).map(all -> all.split(",", -1)).orElse(new String[0])) {
+        for (String entry : entries) {
             String[] parts = entry.strip().split(":", 2);
             Bytes secret = Bytes.of(parts.length == 2 ? decoded(parts[1]) : new byte[0]);
-            if (secret.length() < SHORTEST_SECRET || !parts[0].matches("[A-Za-z0-9._-]{1,32}")) {
+            if (secret.length() < SHORTEST_SECRET
+                    || !EncryptionKeys.ID.matcher(parts[0]).matches()) {
                 problem(
                         name,
                         "must be id:secret, or several of them with commas between: an id of 1 to 32 letters, digits, dots,"

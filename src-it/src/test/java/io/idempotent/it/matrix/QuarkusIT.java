@@ -2,6 +2,8 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.it.matrix;
 
+import java.util.stream.Stream;
+import io.idempotent.testing.Dashboards;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;
@@ -69,6 +71,19 @@ class QuarkusIT extends ServerSuite {
                     () -> new ResponseComparison(http, "uni", List.of("header", "optional", "token", "argument"))
                             .assertSame(true, methods));
         }
+    }
+
+    /** It runs after the console's test, since it leaves a call in doubt. */
+    @Test
+    @Order(4)
+    @DisplayName("dashboard and alerts with Micrometer")
+    void micrometer() throws IOException {
+        String key = fresh();
+        assertThat(http().call("quarkus/job").statusCode()).isEqualTo(204);
+        http().keyed("request/remote/UNCHECKED_FIRST", key, key);
+
+        Eventually.holds(PATIENCE, () -> Stream.of("in_doubt_age_seconds{", "in_doubt_calls{", "last_success_seconds{").allMatch(http().get("/q/metrics")::contains));
+        Dashboards.assertServedBy(http().get("/q/metrics"));
     }
 
     /** It would make all other requests wait. */

@@ -16,7 +16,6 @@ import io.idempotent.IdempotencyRecord;
 import io.idempotent.IdempotencyRecords;
 import io.idempotent.PeriodicJob;
 import io.idempotent.Refusal;
-import io.idempotent.WhenSucceeded;
 import io.idempotent.internal.call.EventPublisher;
 import io.idempotent.internal.call.KeyText;
 import io.idempotent.internal.call.Operation;
@@ -289,19 +288,17 @@ final class SqlRecords implements IdempotencyRecords {
                         row -> settle(
                                 row,
                                 ReconciliationDecision.done(
-                                        outcome(row.inDoubt().operation(), outcome), note)))
+                                        operation(row.inDoubt().operation()), row.inDoubt(), outcome, note)))
                 .isPresent();
     }
 
-    private Optional<Bytes> outcome(String name, Function<OutcomeFormat, Bytes> outcome) {
+    private Operation operation(String name) {
         Operation operation = operations.get(name);
         if (operation == null) {
             throw new IllegalStateException(
                     "This application does not have operation '" + name + "', or has not called it yet");
         }
-        return operation.definition().whenSucceeded() == WhenSucceeded.RUN_AGAIN
-                ? Optional.empty()
-                : Optional.of(outcome.apply(operation.outcomes()));
+        return operation;
     }
 
     /** A call about which the reconciler was never asked is due, or may still be running. */

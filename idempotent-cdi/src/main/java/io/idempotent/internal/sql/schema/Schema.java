@@ -44,6 +44,7 @@ public final class Schema {
 
     private final SqlDatabase database;
     private final int maxResult;
+    private final int overhead;
     private final Consumer<Problem> warnings;
 
     /**
@@ -54,8 +55,14 @@ public final class Schema {
      * @param warnings takes each migration that has not run
      */
     public Schema(SqlDatabase database, int maxResult, Consumer<Problem> warnings) {
+        this(database, maxResult, 0, warnings);
+    }
+
+    /** The overhead is how many bytes encryption adds to a result. */
+    Schema(SqlDatabase database, int maxResult, int overhead, Consumer<Problem> warnings) {
         this.database = database;
         this.maxResult = maxResult;
+        this.overhead = overhead;
         this.warnings = warnings;
     }
 
@@ -90,7 +97,8 @@ public final class Schema {
         Optional<SQLException> failure = mode == SchemaMode.CREATE ? create(connection, tables) : Optional.empty();
         List<String> problems = new ArrayList<>();
         if (mode != SchemaMode.NONE) {
-            problems.addAll(tables.differences(maxResult, "run " + path(FIRST_SCRIPT) + " from the library's jar"));
+            problems.addAll(
+                    tables.differences(maxResult, overhead, "run " + path(FIRST_SCRIPT) + " from the library's jar"));
         }
         if (!problems.isEmpty()) {
             failure.ifPresent(why -> problems.add("The tables could not be created: " + why.getMessage()));

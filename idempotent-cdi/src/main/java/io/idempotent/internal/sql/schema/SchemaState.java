@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import javax.sql.DataSource;
 
+import io.idempotent.internal.result.OutcomeCipher;
 import io.idempotent.internal.settings.ServerLookup;
 import io.idempotent.internal.settings.Settings;
 import io.idempotent.internal.sql.Dialect;
@@ -58,7 +59,7 @@ public enum SchemaState {
                                     ? HomeSchema.named(
                                             connection, settings.schemaName().get())
                                     : TableNames.UNQUALIFIED;
-                            return of(new Tables(connection, dialect, names), settings.maxResult());
+                            return of(new Tables(connection, dialect, names), settings);
                         }
                     });
         } catch (HomeSchema.MissingSchemaException notYet) {
@@ -68,7 +69,7 @@ public enum SchemaState {
         }
     }
 
-    private static SchemaState of(Tables tables, int maxResult) throws SQLException {
+    private static SchemaState of(Tables tables, Settings settings) throws SQLException {
         for (String table : List.of(TableNames.RESERVATION, "idempotency_lease", TableNames.SERIES)) {
             if (!tables.exists(table)) {
                 return MISSING;
@@ -79,6 +80,7 @@ public enum SchemaState {
                 return OUTDATED;
             }
         }
-        return tables.differences(maxResult, "").isEmpty() ? SETTLED : OUTDATED;
+        int overhead = OutcomeCipher.overhead(settings.encryption());
+        return tables.differences(settings.maxResult(), overhead, "").isEmpty() ? SETTLED : OUTDATED;
     }
 }

@@ -17,6 +17,7 @@ import jakarta.transaction.Status;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 
 import io.idempotent.internal.platform.PayaraPool;
+import io.idempotent.internal.result.OutcomeCipher;
 import io.idempotent.internal.settings.Findings;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.settings.SchemaMode;
@@ -166,7 +167,8 @@ public final class SqlBackend {
 
     /** Looks at the tables, the pool and the driver, and returns what is wrong. */
     private static List<String> prepare(SqlDatabase database, Settings settings, Consumer<Problem> warnings) {
-        List<String> problems = problems(database, settings.schema(), settings.maxResult(), warnings);
+        int overhead = OutcomeCipher.overhead(settings.encryption());
+        List<String> problems = problems(database, settings.schema(), settings.maxResult(), overhead, warnings);
         if (problems.isEmpty()) {
             // After the probes, which must ask the pool itself.
             if (PayaraPool.isBehind(database.source())) {
@@ -181,10 +183,15 @@ public final class SqlBackend {
     /** What makes the database unusable, one sentence each. Each check relies on those before it. */
     public static List<String> problems(
             SqlDatabase database, SchemaMode schema, int maxResult, Consumer<Problem> warnings) {
+        return problems(database, schema, maxResult, 0, warnings);
+    }
+
+    static List<String> problems(
+            SqlDatabase database, SchemaMode schema, int maxResult, int overhead, Consumer<Problem> warnings) {
         DatabaseCheck check = new DatabaseCheck(database, warnings);
         check.warnIfUntested();
         return Stream.<Supplier<List<String>>>of(
-                        () -> new Schema(database, maxResult, warnings).apply(schema),
+                        () -> new Schema(database, maxResult, overhead, warnings).apply(schema),
                         () -> check.problems(maxResult),
                         () -> enlistmentProblem(database).stream().toList(),
                         check::problemsInTransactions)

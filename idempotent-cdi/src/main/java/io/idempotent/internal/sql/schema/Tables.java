@@ -87,9 +87,10 @@ final class Tables {
     /**
      * How the tables differ from those of migration 1, one sentence each.
      *
+     * @param overhead how many bytes encryption adds to a result
      * @param ifMissing the remedy for a table that does not exist
      */
-    List<String> differences(int maxResult, String ifMissing) throws SQLException {
+    List<String> differences(int maxResult, int overhead, String ifMissing) throws SQLException {
         List<String> problems = new ArrayList<>();
         problems.addAll(differences(RESERVATION, RESERVATIONS, ifMissing));
         problems.addAll(differences(LEASE, LEASES, ifMissing));
@@ -98,7 +99,7 @@ final class Tables {
             if (!indexes(RESERVATION, true).containsValue(List.of("digest"))) {
                 problems.add(RESERVATION + ".digest has no unique constraint (uk_idem) of its own");
             }
-            shortResult(maxResult).ifPresent(problems::add);
+            shortResult(maxResult, ENVELOPE + overhead).ifPresent(problems::add);
         }
         return problems;
     }
@@ -142,14 +143,14 @@ final class Tables {
     }
 
     /** Some databases cut a longer value without an error, and duplicates would get a part of the result. */
-    private Optional<String> shortResult(int maxResult) throws SQLException {
+    private Optional<String> shortResult(int maxResult, int envelope) throws SQLException {
         return Optional.ofNullable(columns(RESERVATION).get("result"))
-                .filter(result -> result.isShorterThan(maxResult + ENVELOPE))
+                .filter(result -> result.isShorterThan(maxResult + envelope))
                 .map(result ->
                         RESERVATION + ".result holds " + result.length() + " bytes, but idempotent.max-result is "
                                 + maxResult
                                 + ". Give the column the type that it has in schema.sql, or set idempotent.max-result to at most "
-                                + (result.length() - ENVELOPE));
+                                + (result.length() - envelope));
     }
 
     /** Also true for a table that this user may not read: one that is created in another schema would hide it. */

@@ -379,6 +379,11 @@ class MigrationTest extends OnDatabase {
                 .contains("idempotency_reservation.result holds 65535 bytes", "max-result to at most 65509");
         assertThat(SqlBackend.problems(tooShort, SchemaMode.VALIDATE, 65_509, warnings::add))
                 .isEmpty();
+        assertThat(SqlBackend.problems(tooShort, SchemaMode.VALIDATE, 65_509, 32, warnings::add))
+                .as("with encryption")
+                .singleElement()
+                .asString()
+                .contains("max-result to at most 65477");
     }
 
     @Test

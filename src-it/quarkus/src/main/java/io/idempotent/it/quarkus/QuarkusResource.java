@@ -2,6 +2,8 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.it.quarkus;
 
+import java.time.Duration;
+import io.idempotent.Idempotency;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
@@ -27,6 +29,16 @@ import io.smallrye.common.annotation.NonBlocking;
 public class QuarkusResource {
     @Inject
     Work work;
+
+    @Inject
+    Idempotency idempotency;
+
+    /** Runs a job that is defined after the startup. */
+    @POST
+    @Path("job")
+    public void job() throws Exception {
+        idempotency.operation("hourly").period(Duration.ofHours(1)).build().key("all").run(() -> {});
+    }
 
     /**
      * Has its result at once, and cannot wait for a store on the event loop.

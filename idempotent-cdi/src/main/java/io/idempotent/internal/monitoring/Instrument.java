@@ -1,0 +1,23 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.internal.monitoring;
+
+import java.util.Map;
+import java.util.function.Supplier;
+
+/**
+ * Describes a metric that is read at each export, for any metrics library.
+ *
+ * @param unit the unit as OpenTelemetry writes it; empty if there is none
+ * @param series returns the current values by their attributes, and never waits for a store
+ */
+public record Instrument(
+        String name, Kind kind, String unit, String description, Supplier<Map<Map<String, String>, Number>> series) {
+
+    /** OpenTelemetry exports whole numbers and fractions differently. */
+    public enum Kind {
+        LONG_GAUGE,
+        DOUBLE_GAUGE,
+        COUNTER
+    }
+}

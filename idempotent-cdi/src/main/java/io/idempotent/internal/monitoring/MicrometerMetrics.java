@@ -1,0 +1,191 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.internal.monitoring;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+import io.idempotent.IdempotencyEvent;
+import io.idempotent.internal.background.Background;
+import io.idempotent.internal.settings.Message;
+import io.idempotent.internal.settings.Problem;
+import io.idempotent.internal.settings.ServerLookup;
+import io.idempotent.internal.settings.Warnings;
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.Meter;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tag;
+import io.micrometer.core.instrument.Tags;
+import io.micrometer.core.instrument.Timer;
+import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
+
+/**
+ * Publishes the {@link Metrics} to the application's {@code MeterRegistry} bean. It is thread-safe, and is loaded only
+ * if Micrometer is there.
+ */
+public final class MicrometerMetrics implements Consumer<IdempotencyEvent>, AutoCloseable {
+    /** Micrometer reads values at each export, but has no callback that could add or remove a series then. */
+    private static final Duration REFRESH = Duration.ofSeconds(1);
+
+    private static final Pattern DURATION_NAME = Pattern.compile("idempotent[._]call[._]duration([._]seconds)?");
+    private static final Duration[] BUCKETS = Metrics.BOUNDARIES.stream()
+            .map(seconds -> Duration.ofMillis(Math.round(seconds * 1000)))
+            .toArray(Duration[]::new);
+
+    private final MeterRegistry registry;
+    private final Map<Tags, Optional<Timer>> timers = new ConcurrentHashMap<>();
+
+    /** Micrometer refers to each of these series only weakly. */
+    private final Map<Series, Meter> observed = new HashMap<>();
+
+    private volatile List<Instrument> instruments = List.of();
+
+    private record Series(Instrument instrument, Map<String, String> attributes) {
+        double value() {
+            return instrument.series().get().getOrDefault(attributes, 0).doubleValue();
+        }
+    }
+
+    private MicrometerMetrics(MeterRegistry registry) {
+        this.registry = registry;
+    }
+
+    /**
+     * Returns nothing if there is no registry to publish to. An unusable one does not fail the deployment.
+     *
+     * @param hasTelemetry whether OpenTelemetry gets the metrics directly
+     */
+    public static Optional<MicrometerMetrics> of(ServerLookup server, boolean hasTelemetry) {
+        try {
+            return server.bean(MeterRegistry.class)
+                    .map(found -> hasTelemetry ? withoutBridge(found) : found)
+                    .map(MicrometerMetrics::new);
+        } catch (RuntimeException | LinkageError unusable) {
+            warn(unusable);
+            return Optional.empty();
+        }
+    }
+
+    /** Through its bridge from Micrometer, OpenTelemetry would count each call a second time. */
+    private static MeterRegistry withoutBridge(MeterRegistry registry) {
+        if (parts(registry).noneMatch(MicrometerMetrics::isBridge)) {
+            return registry;
+        }
+        CompositeMeterRegistry others = new CompositeMeterRegistry();
+        parts(registry).filter(part -> !isBridge(part)).forEach(others::add);
+        return others;
+    }
+
+    private static Stream<MeterRegistry> parts(MeterRegistry registry) {
+        return registry instanceof CompositeMeterRegistry composite
+                ? composite.getRegistries().stream().flatMap(MicrometerMetrics::parts)
+                : Stream.of(registry);
+    }
+
+    /** The Java agent has this class in another package. */
+    private static boolean isBridge(MeterRegistry registry) {
+        return registry.getClass().getSimpleName().equals("OpenTelemetryMeterRegistry");
+    }
+
+    /** Registers the series of these instruments, now and as they appear. */
+    public synchronized void observe(List<Instrument> all, Background background) {
+        instruments = all;
+        refresh();
+        background.repeat("The refresh of Micrometer's gauges", REFRESH, this::refresh);
+    }
+
+    private synchronized void refresh() {
+        Set<Series> current = new HashSet<>();
+        for (Instrument instrument : instruments) {
+            instrument.series().get().keySet().forEach(attributes -> current.add(new Series(instrument, attributes)));
+        }
+        try {
+            observed.forEach((series, meter) -> {
+                if (!current.contains(series)) {
+                    registry.remove(meter);
+                }
+            });
+            observed.keySet().retainAll(current);
+            current.forEach(series -> observed.computeIfAbsent(series, this::register));
+        } catch (RuntimeException | LinkageError rejected) {
+            instruments = List.of();
+            warn(rejected);
+        }
+    }
+
+    private Meter register(Series series) {
+        Instrument instrument = series.instrument();
+        List<Tag> tags = new ArrayList<>();
+        series.attributes().forEach((name, value) -> tags.add(Tag.of(name, value)));
+        return switch (instrument.kind()) {
+            case COUNTER ->
+                FunctionCounter.builder(instrument.name(), series, Series::value)
+                        .description(instrument.description())
+                        .tags(tags)
+                        .register(registry);
+            case LONG_GAUGE, DOUBLE_GAUGE ->
+                Gauge.builder(instrument.name(), series, Series::value)
+                        .description(instrument.description())
+                        .baseUnit(instrument.unit().equals(Metrics.SECONDS) ? "seconds" : null)
+                        .tags(tags)
+                        .register(registry);
+        };
+    }
+
+    /** It must get an event after the application's observers, which may record the same timer. */
+    @Override
+    public void accept(IdempotencyEvent event) {
+        Tags tags = Tags.of(Metrics.OPERATION, event.operation(), Metrics.OUTCOME, Metrics.word(event.outcome()));
+        timers.computeIfAbsent(tags, this::timer).ifPresent(timer -> timer.record(event.duration()));
+    }
+
+    /** Applications had to record this timer themselves in release 1.0.0, and their calls must not count twice. */
+    private Optional<Timer> timer(Tags tags) {
+        try {
+            if (registry.getMeters().stream().map(Meter::getId).anyMatch(MicrometerMetrics::isApplicationsTimer)) {
+                return Optional.empty();
+            }
+            return Optional.of(Timer.builder(Metrics.DURATION)
+                    .description(Metrics.DURATION_DESCRIPTION)
+                    .serviceLevelObjectives(BUCKETS)
+                    .tags(tags)
+                    .register(registry));
+        } catch (RuntimeException | LinkageError rejected) {
+            warn(rejected);
+            return Optional.empty();
+        }
+    }
+
+    private static boolean isApplicationsTimer(Meter.Id id) {
+        return DURATION_NAME.matcher(id.getName()).matches()
+                && !Metrics.DURATION_DESCRIPTION.equals(id.getDescription());
+    }
+
+    private static void warn(Throwable cause) {
+        Warnings.log(
+                new Problem(
+                        Message.UNUSABLE_METER_REGISTRY,
+                        "idempotent.micrometer.enabled",
+                        "metrics cannot be published to Micrometer. Provide one MeterRegistry bean without a"
+                                + " qualifier that accepts them, or set idempotent.micrometer.enabled=false"),
+                cause);
+    }
+
+    /** Removes the meters that read from this application, since the registry may outlive it. */
+    @Override
+    public synchronized void close() {
+        instruments = List.of();
+        refresh();
+    }
+}

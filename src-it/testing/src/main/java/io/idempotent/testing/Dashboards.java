@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.testing;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** Compares the queries of the dashboard and the alerts with what Prometheus scrapes. */
+public final class Dashboards {
+    private static final Pattern NAME = Pattern.compile("\\bidempotent_\\w+");
+    private static final Pattern QUERY = Pattern.compile("\"expr\": .*|(?s:expr: .*?labels:)");
+    private static final Pattern BUCKET = Pattern.compile("idempotent_call_duration_seconds_bucket.*\\ble=\"([\\d.]+)");
+    private static final Set<String> LABELS = Set.of("idempotent_operation", "idempotent_outcome", "idempotent_answer");
+
+    private Dashboards() {}
+
+    /** Asserts that each queried metric has a sample with the labels of its query, and that the buckets are there. */
+    public static void assertServedBy(String scraped) throws IOException {
+        for (String file : List.of("grafana.json", "alerts.yml")) {
+            List<MatchResult> queries = QUERY.matcher(Files.readString(Path.of("..", "docs", file)))
+                    .results()
+                    .toList();
+            assertFalse(queries.isEmpty(), file);
+            queries.forEach(query -> assertServed(query.group(), scraped));
+        }
+        assertEquals(
+                List.of(0.005, 0.01, 0.025, 0.05, 0.075, 0.1, 0.25, 0.5, 0.75, 1.0, 2.5, 5.0, 7.5, 10.0),
+                BUCKET.matcher(scraped)
+                        .results()
+                        .map(bucket -> Double.valueOf(bucket.group(1)))
+                        .distinct()
+                        .toList());
+    }
+
+    private static void assertServed(String query, String scraped) {
+        List<String> labels = names(query).filter(LABELS::contains).toList();
+        for (String metric : names(query).filter(name -> !LABELS.contains(name)).toList()) {
+            assertTrue(
+                    scraped.lines()
+                            .filter(line -> line.matches(metric + "[{ ].*"))
+                            .anyMatch(sample -> names(sample).toList().containsAll(labels)),
+                    () -> "No " + metric + labels + " in " + scraped);
+        }
+    }
+
+    private static Stream<String> names(String text) {
+        return NAME.matcher(text).results().map(MatchResult::group);
+    }
+}
