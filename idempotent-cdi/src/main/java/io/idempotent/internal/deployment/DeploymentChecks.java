@@ -161,7 +161,9 @@ public class DeploymentChecks implements BuildCompatibleExtension {
 
     /** It takes the place of the bean that it extends, the names of its operations included. */
     private void noteSpecialized(ClassInfo bean) {
-        if (bean.hasAnnotation(annotation -> annotation.name().equals(SPECIALIZES))) {
+        // ArC has no specialization, and fails if it is asked for the name of an annotation whose jar is absent.
+        if (!Quarkus.isArc(bean)
+                && bean.hasAnnotation(annotation -> annotation.name().equals(SPECIALIZES))) {
             specialized.add(bean.superClassDeclaration().name());
         }
     }

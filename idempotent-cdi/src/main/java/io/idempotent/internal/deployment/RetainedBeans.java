@@ -2,8 +2,9 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.deployment;
 
-import java.lang.reflect.Method;
+import java.lang.reflect.ParameterizedType;
 import java.security.Principal;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 
 import jakarta.enterprise.context.control.RequestContextController;
@@ -17,6 +18,7 @@ import io.idempotent.DocumentNumbers;
 import io.idempotent.Idempotency;
 import io.idempotent.IdempotencyContext;
 import io.idempotent.IdempotencyRecords;
+import io.idempotent.internal.platform.Quarkus;
 import io.idempotent.internal.tx.ContainerTransactions;
 import io.idempotent.internal.types.DeclaredTypes;
 import io.idempotent.spi.AnswerFormat;
@@ -42,8 +44,11 @@ public interface RetainedBeans {
     /** Whether the application has all types that one of these classes names. */
     static boolean isLoadable(Class<?> declaration) {
         try {
-            DeclaredTypes.methods(declaration).forEach(Method::getGenericParameterTypes);
-            return true;
+            return DeclaredTypes.methods(declaration).stream()
+                    .flatMap(method -> Stream.of(method.getGenericParameterTypes()))
+                    .filter(ParameterizedType.class::isInstance)
+                    .map(instance -> ((ParameterizedType) instance).getActualTypeArguments()[0].getTypeName())
+                    .noneMatch(Quarkus::isBuildOnly);
         } catch (TypeNotPresentException | LinkageError absent) {
             return false;
         }

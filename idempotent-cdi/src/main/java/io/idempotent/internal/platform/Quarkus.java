@@ -25,6 +25,17 @@ public final class Quarkus {
                 .anyMatch(annotation -> annotation.annotationType().getName().equals("io.quarkus.arc.DefaultBean"));
     }
 
+    /** Whether the build has a class that the application will lack, such as the Servlet API beside Micrometer. */
+    public static boolean isBuildOnly(String className) {
+        try {
+            return !(Boolean) Class.forName("io.quarkus.bootstrap.classloading.QuarkusClassLoader")
+                    .getMethod("isClassPresentAtRuntime", String.class)
+                    .invoke(null, className);
+        } catch (ReflectiveOperationException notInAQuarkusBuild) {
+            return false;
+        }
+    }
+
     /** Whether an object that the container has made is one of ArC. */
     public static boolean isArc(Object ofTheContainer) {
         return ofTheContainer.getClass().getName().startsWith("io.quarkus.arc.");
