@@ -44,11 +44,13 @@ class MicrometerTest {
     }
 
     @Test
-    void bridgeToOpenTelemetry_isLeftOut() throws Exception {
+    void bridgeToOpenTelemetry_isLeftOut_evenIfItComesLater() throws Exception {
         try (Application application = Application.start(MEMORY, Registries.class, Tracing.class)) {
+            Registries registries = application.bean(Registries.class);
+            registries.all.add(registries.bridge);
+
             pay(application);
 
-            Registries registries = application.bean(Registries.class);
             assertThat(registries.direct.get("idempotent.call.duration").timer().count())
                     .isOne();
             assertThat(registries.bridge.getMeters()).isEmpty();
@@ -93,7 +95,7 @@ class MicrometerTest {
         final MeterRegistry bridge = new OpenTelemetryMeterRegistry();
 
         @Produces
-        final MeterRegistry all = new CompositeMeterRegistry().add(direct).add(bridge);
+        final CompositeMeterRegistry all = new CompositeMeterRegistry().add(direct);
     }
 
     @Singleton

@@ -44,11 +44,12 @@ public interface RetainedBeans {
     /** Whether the application has all types that one of these classes names. */
     static boolean isLoadable(Class<?> declaration) {
         try {
-            return DeclaredTypes.methods(declaration).stream()
-                    .flatMap(method -> Stream.of(method.getGenericParameterTypes()))
-                    .filter(ParameterizedType.class::isInstance)
-                    .map(instance -> ((ParameterizedType) instance).getActualTypeArguments()[0].getTypeName())
-                    .noneMatch(Quarkus::isBuildOnly);
+            return declaration.getName().equals(Core.class.getName())
+                    || DeclaredTypes.methods(declaration).stream()
+                            .flatMap(method -> Stream.of(method.getGenericParameterTypes()))
+                            .filter(ParameterizedType.class::isInstance)
+                            .map(instance -> ((ParameterizedType) instance).getActualTypeArguments()[0].getTypeName())
+                            .noneMatch(Quarkus::isBuildOnly);
         } catch (TypeNotPresentException | LinkageError absent) {
             return false;
         }

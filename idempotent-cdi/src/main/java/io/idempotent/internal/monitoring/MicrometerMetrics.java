@@ -43,12 +43,13 @@ public final class MicrometerMetrics implements Consumer<IdempotencyEvent>, Auto
             .map(seconds -> Duration.ofMillis(Math.round(seconds * 1000)))
             .toArray(Duration[]::new);
 
-    private final MeterRegistry registry;
+    private final boolean hasTelemetry;
     private final Map<Tags, Optional<Timer>> timers = new ConcurrentHashMap<>();
 
     /** Micrometer refers to each of these series only weakly. */
     private final Map<Series, Meter> observed = new HashMap<>();
 
+    private volatile MeterRegistry registry;
     private volatile List<Instrument> instruments = List.of();
 
     private record Series(Instrument instrument, Map<String, String> attributes) {
@@ -57,8 +58,9 @@ public final class MicrometerMetrics implements Consumer<IdempotencyEvent>, Auto
         }
     }
 
-    private MicrometerMetrics(MeterRegistry registry) {
+    private MicrometerMetrics(MeterRegistry registry, boolean hasTelemetry) {
         this.registry = registry;
+        this.hasTelemetry = hasTelemetry;
     }
 
     /**
@@ -68,23 +70,28 @@ public final class MicrometerMetrics implements Consumer<IdempotencyEvent>, Auto
      */
     public static Optional<MicrometerMetrics> of(ServerLookup server, boolean hasTelemetry) {
         try {
-            return server.bean(MeterRegistry.class)
-                    .map(found -> hasTelemetry ? withoutBridge(found) : found)
-                    .map(MicrometerMetrics::new);
+            return server.bean(MeterRegistry.class).map(found -> new MicrometerMetrics(found, hasTelemetry));
         } catch (RuntimeException | LinkageError unusable) {
             warn(unusable);
             return Optional.empty();
         }
     }
 
-    /** Through its bridge from Micrometer, OpenTelemetry would count each call a second time. */
-    private static MeterRegistry withoutBridge(MeterRegistry registry) {
-        if (parts(registry).noneMatch(MicrometerMetrics::isBridge)) {
-            return registry;
+    /**
+     * Through its bridge from Micrometer, OpenTelemetry would count each call a second time. Quarkus adds the bridge
+     * after the library has started, so existing meters move to the other registries.
+     */
+    private void leaveBridge() {
+        if (!hasTelemetry || parts(registry).noneMatch(MicrometerMetrics::isBridge)) {
+            return;
         }
+        observed.values().forEach(registry::remove);
+        observed.clear();
+        timers.values().forEach(timer -> timer.ifPresent(registry::remove));
+        timers.clear();
         CompositeMeterRegistry others = new CompositeMeterRegistry();
         parts(registry).filter(part -> !isBridge(part)).forEach(others::add);
-        return others;
+        registry = others;
     }
 
     private static Stream<MeterRegistry> parts(MeterRegistry registry) {
@@ -111,6 +118,7 @@ public final class MicrometerMetrics implements Consumer<IdempotencyEvent>, Auto
             instrument.series().get().keySet().forEach(attributes -> current.add(new Series(instrument, attributes)));
         }
         try {
+            leaveBridge();
             observed.forEach((series, meter) -> {
                 if (!current.contains(series)) {
                     registry.remove(meter);
@@ -147,7 +155,14 @@ public final class MicrometerMetrics implements Consumer<IdempotencyEvent>, Auto
     @Override
     public void accept(IdempotencyEvent event) {
         Tags tags = Tags.of(Metrics.OPERATION, event.operation(), Metrics.OUTCOME, Metrics.word(event.outcome()));
-        timers.computeIfAbsent(tags, this::timer).ifPresent(timer -> timer.record(event.duration()));
+        Optional.ofNullable(timers.get(tags))
+                .orElseGet(() -> addTimer(tags))
+                .ifPresent(timer -> timer.record(event.duration()));
+    }
+
+    private synchronized Optional<Timer> addTimer(Tags tags) {
+        refresh();
+        return timers.computeIfAbsent(tags, this::timer);
     }
 
     /** Applications had to record this timer themselves in release 1.0.0, and their calls must not count twice. */

@@ -25,7 +25,7 @@ public final class Quarkus {
                 .anyMatch(annotation -> annotation.annotationType().getName().equals("io.quarkus.arc.DefaultBean"));
     }
 
-    /** Whether the build has a class that the application will lack, such as the Servlet API beside Micrometer. */
+    /** Whether a library's class is there only during the build, like the Servlet API beside Micrometer. */
     public static boolean isBuildOnly(String className) {
         try {
             return !(Boolean) Class.forName("io.quarkus.bootstrap.classloading.QuarkusClassLoader")
