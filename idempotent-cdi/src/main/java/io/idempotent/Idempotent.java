@@ -20,9 +20,10 @@ import jakarta.interceptor.InterceptorBinding;
  * first call's result, is rejected, or runs again ({@link #whenSucceeded()}). A call whose failure is proven to have
  * left no effect releases its key.
  *
- * <p>A checked exception commits a {@code @Transactional} method, and its duplicates are then rejected. The library
- * rolls back I/O, SQL, messaging, timeout and interruption failures in the method's own transaction; for all others use
- * {@code @Transactional(rollbackOn = Exception.class)}. A method whose result asks for a retry calls
+ * <p>With {@code idempotent.defaults=1.1}, any exception rolls back the method's own transaction, unless
+ * {@code dontRollbackOn} or an EJB's {@code @ApplicationException} lets it commit. Without that setting, or in a
+ * caller's transaction, a checked exception needs {@code rollbackOn}: if it commits, the call's duplicates are
+ * rejected. A method whose result asks for a retry calls
  * {@link IdempotencyContext#markNotDone()}.
  *
  * <p>The key comes from the arguments: from the parameters marked {@link IdempotencyKey}, or from {@link #key()}. A
@@ -30,7 +31,7 @@ import jakarta.interceptor.InterceptorBinding;
  * {@link KeyType#OPTIONAL_PARAM} runs a call without a key instead.
  *
  * <pre>{@code
- * @Transactional(rollbackOn = Exception.class)
+ * @Transactional
  * @Idempotent(name = "book-payment",
  *             key = {"#{channel}", "#{notification.notifyId}"},
  *             payload = {"#{notification.orderNo}", "#{notification.amount}"})
@@ -151,7 +152,8 @@ public @interface Idempotent {
     boolean includePrincipal() default false;
 
     /**
-     * What a duplicate gets while the first call runs.
+     * What a duplicate gets while the first call runs. With {@code idempotent.defaults=1.1}, a request with a header
+     * key waits even under {@code REJECT}; {@code waitLimit = "PT0S"} rejects it at once.
      *
      * @return {@link WhenInProgress#REJECT} by default
      */
@@ -159,7 +161,7 @@ public @interface Idempotent {
     WhenInProgress whenInProgress() default WhenInProgress.REJECT;
 
     /**
-     * How long a duplicate waits under {@link WhenInProgress#WAIT}; positive, at most the lease.
+     * How long a duplicate waits for the first call; from zero to the lease.
      *
      * @return a duration; empty for the default in {@code docs/settings.md}
      */

@@ -26,7 +26,8 @@ public interface KeyedCall<T> {
      *
      * @param work what to run; within its transaction by the rules of {@code @Transactional}: an unchecked
      *     exception rolls back, and so does an I/O, SQL, messaging, timeout or interruption failure in a transaction of
-     *     its own. Other checked exceptions commit, unless {@link OperationBuilder#rollbackOn} lists them
+     *     its own, or any exception there with {@code idempotent.defaults=1.1}. Other checked exceptions commit, unless
+     *     {@link OperationBuilder#rollbackOn} lists them
      * @return the result of this or of the first call
      * @throws Exception what the code threw, or an {@link IdempotencyException} with the reason why it did not run or
      *     was not recorded

@@ -100,7 +100,7 @@ public final class OperationBuilder<T> {
 
     /**
      * An exception that rolls the transaction back, also if that is the caller's, as in {@code @Transactional}. Call
-     * it once for each type. {@code rollbackOn(Exception.class)} is right for most operations.
+     * it once for each type. With {@code idempotent.defaults=1.1}, only a caller's transaction needs it.
      *
      * @param failure an exception type, with its subclasses
      * @return a builder with this option

@@ -4,7 +4,10 @@ package io.idempotent;
 
 /** What a duplicate gets while the first call with its key still runs. */
 public enum WhenInProgress {
-    /** It is rejected at once with {@link OperationInProgressException}. */
+    /**
+     * It is rejected at once with {@link OperationInProgressException}. A request with a header key may
+     * {@linkplain Idempotent#whenInProgress() wait first}.
+     */
     REJECT,
     /**
      * It waits up to {@link Idempotent#waitLimit()} for the first call to finish, and is then treated as a later

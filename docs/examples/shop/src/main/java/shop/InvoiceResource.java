@@ -25,7 +25,7 @@ public class InvoiceResource {
 
     @POST
     @Consumes("application/json")
-    @Transactional(rollbackOn = Exception.class)
+    @Transactional
     @Idempotent(name = "pay-invoice", type = KeyType.OPTIONAL_HEADER)
     public void pay(Invoice invoice) {
         ledger.add(invoice.number(), invoice.amount());

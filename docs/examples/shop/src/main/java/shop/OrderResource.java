@@ -29,7 +29,7 @@ public class OrderResource {
     @POST
     @Consumes("application/json")
     @Produces("application/json")
-    @Transactional(rollbackOn = Exception.class)
+    @Transactional
     @Idempotent(name = "place-order", type = KeyType.TOKEN)
     public Confirmation order(Order order) {
         ledger.add(order.number(), order.amount());

@@ -19,7 +19,7 @@ public class Orders {
     Ledger ledger;
 
     /** Returns the confirmation number. */
-    @Transactional(rollbackOn = Exception.class)
+    @Transactional
     @Idempotent(
             name = "submit-order",
             key = "#{formId}",

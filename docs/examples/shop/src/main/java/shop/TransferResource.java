@@ -16,7 +16,6 @@ import jakarta.ws.rs.core.Response;
 
 import io.idempotent.Idempotent;
 import io.idempotent.KeyType;
-import io.idempotent.WhenInProgress;
 
 /** The client chooses the key, and sends it in the header {@code Idempotency-Key}. */
 @Path("transfers")
@@ -30,8 +29,8 @@ public class TransferResource {
     @POST
     @Consumes("application/json")
     @Produces("application/json")
-    @Transactional(rollbackOn = Exception.class)
-    @Idempotent(name = "transfer", type = KeyType.HEADER, whenInProgress = WhenInProgress.WAIT, waitLimit = "PT10S")
+    @Transactional
+    @Idempotent(name = "transfer", type = KeyType.HEADER)
     public Response transfer(Transfer transfer) {
         ledger.add(transfer.to(), transfer.amount());
         return Response.created(URI.create("transfers/" + transfer.to()))

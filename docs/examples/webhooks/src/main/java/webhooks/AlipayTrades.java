@@ -16,7 +16,7 @@ public class AlipayTrades {
     @Inject
     Ledger ledger;
 
-    @Transactional(rollbackOn = Exception.class)
+    @Transactional
     @Idempotent(
             name = "alipay-trade",
             key = "#{trade}",

@@ -38,7 +38,7 @@ public class BillingWebhook {
     @POST
     @Signed
     @Consumes("application/json")
-    @Transactional(rollbackOn = Exception.class)
+    @Transactional
     @Idempotent(name = "billing-event", key = "#{id}", retention = "P35D")
     public Response receive(@HeaderParam("webhook-id") String id, Event event) {
         if (event.type().equals("invoice.paid")) {

@@ -36,7 +36,7 @@ public class GitHubWebhook {
     @POST
     @Signed
     @Consumes("application/json")
-    @Transactional(rollbackOn = Exception.class)
+    @Transactional
     @Idempotent(
             name = "github-delivery",
             key = {"#{hookId}", "#{deliveryId}"},

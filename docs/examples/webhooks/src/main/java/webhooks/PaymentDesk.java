@@ -13,7 +13,7 @@ public class PaymentDesk {
     @Inject
     Ledger ledger;
 
-    @Transactional(rollbackOn = Exception.class)
+    @Transactional
     @Idempotent(
             name = "book-payment",
             key = {"#{provider}", "#{payment.id}"},

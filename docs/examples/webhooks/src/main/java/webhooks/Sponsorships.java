@@ -19,7 +19,7 @@ public class Sponsorships {
     @Inject
     Ledger ledger;
 
-    @Transactional(rollbackOn = Exception.class)
+    @Transactional
     @Idempotent(name = "github-work", key = "#{deliveryId}", retention = "P35D")
     public void process(String deliveryId, String json) {
         JsonObject event = Json.createReader(new StringReader(json)).readObject();

@@ -16,7 +16,7 @@ public class StripePayments {
     @Inject
     Ledger ledger;
 
-    @Transactional(rollbackOn = Exception.class)
+    @Transactional
     @Idempotent(
             name = "stripe-payment",
             key = "#{intent}",

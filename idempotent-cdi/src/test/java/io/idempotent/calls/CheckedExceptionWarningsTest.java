@@ -108,6 +108,17 @@ class CheckedExceptionWarningsTest {
     }
 
     @Test
+    void saferDefaults_warnOnlyOfACallersTransaction() {
+        try (LogBook log = LogBook.open();
+                Application application = Application.start(
+                        Map.of("idempotent.datasource", "default", "idempotent.defaults", "1.1"),
+                        Methods.class,
+                        Ejb.class)) {
+            assertThat(warnedMethods(log)).containsExactly("alwaysInACallersTransaction");
+        }
+    }
+
+    @Test
     void setting_letsAnIoExceptionCommit_withBothWarnings() {
         try (LogBook log = LogBook.open();
                 Application application = Application.start(

@@ -98,7 +98,7 @@ class ProgramFaultsTest {
                         problem(
                                 104,
                                 place,
-                                "'waitLimit' is 1s, but must be from 1ms to 500ms; the lease sets the upper bound"));
+                                "'waitLimit' is 1s, but must be from 0s to 500ms; the lease sets the upper bound"));
     }
 
     @Test
@@ -119,7 +119,7 @@ class ProgramFaultsTest {
                         problem(
                                 104,
                                 place,
-                                "'waitLimit' is 0s, but must be from 1ms to 86400001ms; the lease sets the upper bound"));
+                                "'waitLimit' is PT-0.001S, but must be from 0s to 86400001ms; the lease sets the upper bound"));
     }
 
     @Test

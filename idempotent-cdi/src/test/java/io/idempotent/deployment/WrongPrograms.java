@@ -73,7 +73,7 @@ final class WrongPrograms {
                 retention = "P100000D",
                 retryAfter = "P2D",
                 whenInProgress = WhenInProgress.WAIT,
-                waitLimit = "PT0S")
+                waitLimit = "PT-0.001S")
         public void pay(String order) {}
     }
 

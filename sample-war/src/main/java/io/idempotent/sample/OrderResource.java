@@ -38,7 +38,7 @@ public class OrderResource {
     @POST
     @Consumes(MediaType.APPLICATION_JSON)
     @Produces(MediaType.APPLICATION_JSON)
-    @Transactional(rollbackOn = Exception.class)
+    @Transactional
     @Idempotent(name = "order", type = KeyType.TOKEN, durability = Durability.DURABLE)
     public Response submit(Sale order) {
         Receipt receipt = bookings.order(Book.GUARDED, order);

@@ -21,7 +21,7 @@ public class PaymentService {
      * A provider redelivers a notification for days. Timestamps differ between deliveries, so {@code payload} names the fields that
      * must not. Each delivery brings a new document number; the first one's is replayed.
      */
-    @Transactional(rollbackOn = Exception.class)
+    @Transactional
     @Idempotent(
             name = "payment-callback",
             key = {"#{channel}", "#{notification.notifyId}"},

@@ -34,7 +34,7 @@ public class TransferResource {
     @POST
     @Consumes(MediaType.APPLICATION_JSON)
     @Produces(MediaType.APPLICATION_JSON)
-    @Transactional(rollbackOn = Exception.class)
+    @Transactional
     @Idempotent(
             name = "transfer",
             type = KeyType.HEADER,

@@ -139,10 +139,14 @@ record Combination(
         MEMORY
     }
 
+    /** The level of {@code idempotent.defaults}. Each needs its own deployment. */
     enum Rules {
-        /** Every exception and error status rolls back, as in the README. */
-        RECOMMENDED,
-        DEFAULTS
+        LEVEL_1_1,
+        LEVEL_1_0;
+
+        String setting() {
+            return this == LEVEL_1_1 ? "1.1" : "1.0";
+        }
     }
 
     List<Enum<?>> values() {
@@ -190,6 +194,11 @@ record Combination(
         return boundary != Boundary.OWN && boundary != Boundary.CLAIMED;
     }
 
+    /** The level leaves a caller's transaction alone, so the manual asks for {@code rollbackOn} there. */
+    boolean hasRollbackOn() {
+        return rules == Rules.LEVEL_1_1 && hasCaller();
+    }
+
     /** Whether its record is in its transaction from the start. */
     boolean claims() {
         return isDurable()
@@ -200,7 +209,8 @@ record Combination(
 
     /** The name of its operation and method. */
     String operation() {
-        return (entry + "_" + duplicates + "_" + rules + "_" + durability()).toLowerCase(Locale.ROOT);
+        return (entry + "_" + duplicates + "_" + rules + (hasRollbackOn() ? "_rollback_" : "_") + durability())
+                .toLowerCase(Locale.ROOT);
     }
 
     Durability durability() {
@@ -241,7 +251,7 @@ record Combination(
 
     /** Whether a delivery is repeated only after a rollback. */
     private boolean needsNoKey() {
-        return rules == Rules.RECOMMENDED
+        return rules == Rules.LEVEL_1_1
                 && duplicates == Duplicates.REPLAY
                 && ending != Ending.CONCURRENT_DUPLICATE
                 && ending != Ending.DDL_AND_RESULT

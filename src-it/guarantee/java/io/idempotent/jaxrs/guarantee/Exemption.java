@@ -39,7 +39,7 @@ record Exemption(String reason, Breach breach, String warning, Predicate<Combina
                     Breach.DOUBLED,
                     "341",
                     it -> it.isAsync()
-                            && (it.has(Entry.UNI, Ending.CHECKED) || it.hasCaller())
+                            && (it.has(Entry.UNI) || commitsException(it) || it.hasCaller())
                             && it.ending().isThrown()),
             new Exemption(
                     "a record that is not in the transaction cannot be stored after the commit",
@@ -75,11 +75,11 @@ record Exemption(String reason, Breach breach, String warning, Predicate<Combina
 
     private static boolean commitsException(Combination it) {
 
-        return it.has(Rules.DEFAULTS) && (it.has(Ending.CHECKED) || (it.has(Ending.IO_EXCEPTION) && it.hasCaller()));
+        return it.has(Rules.LEVEL_1_0) && (it.has(Ending.CHECKED) || (it.has(Ending.IO_EXCEPTION) && it.hasCaller()));
     }
 
     private static boolean commitsStatus(Combination it) {
-        return it.has(Rules.DEFAULTS) && it.ending().status() >= 429;
+        return it.has(Rules.LEVEL_1_0) && it.ending().status() >= 429;
     }
 
     private static boolean commitsHalf(Combination it) {

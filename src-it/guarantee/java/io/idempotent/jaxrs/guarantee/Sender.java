@@ -34,7 +34,6 @@ import io.idempotent.TransactionBoundary;
 import io.idempotent.jaxrs.guarantee.Combination.Duplicates;
 import io.idempotent.jaxrs.guarantee.Combination.Entry;
 import io.idempotent.jaxrs.guarantee.Combination.Nesting;
-import io.idempotent.jaxrs.guarantee.Combination.Rules;
 import io.idempotent.jaxrs.guarantee.Combination.Store;
 import io.idempotent.testing.guarantee.Oracle.Reply;
 import io.smallrye.mutiny.Uni;
@@ -221,7 +220,7 @@ final class Sender {
     <T> IdempotentOperation<T> other(String role, Function<String, OperationBuilder<T>> named) {
         OperationBuilder<T> builder =
                 named.apply(combination.operation() + "_" + role + (combination.hasCaller() ? "_joined" : ""));
-        return (combination.hasCaller() ? withRules(builder) : builder)
+        return withRules(builder)
                 .transaction(combination.hasCaller() ? TransactionBoundary.REQUIRED : TransactionBoundary.CALLERS)
                 .recovery(Recovery.RETRY)
                 .durability(combination.has(Store.REDIS) ? Durability.VOLATILE : Durability.AUTO)
@@ -229,7 +228,7 @@ final class Sender {
     }
 
     private <T> OperationBuilder<T> withRules(OperationBuilder<T> builder) {
-        return combination.has(Rules.RECOMMENDED) ? builder.rollbackOn(Exception.class) : builder;
+        return combination.hasRollbackOn() ? builder.rollbackOn(Exception.class) : builder;
     }
 
     static Idempotency idempotency() {

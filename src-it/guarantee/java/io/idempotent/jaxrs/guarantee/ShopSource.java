@@ -64,14 +64,11 @@ final class ShopSource {
         return CLASSES.formatted(methods(combinations, false), methods(combinations, true), backend.getName());
     }
 
-    static Map<String, String> settings(List<Combination> combinations, Store store, String redis) {
+    static Map<String, String> settings(Rules rules, Store store, String redis) {
         Map<String, String> settings = new HashMap<>(Backend.settings(store, redis));
         settings.put("idempotent.http.allow-anonymous", "true");
         settings.put("idempotent.http.token.per-minute", "1000000");
-        combinations.stream()
-                .filter(it -> it.returnsResponse() && it.has(Rules.RECOMMENDED))
-                .forEach(it -> settings.put(
-                        "shop.Shop$Resource/" + it.operation() + "/Idempotent/onErrorStatus", "ROLL_BACK"));
+        settings.put("idempotent.defaults", rules.setting());
         return settings;
     }
 
@@ -113,7 +110,7 @@ final class ShopSource {
                         whenInProgress = WhenInProgress.%s, whenSucceeded = WhenSucceeded.%s, period = "%s")
                 %s
                 """.formatted(
-                        it.has(Rules.RECOMMENDED) ? "rollbackOn = Exception.class" : "",
+                        it.hasRollbackOn() ? "rollbackOn = Exception.class" : "",
                         key(it),
                         it.durability(),
                         it.isAsync() ? "RETRY" : "UNSPECIFIED",

@@ -263,7 +263,7 @@ public final class AsyncCall extends CallDriver {
     }
 
     /** Without what stages and futures put around the method's exception. */
-    private static Throwable unwrapped(Throwable failure) {
+    static Throwable unwrapped(Throwable failure) {
         Throwable cause = failure.getCause();
         boolean isWrapping = failure instanceof CompletionException || failure instanceof ExecutionException;
         return isWrapping && cause != null ? unwrapped(cause) : failure;

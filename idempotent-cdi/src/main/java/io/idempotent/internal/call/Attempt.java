@@ -159,7 +159,26 @@ public final class Attempt {
     CallState.Threw threw(Throwable failure) {
         boolean timedOut = locksKeyAfterTimeout()
                 && (Thread.currentThread().isInterrupted() || TimeoutClassifier.mayStillRun(failure));
-        return new CallState.Threw(failure, typeOf(failure), outcomes().kindOfFailure(failure), timedOut);
+        FailureType type = typeOf(failure);
+        return new CallState.Threw(
+                failure, type, outcomes().kindOfFailure(failure), timedOut, rollsBack(failure, type));
+    }
+
+    private boolean rollsBack(Throwable failure, FailureType type) {
+        TransactionRules rules = call.operation().rules();
+        return switch (type) {
+            case MEANT_TO_COMMIT, UNCHECKED -> false;
+            // A failed run must not use up its period.
+            case CHECKED ->
+                rules.rollsBackAsAnyException(failure)
+                        || rules.rollsBackAsInfrastructure(failure)
+                        || call.definition().hasPeriod();
+            // The container decides on an unchecked exception, unless a stage hides it.
+            case REPLAYED, REPLAYED_TIMEOUT ->
+                rules.rollsBackAsAnyException(failure)
+                        && (TransactionRules.isChecked(failure.getClass())
+                                || call.operation().isStaged());
+        };
     }
 
     /** The next run of a job repeats no request, so it need not wait. But behind a stage, the job itself may go on. */
@@ -169,9 +188,7 @@ public final class Attempt {
 
     private FailureType typeOf(Throwable failure) {
         if (!outcomes().isRejection(failure)) {
-            FailureType type = call.operation().rules().typeOf(failure);
-            // A failed run must not use up its period.
-            return type == FailureType.CHECKED && call.definition().hasPeriod() ? FailureType.INFRASTRUCTURE : type;
+            return call.operation().rules().typeOf(failure);
         }
         return TimeoutClassifier.mayStillRun(failure.getCause()) ? FailureType.REPLAYED_TIMEOUT : FailureType.REPLAYED;
     }

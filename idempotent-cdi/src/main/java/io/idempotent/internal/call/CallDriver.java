@@ -53,7 +53,12 @@ public abstract sealed class CallDriver permits SyncCall, AsyncCall {
         /** It may own the present transaction. */
         UNKNOWN,
         /** It has no transaction, like a timer: the present one has begun for this call. */
-        WITHOUT_TRANSACTION
+        WITHOUT_TRANSACTION;
+
+        /** Returns whether a transaction that the outer interceptor finds may be the caller's. */
+        boolean mayOwnTransaction(Operation operation) {
+            return this == UNKNOWN && operation.rules().start() != TransactionRules.Start.FOR_EACH_CALL;
+        }
     }
 
     /**
@@ -152,10 +157,9 @@ public abstract sealed class CallDriver permits SyncCall, AsyncCall {
 
     /** The invocation as the innermost one of its thread. Notes which transaction may be the caller's. */
     final Callable<@Nullable Object> entering(Attempt attempt, Caller caller, Invocation invocation) {
-        boolean isOwn = caller == Caller.WITHOUT_TRANSACTION
-                || attempt.call().operation().rules().start() == TransactionRules.Start.FOR_EACH_CALL;
         return () -> {
-            Optional<Transaction> callers = isOwn ? Optional.empty() : transactions.get();
+            Optional<Transaction> callers =
+                    caller.mayOwnTransaction(attempt.call().operation()) ? transactions.get() : Optional.empty();
             attempt.report(state -> state.calledIn(callers));
             return gate.during(attempt, () -> invocation.proceed(Optional.of(attempt)));
         };

@@ -29,8 +29,10 @@ sealed interface CallState {
      *
      * @param status what the exception reports if it carries an HTTP response
      * @param timedOut whether it is a timeout or a cancellation, behind which work may go on
+     * @param rollsBack whether the library rolls the method's own transaction back for it
      */
-    record Threw(Throwable failure, FailureType type, Kind status, boolean timedOut) implements CallState {}
+    record Threw(Throwable failure, FailureType type, Kind status, boolean timedOut, boolean rollsBack)
+            implements CallState {}
 
     /** An asynchronous method has started, and nothing will report its end. */
     record Detached() implements CallState {}
@@ -41,13 +43,8 @@ sealed interface CallState {
         REPLAYED,
         /** Listed in {@code replayOn}, but caused by a timeout, which decides nothing. */
         REPLAYED_TIMEOUT,
-        /** Listed in {@code dontRollbackOn}. */
+        /** Listed in {@code dontRollbackOn}, or an {@code @ApplicationException} that commits. */
         MEANT_TO_COMMIT,
-        /**
-         * A checked exception that is, or is caused by, an I/O, SQL, messaging, timeout or interruption failure. With a period, every
-         * checked exception counts as one.
-         */
-        INFRASTRUCTURE,
         /** Any other checked exception. */
         CHECKED,
         UNCHECKED;

@@ -107,9 +107,7 @@ record CompletionPolicy(
                 || (exit instanceof CallState.Returned returned
                         && state.method().hasStarted()
                         && rollsBack(returned.status()))
-                || (scope == Scope.OWN
-                        && exit instanceof CallState.Threw threw
-                        && threw.type() == FailureType.INFRASTRUCTURE);
+                || (scope == Scope.OWN && exit instanceof CallState.Threw threw && threw.rollsBack());
     }
 
     /** The same for an asynchronous method. Most containers do not see that a stage has failed. */

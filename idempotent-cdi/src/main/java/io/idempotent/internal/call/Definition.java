@@ -173,17 +173,19 @@ public record Definition(
                             "retention", declared.retention(), defaultRetention, lease, TEN_YEARS, LEASE_IS_LEAST));
             Duration retryAfter = duration(
                     "retryAfter", declared.retryAfter(), defaults.retryAfter().orElse(SECOND), SECOND, DAY, "");
+            WhenSucceeded whenSucceeded = choice("whenSucceeded", declared.whenSucceeded());
+            // Under RUN_AGAIN, a duplicate that has waited would run.
+            Optional<Duration> headerWait = Optional.of(settings.waiting().headerLimit())
+                    .filter(limit -> !limit.isZero() && whenSucceeded != WhenSucceeded.RUN_AGAIN)
+                    .filter(limit -> declared.type() == KeyType.HEADER || declared.type() == KeyType.OPTIONAL_HEADER);
             Duration waitLimit = duration(
                     "waitLimit",
                     declared.waitLimit(),
-                    shorter(defaults.waitLimit().orElse(WAIT_LIMIT), lease),
-                    Duration.ofMillis(1),
+                    shorter(defaults.waitLimit().or(() -> headerWait).orElse(WAIT_LIMIT), lease),
+                    Duration.ZERO,
                     lease,
                     LEASE_IS_MOST);
-            WhenSucceeded whenSucceeded = choice("whenSucceeded", declared.whenSucceeded());
-            boolean skips = period.isPresent()
-                    && declared.whenInProgress() == WhenInProgress.REJECT
-                    && whenSucceeded != WhenSucceeded.REJECT;
+            boolean skips = period.isPresent() && whenSucceeded != WhenSucceeded.REJECT;
             return new Definition(
                     name(name),
                     declared.type(),
@@ -192,7 +194,9 @@ public record Definition(
                     List.of(declared.key()),
                     List.of(declared.payload()),
                     declared.includePrincipal(),
-                    choice("whenInProgress", skips ? WhenInProgress.SKIP : declared.whenInProgress()),
+                    choice(
+                            "whenInProgress",
+                            resolved(declared.whenInProgress(), skips, headerWait.isPresent() && !waitLimit.isZero())),
                     waitLimit,
                     retryAfter,
                     whenSucceeded,
@@ -228,6 +232,17 @@ public record Definition(
                         "'period' cannot be combined with 'retention', since the record expires when the next run is due; remove 'retention'");
             }
             return Optional.of(new Period(duration("period", declared.period(), DAY, SECOND, TEN_YEARS, "")));
+        }
+
+        /** An annotation cannot show whether {@code REJECT} was written, so it counts as no choice. */
+        private static WhenInProgress resolved(WhenInProgress declared, boolean skips, boolean waits) {
+            if (declared != WhenInProgress.REJECT) {
+                return declared;
+            }
+            if (skips) {
+                return WhenInProgress.SKIP;
+            }
+            return waits ? WhenInProgress.WAIT : WhenInProgress.REJECT;
         }
 
         private static OnErrorStatus resolved(OnErrorStatus declared, Settings settings) {

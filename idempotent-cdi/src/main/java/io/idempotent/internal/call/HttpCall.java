@@ -125,6 +125,11 @@ public final class HttpCall {
         events.withoutKey(operation, tenant);
     }
 
+    /** Begins such a request, or a Java call of its method, in the outer interceptor. */
+    public KeylessCall keyless(Operation operation, Caller caller, boolean isRequest) {
+        return new KeylessCall(transactions, operation, caller, isRequest);
+    }
+
     /** Runs the method that has joined the attempt of its request. */
     public @Nullable Object run(RequestAttempt request, Invocation invocation) throws Exception {
         return driver(request.attempt().call().operation()).run(request.attempt(), request.caller(), invocation);

@@ -59,7 +59,7 @@ public record Operation(
                 keys,
                 isStaged,
                 asyncCommit,
-                TransactionRules.standard(true),
+                TransactionRules.standard(),
                 new Warnings(definition.name(), List.of()));
     }
 

@@ -10,6 +10,7 @@ import java.util.Set;
 import io.idempotent.TransactionBoundary;
 import io.idempotent.internal.call.CallState.FailureType;
 import io.idempotent.internal.settings.Problem;
+import io.idempotent.internal.settings.Settings.Rollback;
 
 /**
  * When an operation's transaction begins, and which exceptions the library rolls it back for.
@@ -17,10 +18,10 @@ import io.idempotent.internal.settings.Problem;
  * @param start when the container begins it
  * @param rollbackOn what rolls it back whatever the container would do
  * @param dontRollbackOn as {@code @Transactional} or the builder lists them
- * @param rollsBackInfrastructure the setting {@code idempotent.rollback-on-infrastructure-failure}
+ * @param rollback which other exceptions roll it back, unless it is a caller's
  */
 public record TransactionRules(
-        Start start, List<Class<?>> rollbackOn, List<Class<?>> dontRollbackOn, boolean rollsBackInfrastructure) {
+        Start start, List<Class<?>> rollbackOn, List<Class<?>> dontRollbackOn, Rollback rollback) {
     /**
      * With their subclasses. By name, since most of them need not be on the class path. No {@code Set.of}: a server that rewrites
      * {@code javax} names to {@code jakarta} makes duplicates.
@@ -59,20 +60,17 @@ public record TransactionRules(
     }
 
     /** The rules of an operation that has no annotations. */
-    public static TransactionRules standard(boolean rollsBackInfrastructure) {
-        return new TransactionRules(Start.BETWEEN_INTERCEPTORS, List.of(), List.of(), rollsBackInfrastructure);
+    public static TransactionRules standard() {
+        return new TransactionRules(Start.BETWEEN_INTERCEPTORS, List.of(), List.of(), new Rollback(false, true));
     }
 
     /** The rules that a builder has set. */
     public static TransactionRules ofProgram(
-            Map<String, Object> members, TransactionBoundary boundary, boolean rollsBackInfrastructure) {
+            Map<String, Object> members, TransactionBoundary boundary, Rollback rollback) {
         List<Class<?>> rollbackOn = new ArrayList<>(errors(boundary));
         rollbackOn.addAll(types(members, "rollbackOn"));
         return new TransactionRules(
-                Start.BETWEEN_INTERCEPTORS,
-                List.copyOf(rollbackOn),
-                types(members, "dontRollbackOn"),
-                rollsBackInfrastructure);
+                Start.BETWEEN_INTERCEPTORS, List.copyOf(rollbackOn), types(members, "dontRollbackOn"), rollback);
     }
 
     private static List<Class<?>> types(Map<String, Object> members, String name) {
@@ -95,16 +93,32 @@ public record TransactionRules(
 
     /** For an exception that {@code replayOn} does not list. */
     FailureType typeOf(Throwable failure) {
-        if (commits(failure)) {
+        if (isMeantToCommit(failure)) {
             return FailureType.MEANT_TO_COMMIT;
         }
-        if (!isChecked(failure.getClass())) {
-            return FailureType.UNCHECKED;
-        }
-        boolean rollsBack = rollsBackInfrastructure
+        return isChecked(failure.getClass()) ? FailureType.CHECKED : FailureType.UNCHECKED;
+    }
+
+    private boolean isMeantToCommit(Throwable failure) {
+        boolean isEjb = start != Start.BETWEEN_INTERCEPTORS;
+        return commits(failure)
+                || (rollback.onAnyException() && isEjb && ApplicationExceptions.commits(failure.getClass()));
+    }
+
+    /** Returns whether {@code idempotent.rollback-on-any-exception} covers an exception. */
+    boolean rollsBackAsAnyException(Throwable failure) {
+        return rollback.onAnyException() && !isMeantToCommit(failure);
+    }
+
+    boolean rollsBackAsInfrastructure(Throwable failure) {
+        return rollback.onInfrastructure()
                 && Problem.causes(failure)
                         .anyMatch(cause -> isInfrastructure(cause.getClass()) || TimeoutClassifier.isTimeout(cause));
-        return rollsBack ? FailureType.INFRASTRUCTURE : FailureType.CHECKED;
+    }
+
+    /** Returns whether the rules depend on who has begun the transaction, and only the EJB container knows that. */
+    public boolean asksEjbContainer() {
+        return rollback.onAnyException() && start == Start.UNLESS_CALLER_HAS_ONE;
     }
 
     public static boolean isChecked(Class<?> type) {

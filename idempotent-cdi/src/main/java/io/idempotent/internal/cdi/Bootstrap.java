@@ -37,6 +37,7 @@ import io.idempotent.internal.monitoring.NodeMonitoring;
 import io.idempotent.internal.monitoring.StoreStatus;
 import io.idempotent.internal.monitoring.Telemetry;
 import io.idempotent.internal.platform.Quarkus;
+import io.idempotent.internal.platform.RequestThreads;
 import io.idempotent.internal.reconcile.ReconciliationJob;
 import io.idempotent.internal.settings.ByteOrderMarks;
 import io.idempotent.internal.settings.EncryptionKeys;
@@ -81,9 +82,6 @@ record Bootstrap(
         GracefulShutdown shutdown,
         List<AutoCloseable> resources) {
     private static final Clock CLOCK = Clock.systemUTC();
-
-    /** Not a setting: each waiting call holds a thread of the server, which has few more than these. */
-    private static final int MOST_WAITING = 256;
 
     static final Problem NO_STORE = new Problem(
             Message.NO_STORE,
@@ -213,7 +211,9 @@ record Bootstrap(
             all.startOn(background);
         });
         Waiters waiting = new Waiters(
-                settings.deprecated().maxWaiting().orElse(MOST_WAITING), Bootstrap::pause, System::nanoTime);
+                settings.waiting().maxCalls().orElseGet(() -> RequestThreads.spare(application.server())),
+                Bootstrap::pause,
+                System::nanoTime);
         List<Instrument> instruments = metrics.instruments(
                 () -> reconciliation
                         .map(ReconciliationJob::inDoubt)

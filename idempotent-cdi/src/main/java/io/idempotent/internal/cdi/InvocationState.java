@@ -13,6 +13,7 @@ import io.idempotent.internal.call.Attempt;
 import io.idempotent.internal.call.Call;
 import io.idempotent.internal.call.CallDriver;
 import io.idempotent.internal.call.CallDriver.Caller;
+import io.idempotent.internal.call.KeylessCall;
 import io.idempotent.internal.call.LateResponse;
 import io.idempotent.internal.call.Operation;
 import io.idempotent.internal.platform.Mutiny;
@@ -30,6 +31,7 @@ final class InvocationState {
 
     private final IdempotencyRuntime runtime;
     private final Optional<Call> toClaim;
+    private final Optional<KeylessCall> keyless;
     private final boolean staged;
 
     private final AtomicBoolean isInside = new AtomicBoolean();
@@ -39,9 +41,14 @@ final class InvocationState {
     private volatile Optional<Attempt> attempt;
 
     private InvocationState(
-            IdempotencyRuntime runtime, Optional<Attempt> attempt, Optional<Call> toClaim, boolean staged) {
+            IdempotencyRuntime runtime,
+            Optional<Attempt> attempt,
+            Optional<Call> toClaim,
+            Optional<KeylessCall> keyless,
+            boolean staged) {
         this.runtime = runtime;
         this.toClaim = toClaim;
+        this.keyless = keyless;
         this.attempt = attempt;
         this.staged = staged;
     }
@@ -65,7 +72,7 @@ final class InvocationState {
     static @Nullable Object proceed(
             IdempotencyRuntime runtime, InvocationContext invocation, Optional<Attempt> attempt, boolean staged)
             throws Exception {
-        return new InvocationState(runtime, attempt, Optional.empty(), staged).proceed(invocation);
+        return new InvocationState(runtime, attempt, Optional.empty(), Optional.empty(), staged).proceed(invocation);
     }
 
     private @Nullable Object proceed(InvocationContext invocation) throws Exception {
@@ -80,8 +87,16 @@ final class InvocationState {
     /** Goes on without an attempt: {@link #inside} begins one in each transaction. */
     static @Nullable Object proceedToClaim(IdempotencyRuntime runtime, InvocationContext invocation, Call call)
             throws Exception {
-        InvocationState state = new InvocationState(runtime, Optional.empty(), Optional.of(call), false);
+        InvocationState state =
+                new InvocationState(runtime, Optional.empty(), Optional.of(call), Optional.empty(), false);
         return runtime.drivers().sync().aroundOwnClaim(() -> state.proceed(invocation), () -> state.attempt);
+    }
+
+    /** Goes on without an attempt: {@link #inside} only applies the rollback rules. */
+    static @Nullable Object proceedWithoutKey(
+            IdempotencyRuntime runtime, InvocationContext invocation, KeylessCall call) throws Exception {
+        return new InvocationState(runtime, Optional.empty(), Optional.empty(), Optional.of(call), false)
+                .proceed(invocation);
     }
 
     static InvocationState of(InvocationContext invocation) {
@@ -118,6 +133,9 @@ final class InvocationState {
     }
 
     private @Nullable Object commitPoint(InvocationContext invocation) throws Exception {
+        if (keyless.isPresent() && keyless.get().mayRollBack()) {
+            return around(invocation, keyless.get()::inTransaction);
+        }
         attempt.ifPresent(found -> requireTransaction(found.call().operation()));
         attempt.ifPresent(LateResponse::await);
         Optional<Attempt> begun = attempt;

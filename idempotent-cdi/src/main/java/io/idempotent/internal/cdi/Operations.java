@@ -204,7 +204,7 @@ final class Operations {
                 method.transaction(),
                 MethodCheck.keys(method, definition),
                 method.isStaged(),
-                method.transactionRules(settings.rollsBackInfrastructure()),
+                method.transactionRules(settings.rollback()),
                 List.of(
                         method.beanClass().getName(),
                         method.method().getDeclaringClass().getName()));
@@ -233,7 +233,7 @@ final class Operations {
                 problems);
         TransactionBoundary transaction = transaction(definition, boundary);
         callerProblem(definition, place).ifPresent(problems::add);
-        TransactionRules rules = TransactionRules.ofProgram(members, transaction, settings.rollsBackInfrastructure());
+        TransactionRules rules = TransactionRules.ofProgram(members, transaction, settings.rollback());
         if (problems.isEmpty()) {
             context.claimName(definition.name(), List.of(definition, result, transaction, rules))
                     .ifPresent(problems::add);

@@ -27,6 +27,7 @@ import io.idempotent.internal.call.RequestAttempt;
 import io.idempotent.internal.call.Resumption;
 import io.idempotent.internal.deployment.BeanMethod;
 import io.idempotent.internal.deployment.DeploymentChecks;
+import io.idempotent.internal.platform.EjbContainer;
 import io.idempotent.internal.platform.Mutiny;
 import io.idempotent.internal.platform.ReactiveTransactions;
 import io.idempotent.internal.platform.Schedulers;
@@ -111,15 +112,32 @@ public class OutsideInterceptor implements Serializable {
             drivers.http()
                     .withoutKey(
                             operation.name(), runtime.callers().tenantCheck().current());
-            return rest.proceed(Optional.empty());
+            return withoutKey(operation, invocation, false);
         }
         Optional<RequestAttempt> request = RequestState.joined(state, operation, invocation.getMethod());
         if (request.isEmpty()) {
-            return rest.proceed(Optional.empty());
+            return RequestState.isKeyOptional(operation, invocation.getMethod())
+                    ? withoutKey(operation, invocation, true)
+                    : rest.proceed(Optional.empty());
         }
         return request.get().respondsLater() && !operation.isStaged()
                 ? suspended(request.get(), invocation)
                 : forRequest(invocation, rest, staged -> drivers.http().run(request.get(), staged));
+    }
+
+    private @Nullable Object withoutKey(Operation operation, InvocationContext invocation, boolean isRequest)
+            throws Exception {
+        return InvocationState.proceedWithoutKey(
+                runtime,
+                invocation,
+                runtime.drivers().http().keyless(operation, caller(operation, invocation), isRequest));
+    }
+
+    private static Caller caller(Operation operation, InvocationContext invocation) {
+        return invocation.getTimer() != null
+                        || (operation.rules().asksEjbContainer() && EjbContainer.beganTransaction())
+                ? Caller.WITHOUT_TRANSACTION
+                : Caller.UNKNOWN;
     }
 
     /** Hands an invocation to a driver. The drivers know stages only. */
@@ -173,7 +191,7 @@ public class OutsideInterceptor implements Serializable {
                                 new ResponseResults(served.request().format(), Integer.MAX_VALUE)))
                 .orElse(operation);
         Call call = scheduled(callers.call(rendered, invocation.getParameters()), invocation);
-        Caller caller = invocation.getTimer() == null ? Caller.UNKNOWN : Caller.WITHOUT_TRANSACTION;
+        Caller caller = caller(operation, invocation);
         return drivers.sync().claimsInOwnTransaction(operation)
                 ? InvocationState.proceedToClaim(runtime, invocation, call)
                 : forCaller(invocation, rest, staged -> {

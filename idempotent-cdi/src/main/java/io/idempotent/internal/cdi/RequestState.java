@@ -114,6 +114,11 @@ public class RequestState {
                 && (waiting.isEmpty() || running.filter(waiting.get()::is).isEmpty());
     }
 
+    /** Returns whether a method takes a header key, and may run without one. */
+    static boolean isKeyOptional(Operation operation, Method called) {
+        return operation.definition().type() == KeyType.OPTIONAL_HEADER && takesKey(operation, called);
+    }
+
     private static boolean takesKey(Operation operation, Method called) {
         return operation.definition().isOnMethod() || new BeanMethod(called, called.getDeclaringClass()).needsKey();
     }

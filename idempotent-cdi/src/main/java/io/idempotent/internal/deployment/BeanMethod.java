@@ -30,6 +30,7 @@ import io.idempotent.internal.call.TransactionRules.Start;
 import io.idempotent.internal.platform.Mutiny;
 import io.idempotent.internal.platform.RestResponses;
 import io.idempotent.internal.platform.ServerNames;
+import io.idempotent.internal.settings.Settings.Rollback;
 import io.idempotent.internal.types.ClassFile;
 import io.idempotent.internal.types.DeclaredTypes;
 import io.idempotent.internal.types.PerClass;
@@ -315,12 +316,9 @@ public record BeanMethod(Method method, Class<?> beanClass) {
     }
 
     /** When its transaction begins, and what rolls it back. */
-    public TransactionRules transactionRules(boolean rollsBackInfrastructure) {
+    public TransactionRules transactionRules(Rollback rollback) {
         return new TransactionRules(
-                transactionStart(),
-                TransactionRules.errors(transaction()),
-                exceptions("dontRollbackOn"),
-                rollsBackInfrastructure);
+                transactionStart(), TransactionRules.errors(transaction()), exceptions("dontRollbackOn"), rollback);
     }
 
     private Start transactionStart() {

@@ -12,6 +12,7 @@ import io.idempotent.internal.call.Definition;
 import io.idempotent.internal.call.TransactionRules;
 import io.idempotent.internal.call.TransactionRules.Start;
 import io.idempotent.internal.settings.Message;
+import io.idempotent.internal.settings.Settings.Rollback;
 import io.idempotent.internal.types.DeclaredTypes;
 
 /** Warns of checked exceptions that commit a method's transaction, and so end its key as failed, though nothing says that they should. */
@@ -27,15 +28,16 @@ final class CheckedExceptionCheck {
 
     private CheckedExceptionCheck() {}
 
-    static void warn(BeanMethod method, Definition definition, boolean rollsBackInfrastructure, DefinitionCheck check) {
+    static void warn(BeanMethod method, Definition definition, Rollback rollback, DefinitionCheck check) {
         if (!method.transactionOfMethod().isTransactional() || definition.whenSucceeded() == WhenSucceeded.RUN_AGAIN) {
             return;
         }
-        TransactionRules rules = method.transactionRules(rollsBackInfrastructure);
+        TransactionRules rules = method.transactionRules(rollback);
         boolean mayOwnTransaction = !method.alwaysJoins()
                 || rules.start() == Start.FOR_EACH_CALL
+                || rules.asksEjbContainer()
                 || (rules.start() == Start.UNLESS_CALLER_HAS_ONE && definition.isForRequests());
-        if (definition.hasPeriod() && mayOwnTransaction) {
+        if ((definition.hasPeriod() || rollback.onAnyException()) && mayOwnTransaction) {
             return;
         }
         List<Class<?>> declared = Stream.of(method.rollbackOn(), rules.dontRollbackOn(), definition.replayOn())
@@ -45,7 +47,7 @@ final class CheckedExceptionCheck {
                 .filter(TransactionRules::isChecked)
                 .filter(type -> declared.stream().noneMatch(listed -> listed.isAssignableFrom(type)))
                 .filter(type ->
-                        !(rollsBackInfrastructure && mayOwnTransaction && TransactionRules.isInfrastructure(type)))
+                        !(rollback.onInfrastructure() && mayOwnTransaction && TransactionRules.isInfrastructure(type)))
                 .filter(type -> !(method.isEjb() && isApplicationException(type)))
                 .map(Class::getName)
                 .collect(Collectors.joining(", "));

@@ -97,7 +97,7 @@ public final class MethodCheck {
         joinedReconciliation();
         lateObserver();
         FaultToleranceCheck.warn(method, check);
-        CheckedExceptionCheck.warn(method, definition, context.settings().rollsBackInfrastructure(), check);
+        CheckedExceptionCheck.warn(method, definition, context.settings().rollback(), check);
         check.claim(definition, method.transactionOfMethod());
         boolean isResponse = (definition.isForRequests() && method.returnsResponse())
                 || replaysResponseByArguments(method, definition);

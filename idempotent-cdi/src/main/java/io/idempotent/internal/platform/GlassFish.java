@@ -26,6 +26,14 @@ public final class GlassFish {
 
     /** Whether a library gets CDI's startup events before the {@code @Startup} singletons and the web modules have started. */
     public static boolean firesStartupEarly(ServerLookup server) {
+        return isGlassFishOrPayara(server);
+    }
+
+    static boolean isGlassFishItself(ServerLookup server) {
+        return isGlassFishOrPayara(server) && !isPayara();
+    }
+
+    private static boolean isGlassFishOrPayara(ServerLookup server) {
         return server.jndi(ThreadFactory.class, "java:comp/DefaultManagedThreadFactory")
                 .filter(GlassFish::needsManagedThreads)
                 .isPresent();
@@ -45,6 +53,10 @@ public final class GlassFish {
 
     /** Whether this is Payara, whose Jakarta Data repositories are proxies that apply no interceptor binding of their interface. */
     public static boolean ignoresBindingsOfRepositories() {
+        return isPayara();
+    }
+
+    private static boolean isPayara() {
         return ServerLookup.hasClass("fish.payara.cluster.Clustered");
     }
 }

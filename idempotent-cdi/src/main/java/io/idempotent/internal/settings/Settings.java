@@ -20,9 +20,10 @@ import io.idempotent.spi.HttpSettings;
  * @param lease of operations that name none
  * @param shutdownTimeout how long a shutdown waits for running calls
  * @param maxResult how many bytes of a result are stored at most
- * @param rollsBackInfrastructure whether a checked I/O, SQL, messaging, timeout or interruption failure rolls back
+ * @param rollback which checked exceptions roll back
  * @param rollsBackErrorStatus whether a returned 5xx, or a status that releases the key, rolls back
  * @param rejectsReusedChildKeys whether a child key binds its call to the payload, even after a failure
+ * @param waiting how duplicates wait for a running call
  * @param redis how Redis is used
  * @param sqlRetention how long the database retains a record whose operation names no retention
  * @param maxNested how many calls within a caller's transaction may reserve at once
@@ -47,9 +48,10 @@ public record Settings(
         Duration lease,
         Duration shutdownTimeout,
         int maxResult,
-        boolean rollsBackInfrastructure,
+        Rollback rollback,
         boolean rollsBackErrorStatus,
         boolean rejectsReusedChildKeys,
+        Waiting waiting,
         Redis redis,
         Duration sqlRetention,
         int maxNested,
@@ -76,6 +78,21 @@ public record Settings(
 
     /** What is replayed behind the application's providers. */
     public record Replays(boolean isStrict, Set<String> repeatableProviders) {}
+
+    /**
+     * Which checked exceptions roll back a method's own transaction.
+     *
+     * @param onInfrastructure whether an I/O, SQL, messaging, timeout or interruption failure does in any case
+     */
+    public record Rollback(boolean onAnyException, boolean onInfrastructure) {}
+
+    /**
+     * How duplicates wait for a running call.
+     *
+     * @param headerLimit how long a request with a header key waits by default
+     * @param maxCalls how many calls wait at once; empty for a share of the server's threads
+     */
+    public record Waiting(Duration headerLimit, Optional<Integer> maxCalls) {}
 
     /** Whether calls share one connection to each Redis node. */
     public enum Sharing {

@@ -129,9 +129,12 @@ public final class SettingsReader {
                 duration("idempotent.lease", "PT30S", SHORTEST_LEASE, LONGEST_LEASE),
                 duration("idempotent.shutdown-timeout", "PT20S", Duration.ZERO, Duration.ofDays(1)),
                 maxResult,
-                flag("idempotent.rollback-on-infrastructure-failure", true),
+                new Settings.Rollback(
+                        flag("idempotent.rollback-on-any-exception", hasSaferDefaults),
+                        flag("idempotent.rollback-on-infrastructure-failure", true)),
                 flag("idempotent.rollback-on-error-status", hasSaferDefaults),
                 flag("idempotent.reject-reused-child-keys", hasSaferDefaults),
+                waiting(deprecated),
                 redis(),
                 duration("idempotent.sql.retention", "P7D", SHORTEST_LEASE, LONGEST),
                 number("idempotent.sql.max-nested", 8, 1, 10_000),
@@ -160,6 +163,21 @@ public final class SettingsReader {
             return Optional.empty();
         }
         return value;
+    }
+
+    private Settings.Waiting waiting(DeprecatedSettings deprecated) {
+        return new Settings.Waiting(
+                duration(
+                        "idempotent.http.wait-limit",
+                        hasSaferDefaults ? "PT10S" : "PT0S",
+                        Duration.ZERO,
+                        LONGEST_LEASE),
+                maxWaiting("idempotent.max-waiting-calls", deprecated.maxWaiting()));
+    }
+
+    private Optional<Integer> maxWaiting(String name, Optional<Integer> deprecated) {
+        boolean isAuto = text(name).map("auto"::equalsIgnoreCase).orElse(hasSaferDefaults && deprecated.isEmpty());
+        return isAuto ? Optional.empty() : Optional.of(number(name, deprecated.orElse(256), 0, 100_000));
     }
 
     private Settings.Redis redis() {

@@ -196,17 +196,19 @@ class CompletionPolicyTest {
 
     @ParameterizedTest
     @CsvSource({
-        "INFRASTRUCTURE, OWN, ROLL_BACK",
-        "INFRASTRUCTURE, SHARED, WRITE_FAILURE",
-        "CHECKED, OWN, WRITE_FAILURE",
-        "MEANT_TO_COMMIT, OWN, WRITE_FAILURE",
-        "REPLAYED, OWN, WRITE_FAILURE"
+        "CHECKED, true, OWN, ROLL_BACK",
+        "CHECKED, true, SHARED, WRITE_FAILURE",
+        "CHECKED, false, OWN, WRITE_FAILURE",
+        "MEANT_TO_COMMIT, false, OWN, WRITE_FAILURE",
+        "REPLAYED, true, OWN, ROLL_BACK",
+        "REPLAYED, false, OWN, WRITE_FAILURE"
     })
-    void onlyAnInfrastructureFailureInItsOwnTransaction_isRolledBack(FailureType type, Scope scope, CommitStep step) {
+    void exception_rollsBackOnlyItsOwnTransaction(FailureType type, boolean rollsBack, Scope scope, CommitStep step) {
         AttemptState state =
                 AttemptState.RESERVED.runsIn(TRANSACTION, scope).methodStarted().methodThrew(false);
 
-        assertThat(DURABLE.atCommitPoint(state, threw(type, Kind.REFUSAL, false), true))
+        assertThat(DURABLE.atCommitPoint(
+                        state, new CallState.Threw(new Exception(), type, Kind.REFUSAL, false, rollsBack), true))
                 .isEqualTo(step);
     }
 

@@ -46,7 +46,8 @@ final class StateSpace {
             threw(FailureType.UNCHECKED, Kind.REFUSAL, true),
             threw(FailureType.CHECKED, Kind.REFUSAL, false),
             threw(FailureType.MEANT_TO_COMMIT, Kind.REFUSAL, false),
-            threw(FailureType.INFRASTRUCTURE, Kind.REFUSAL, false),
+            new CallState.Threw(FAILURE, FailureType.CHECKED, Kind.REFUSAL, false, true),
+            new CallState.Threw(FAILURE, FailureType.REPLAYED, Kind.LISTED, false, true),
             threw(FailureType.REPLAYED, Kind.LISTED, false),
             threw(FailureType.REPLAYED_TIMEOUT, Kind.LISTED, true));
     private static final List<CallState> HTTP_EXITS = List.of(
@@ -116,7 +117,7 @@ final class StateSpace {
     }
 
     static CallState.Threw threw(FailureType type, Kind status, boolean timedOut) {
-        return new CallState.Threw(FAILURE, type, status, timedOut);
+        return new CallState.Threw(FAILURE, type, status, timedOut, false);
     }
 
     private void invoke(AttemptState begun, List<CallState> exits) {

@@ -172,7 +172,7 @@ class SettingsPageTest {
             case "auto" -> "memory";
             case "create" -> "none";
             case "false" -> "true";
-            default -> row.byDefault().matches("\\d+") ? "7" : "another";
+            default -> row.byDefault().matches("\\d+(,.*)?") ? "7" : "another";
         };
     }
 

@@ -6,10 +6,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -18,6 +18,7 @@ import com.arjuna.ats.internal.jta.transaction.arjunacore.TransactionSynchroniza
 import com.arjuna.ats.jta.UserTransaction;
 import io.agroal.api.AgroalDataSource;
 import io.idempotent.jaxrs.GoldenServer;
+import io.idempotent.jaxrs.guarantee.Combination.Rules;
 import io.idempotent.jaxrs.guarantee.Combination.Store;
 import io.idempotent.jaxrs.guarantee.Combination.Tenants;
 import io.idempotent.jaxrs.testing.Database;
@@ -45,6 +46,12 @@ class GuaranteeTest {
 
     private final List<String> breaches = new ArrayList<>();
     private final Set<Exemption> used = new HashSet<>();
+
+    private record Deployment(Store store, Rules rules) {
+        static Deployment of(Combination it) {
+            return new Deployment(it.store() == Store.REDIS ? Store.DATABASE_AND_REDIS : it.store(), it.rules());
+        }
+    }
 
     @Test
     void sample() throws Exception {
@@ -76,7 +83,11 @@ class GuaranteeTest {
     @MethodSource("tunedDatabases")
     @Tag("databases")
     void everyPair(TestDatabase database) throws Exception {
-        check(database, Combinations.pairwise(any -> true));
+        // One deployment at the old level has both a durable and a volatile store.
+        check(
+                database,
+                Combinations.pairwise(
+                        it -> it.rules() == Rules.LEVEL_1_1 || Deployment.of(it).store() == Store.DATABASE_AND_REDIS));
     }
 
     static Stream<TestDatabase> tunedDatabases() {
@@ -85,19 +96,17 @@ class GuaranteeTest {
     }
 
     private void check(TestDatabase database, List<Combination> chosen) throws Exception {
-        Map<Store, List<Combination>> deployments = chosen.stream()
+        Map<Deployment, List<Combination>> deployments = chosen.stream()
                 .filter(it -> ONLY.matcher(it.toString()).find())
-                .collect(Collectors.groupingBy(
-                        it -> it.has(Store.REDIS) ? Store.DATABASE_AND_REDIS : it.store(),
-                        TreeMap::new,
-                        Collectors.toList()));
+                .collect(Collectors.groupingBy(Deployment::of, LinkedHashMap::new, Collectors.toList()));
         try (AgroalDataSource pool = Database.pool(database.newUrl());
                 RedisProcess redis = RedisProcess.started()) {
             Backend backend = new Backend(pool, redis.port());
-            for (Store store : deployments.keySet()) {
+            for (Deployment deployment : deployments.keySet()) {
                 try (LogBook log = LogBook.open();
-                        GoldenServer server = deploy(backend, redis.address(), store, deployments.get(store))) {
-                    for (Combination combination : deployments.get(store)) {
+                        GoldenServer server =
+                                deploy(backend, redis.address(), deployment, deployments.get(deployment))) {
+                    for (Combination combination : deployments.get(deployment)) {
                         check(combination, server, log);
                     }
                 }
@@ -121,12 +130,13 @@ class GuaranteeTest {
         }
     }
 
-    private GoldenServer deploy(Backend backend, String redis, Store store, List<Combination> combinations)
+    private GoldenServer deploy(Backend backend, String redis, Deployment deployment, List<Combination> combinations)
             throws Exception {
-        Path sources = Files.createDirectory(directory.resolve(store.name()));
+        Path sources = Files.createDirectory(directory.resolve(deployment.store() + "-" + deployment.rules()));
         Files.writeString(sources.resolve("Shop.java"), ShopSource.of(combinations, Event.class));
         GoldenServer.compile(List.of(sources), sources.resolve("classes"));
         Event.use(backend);
-        return new GoldenServer(sources.resolve("classes"), ShopSource.settings(combinations, store, redis));
+        return new GoldenServer(
+                sources.resolve("classes"), ShopSource.settings(deployment.rules(), deployment.store(), redis));
     }
 }

@@ -20,7 +20,7 @@ class ClaimedPaymentService {
     @Inject
     BookingService bookings;
 
-    @Transactional(rollbackOn = Exception.class)
+    @Transactional
     @Idempotent(
             name = "claimed-payment-callback",
             key = {"#{channel}", "#{notification.notifyId}"},

@@ -36,7 +36,7 @@ public class JoinedCallbackResource {
     @Path("{channel}")
     @Consumes(MediaType.APPLICATION_JSON)
     @Produces(MediaType.TEXT_PLAIN)
-    @Transactional(rollbackOn = Exception.class)
+    @Transactional
     public String receive(@PathParam("channel") String channel, Notification notification) {
         Require.channel(channel);
         payments.book(channel, notification, vouchers.nextNumber(Book.GUARDED));

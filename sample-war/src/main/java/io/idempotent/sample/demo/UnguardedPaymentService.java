@@ -18,7 +18,7 @@ class UnguardedPaymentService {
     @Inject
     BookingService bookings;
 
-    @Transactional(rollbackOn = Exception.class)
+    @Transactional
     public Receipt book(String channel, Notification notification, String documentNo) {
         return bookings.payment(Book.UNGUARDED, channel, notification, documentNo);
     }

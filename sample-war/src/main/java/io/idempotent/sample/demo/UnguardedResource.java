@@ -50,7 +50,7 @@ public class UnguardedResource {
 
     @POST
     @Path("orders")
-    @Transactional(rollbackOn = Exception.class)
+    @Transactional
     public Response submit(Sale order) {
         Receipt receipt = bookings.order(Book.UNGUARDED, order);
         return Response.created(URI.create("orders/" + receipt.entryId()))
@@ -60,7 +60,7 @@ public class UnguardedResource {
 
     @POST
     @Path("transfers")
-    @Transactional(rollbackOn = Exception.class)
+    @Transactional
     public Response transfer(Sale transfer) {
         return TransferResource.response(bookings.transfer(Book.UNGUARDED, transfer));
     }

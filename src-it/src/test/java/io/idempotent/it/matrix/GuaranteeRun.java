@@ -42,6 +42,7 @@ final class GuaranteeRun {
     private final Random random = new Random(Long.getLong("guarantee.seed", 1));
     private final Map<Deployment, Check> checks = new LinkedHashMap<>();
     private int cases;
+    private boolean checksDefaults;
 
     private interface Check {
         List<String> breaches(Http http) throws Exception;
@@ -57,20 +58,35 @@ final class GuaranteeRun {
         return Pattern.compile(System.getProperty(property, "")).asPredicate();
     }
 
-    /** Adds a WAR in which at most so many routes are checked. */
+    /** Adds a WAR in which at most so many routes are checked. Those with XA have the defaults of 1.1. */
     void addRoutes(Pool pool, boolean inAutoCommit, int most) throws IOException {
         if (POOL.test(pool.name())) {
             Deployment war = new GuaranteeWar(server, pool)
                     .withCallers()
                     .with(Map.of("idempotent.sql.auto-commit-reservation", String.valueOf(inAutoCommit)))
+                    .with(Map.of("idempotent.defaults", pool.isXa() ? "1.1" : "1.0"))
                     .write(pool.name(), READY);
-            checks.put(war, http -> routes(http, pool.isXa(), most));
+            Check routes = http -> routes(http, pool.isXa(), most);
+            checks.put(war, pool.isXa() ? withSaferDefaults(routes) : routes);
         }
     }
 
-    /** Adds the routes of a program that was built with its runtime and its pool. */
+    /** Adds the routes of a program that was built with its runtime and its pool. It must have the defaults of 1.1. */
     void addRoutes(int most) {
-        checks.put(Applications.program().scenarios(), http -> routes(http, false, most));
+        checks.put(Applications.program().scenarios(), withSaferDefaults(http -> routes(http, false, most)));
+    }
+
+    /** Once for each server is enough. */
+    private Check withSaferDefaults(Check routes) {
+        if (checksDefaults) {
+            return routes;
+        }
+        checksDefaults = true;
+        return http -> {
+            List<String> breaches = new ArrayList<>(routes.breaches(http));
+            breaches.addAll(new SaferDefaults(http).breaches(!limits.contains(ServerLimit.NO_EJBS)));
+            return breaches;
+        };
     }
 
     void addCombinations(Pool pool, boolean usesRedis, RedisProcess redis) throws IOException {

@@ -103,6 +103,7 @@ class ServerGuaranteeIT {
         run.addRoutes(2 * SAMPLE);
         try (RedisProcess redis = RedisProcess.started()) {
             Map<String, String> environment = new HashMap<>(settings);
+            environment.put("IDEMPOTENT_DEFAULTS", "1.1");
             environment.put("IDEMPOTENT_REDIS_ADDRESS", redis.address());
             environment.put("IDEMPOTENT_REDIS_TIMEOUT", "PT5S");
             environment.put("IDEMPOTENT_REDIS_MAX_DURABLE_TIMEOUT", "PT5S");

@@ -13,6 +13,7 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
+import io.idempotent.jaxrs.guarantee.Combination.Rules;
 import io.idempotent.jaxrs.guarantee.Combination.Store;
 import io.idempotent.testing.Page;
 import io.idempotent.testing.RedisProcess;
@@ -22,14 +23,18 @@ public final class GeneratedShop {
     private static final Pattern ONLY = Pattern.compile(System.getProperty("guarantee.only", ""));
 
     private final Store store;
+    private final Rules rules;
     private final List<Combination> combinations;
 
+    /** A server gets two shops, which also differ in their level of defaults. */
     public GeneratedShop(boolean hasRedis) {
         store = hasRedis ? Store.DATABASE_AND_REDIS : Store.DATABASE;
-        combinations =
-                Combinations.pairwise(it -> it.store() == store || (hasRedis && it.store() == Store.REDIS)).stream()
-                        .filter(it -> ONLY.matcher(it.toString()).find())
-                        .toList();
+        rules = hasRedis ? Rules.LEVEL_1_1 : Rules.LEVEL_1_0;
+        combinations = Combinations.pairwise(
+                        it -> it.rules() == rules && (it.store() == store || (hasRedis && it.store() == Store.REDIS)))
+                .stream()
+                .filter(it -> ONLY.matcher(it.toString()).find())
+                .toList();
     }
 
     /** Compiles the application into a directory, and returns its settings. */
@@ -39,7 +44,7 @@ public final class GeneratedShop {
         Path folder = Files.createDirectories(
                 classes.resolve(getClass().getPackageName().replace('.', '/')));
         Files.write(folder.resolve("backend.properties"), List.of("pool=" + pool, "redis=" + redis.port()));
-        return ShopSource.settings(combinations, store, redis.address());
+        return ShopSource.settings(rules, store, redis.address());
     }
 
     /** Requests each combination from {@link CombinationResource}, and returns the breaches without an exemption. */

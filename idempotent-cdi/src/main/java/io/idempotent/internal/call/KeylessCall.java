@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.internal.call;
+
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+
+import io.idempotent.OnErrorStatus;
+import io.idempotent.internal.call.CallDriver.Caller;
+import io.idempotent.spi.PendingAnswer.Kind;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Rolls back a call under {@code OPTIONAL_HEADER} that has no key, so that what commits does not depend on the header.
+ * Such a call has no attempt, and {@code IdempotencyContext} is not active in it.
+ */
+public final class KeylessCall {
+    private final Supplier<Optional<Transaction>> transactions;
+    private final Operation operation;
+    private final Optional<Transaction> callers;
+    private final boolean isRequest;
+
+    KeylessCall(Supplier<Optional<Transaction>> transactions, Operation operation, Caller caller, boolean isRequest) {
+        this.transactions = transactions;
+        this.operation = operation;
+        this.callers = caller.mayOwnTransaction(operation) ? transactions.get() : Optional.empty();
+        this.isRequest = isRequest;
+    }
+
+    /** Returns whether a rule is on, and the calling thread has a transaction to apply it to. */
+    public boolean mayRollBack() {
+        return (operation.rules().rollback().onAnyException() || rollsBackErrorStatus())
+                && transactions.get().isPresent();
+    }
+
+    private boolean rollsBackErrorStatus() {
+        return operation.definition().onErrorStatus() == OnErrorStatus.ROLL_BACK && !operation.reconciles();
+    }
+
+    /** Runs the rest of the call. Its result or exception leaves unchanged. */
+    public @Nullable Object inTransaction(Callable<? extends @Nullable Object> rest) throws Exception {
+        Optional<Transaction> found = transactions.get();
+        if (found.isEmpty()) {
+            return rest.call();
+        }
+        Transaction transaction = found.get();
+        Object result;
+        try {
+            result = rest.call();
+        } catch (RuntimeException leftToContainer) {
+            throw leftToContainer;
+        } catch (Throwable failure) {
+            threw(transaction, failure);
+            throw failure;
+        }
+        if (operation.isStaged() && result instanceof CompletionStage<?> stage) {
+            return MethodRuns.after(stage, (value, failure) -> {
+                if (failure == null) {
+                    returned(transaction, value);
+                } else {
+                    threw(transaction, AsyncCall.unwrapped(failure));
+                }
+            });
+        }
+        returned(transaction, result);
+        return result;
+    }
+
+    /** A Java caller keeps its transaction: it would lose its own work without an exception. */
+    private void returned(Transaction transaction, @Nullable Object result) {
+        if (result != null
+                && rollsBackErrorStatus()
+                && (isRequest || isOwn(transaction))
+                && CompletionPolicy.asksForRetry(status(result))) {
+            transaction.setRollbackOnly();
+        }
+    }
+
+    /** A stage that fails with a redirect has succeeded. */
+    private void threw(Transaction transaction, Throwable failure) {
+        if (isOwn(transaction)
+                && operation.rules().rollsBackAsAnyException(failure)
+                && status(failure) != Kind.SUCCESS) {
+            transaction.setRollbackOnly();
+        }
+    }
+
+    /** A 400 asks for a retry only to protect a key from a forged request, so it is final here. */
+    private Kind status(Object outcome) {
+        Set<Integer> finalStatuses = new HashSet<>(operation.definition().replayStatuses());
+        finalStatuses.add(400);
+        return operation.outcomes().responseFormat().orElseThrow().kind(outcome, finalStatuses);
+    }
+
+    private boolean isOwn(Transaction transaction) {
+        return !callers.equals(Optional.of(transaction));
+    }
+}

@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.internal.call;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+import io.idempotent.KeyType;
+import io.idempotent.WhenInProgress;
+import io.idempotent.WhenSucceeded;
+import io.idempotent.internal.settings.Problem;
+import io.idempotent.internal.settings.Settings;
+import io.idempotent.internal.settings.SettingsReader;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Which duplicates wait although their operation does not ask for it, and how many. */
+class DefaultWaitTest {
+    @ParameterizedTest
+    @CsvSource({
+        "1.0, HEADER, REPLAY, '', '', REJECT, PT2S",
+        "1.1, HEADER, REPLAY, '', '', WAIT, PT10S",
+        "1.1, OPTIONAL_HEADER, REJECT, '', '', WAIT, PT10S",
+        "1.1, HEADER, REPLAY, PT5S, '', WAIT, PT5S",
+        "1.1, HEADER, REPLAY, '', PT20S, WAIT, PT20S",
+        "1.1, HEADER, REPLAY, '', PT0S, REJECT, PT0S",
+        "1.1, HEADER, RUN_AGAIN, '', '', REJECT, PT2S",
+        "1.1, TOKEN, REPLAY, '', '', REJECT, PT2S",
+        "1.1, PARAM, REPLAY, '', '', REJECT, PT2S"
+    })
+    void onlyHeaderKeysWait(
+            String level,
+            KeyType type,
+            WhenSucceeded whenSucceeded,
+            String lease,
+            String waitLimit,
+            WhenInProgress expected,
+            Duration expectedLimit) {
+        List<Problem> problems = new ArrayList<>();
+        Map<String, Object> attributes = Map.of(
+                "name", "pay", "type", type, "whenSucceeded", whenSucceeded, "lease", lease, "waitLimit", waitLimit);
+
+        assertThat(Definition.ofProgram("pay", attributes, read(Map.of("idempotent.defaults", level)), problems))
+                .returns(expected, Definition::whenInProgress)
+                .returns(expectedLimit, Definition::waitLimit);
+        assertThat(problems).isEmpty();
+    }
+
+    @Test
+    void deprecatedBound_winsOverTheLevel() {
+        assertThat(read(Map.of("idempotent.defaults", "1.1", "idempotent.max-waiting", "300"))
+                        .waiting()
+                        .maxCalls())
+                .contains(300);
+    }
+
+    private static Settings read(Map<String, String> config) {
+        return SettingsReader.read(name -> Optional.ofNullable(config.get(name)));
+    }
+}

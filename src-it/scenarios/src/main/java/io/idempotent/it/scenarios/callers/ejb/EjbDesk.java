@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.it.scenarios.callers.ejb;
+
+import jakarta.ejb.ApplicationException;
+import jakarta.ejb.Stateless;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+
+import io.idempotent.Idempotent;
+import io.idempotent.it.scenarios.callers.Failures;
+
+/** An EJB for {@code idempotent.defaults=1.1}, which Java code calls. */
+@Stateless
+@Named("ejb")
+public class EjbDesk implements Failures.Desk {
+    @Inject
+    Failures failures;
+
+    @ApplicationException
+    static class Annotated extends Exception {
+        Annotated(String message) {
+            super(message);
+        }
+    }
+
+    @ApplicationException(inherited = false)
+    static class NotInherited extends Exception {
+        NotInherited(String message) {
+            super(message);
+        }
+    }
+
+    @Override
+    @Idempotent(name = "defaults-ejb", key = "#{event}")
+    public void book(String ending, String event) throws Exception {
+        failures.writeAndFail(ending, event, exception(ending));
+    }
+
+    static Exception exception(String ending) {
+        return switch (ending) {
+            case "annotated" -> new Annotated(ending);
+            case "inherited" -> new Annotated(ending) {};
+            case "not-inherited" -> new NotInherited(ending) {};
+            default -> new Exception(ending);
+        };
+    }
+}

@@ -1,0 +1,87 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.it.matrix;
+
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CountDownLatch;
+import java.util.stream.Stream;
+
+import org.assertj.core.api.SoftAssertions;
+
+/** Checks what {@code idempotent.defaults=1.1} needs from a server: its transactions, its EJBs and its threads. */
+final class SaferDefaults {
+    private static final int MOST_WAITING = 64;
+    private static final int SURPLUS = 4;
+
+    private final Http http;
+    private final SoftAssertions softly = new SoftAssertions();
+
+    SaferDefaults(Http http) {
+        this.http = http;
+    }
+
+    List<String> breaches(boolean hasEjbs) throws InterruptedException {
+        call("alone/cdi", "checked", false);
+        call("joined/cdi", "checked", true);
+        requests("defaults");
+        if (hasEjbs) {
+            call("alone/ejb", "checked", false);
+            call("alone/ejb", "annotated", true);
+            call("alone/ejb", "inherited", true);
+            call("alone/ejb", "not-inherited", false);
+            call("joined/ejb", "checked", true);
+            requests("defaults-ejb");
+            request("defaults-ejb/request/annotated", 500, true);
+        }
+        flood();
+        return softly.errorsCollected().stream().map(Throwable::toString).toList();
+    }
+
+    private void call(String route, String ending, boolean commits) {
+        String event = UUID.randomUUID().toString();
+        String path = "defaults/" + route + "/" + ending + "/" + event;
+        softly.assertThat(Http.text(http.call(path))).as(path).isEqualTo(ending);
+        softly.assertThat(rows(event)).as(path).isEqualTo(commits ? 1 : 0);
+        softly.assertThat(Http.text(http.call(path))).as("retry of " + path).isEqualTo(commits ? "FAILED" : ending);
+    }
+
+    private void requests(String resource) {
+        request(resource + "/request/checked", 500, false);
+        request(resource + "/request/503", 503, false);
+        request(resource + "/request/404", 404, true);
+    }
+
+    private void request(String path, int status, boolean commits) {
+        for (String header : List.of("Idempotency-Key", "X-No-Key")) {
+            String event = UUID.randomUUID().toString();
+            softly.assertThat(
+                            http.call(path + "/" + event, Map.of(header, event)).statusCode())
+                    .as(path + " " + header)
+                    .isEqualTo(status);
+            softly.assertThat(rows(event)).as(path + " " + header).isEqualTo(commits ? 1 : 0);
+        }
+    }
+
+    /** Only another request ends the first one, so the waiting duplicates must leave a thread for it. */
+    private void flood() throws InterruptedException {
+        Map<String, String> key = Map.of("Idempotency-Key", UUID.randomUUID().toString());
+        var first = http.callLater("defaults/held", key);
+        http.get("defaults/entered");
+        CountDownLatch rejected = new CountDownLatch(SURPLUS);
+        var duplicates = Stream.generate(() ->
+                        http.callLater("defaults/held", key).whenComplete((response, failure) -> rejected.countDown()))
+                .limit(MOST_WAITING + SURPLUS)
+                .toList();
+        rejected.await();
+        http.call("defaults/release");
+        softly.assertThat(Http.text(first.join())).as("released").isEqualTo("true");
+        softly.assertThat(duplicates.stream().map(duplicate -> duplicate.join().statusCode()))
+                .containsOnly(200, 409);
+    }
+
+    private long rows(String event) {
+        return http.get("callers/rows/" + event).lines().count();
+    }
+}
