@@ -455,10 +455,10 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
-        <inherited>false</inherited>
         <executions>
           <execution>
             <id>tools</id>
+            <inherited>false</inherited>
             <goals>
               <goal>enforce</goal>
             </goals>
@@ -624,7 +624,12 @@
                     <requirePluginVersions/>
                     <banDuplicatePomDependencyVersions/>
                     <dependencyConvergence/>
-                    <requireUpperBoundDeps/>
+                    <requireUpperBoundDeps>
+                      <excludes>
+                        <!-- SmallRye Config asks for a release candidate. -->
+                        <exclude>org.eclipse.microprofile.config:microprofile-config-api</exclude>
+                      </excludes>
+                    </requireUpperBoundDeps>
                   </rules>
                 </configuration>
               </execution>
