@@ -153,7 +153,7 @@ public @interface Idempotent {
 
     /**
      * What a duplicate gets while the first call runs. With {@code idempotent.defaults=1.1}, a request with a header
-     * key waits even under {@code REJECT}; {@code waitLimit = "PT0S"} rejects it at once.
+     * key waits even under {@code REJECT}; {@code waitLimit = "0s"} rejects it at once.
      *
      * @return {@link WhenInProgress#REJECT} by default
      */

@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.junit.internal;
 
+import io.idempotent.internal.settings.Message;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +34,7 @@ final class TestSettings {
         overrides.putAll(ofTest);
         leftOut.forEach(type -> overrides.merge(
                 SUPPRESSED,
-                type.getName().replace('$', '.') + ":390",
+                type.getName().replace('$', '.') + ":" + Message.NOT_A_BEAN.number(),
                 (others, one) -> others.isEmpty() ? one : others + "," + one));
         config = resolver.getBuilder()
                 .forClassLoader(loader)
