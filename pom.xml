@@ -27,14 +27,14 @@
 
   <modules>
     <module>.build/bom</module>
-    <module>src-it/dependencies</module>
-    <module>src-it/testing</module>
+    <module>src-it/support/dependencies</module>
+    <module>src-it/support/testing</module>
     <module>idempotent-cdi</module>
     <module>idempotent-cdi/junit</module>
     <module>idempotent-jaxrs-filter</module>
     <module>sample-war</module>
     <module>src-it/releases</module>
-    <module>src-it/cdi-lite</module>
+    <module>src-it/runtimes/cdi-lite</module>
     <module>src-it/scenarios</module>
     <module>src-it</module>
   </modules>
@@ -689,7 +689,7 @@
         <tests.tier/>
       </properties>
     </profile>
-    <!-- Runs Jazzer on each FuzzTarget: mvn -Pfuzz test -pl idempotent-jaxrs-filter -am. src-it/testing brings it. -->
+    <!-- Runs Jazzer on each FuzzTarget: mvn -Pfuzz test -pl idempotent-jaxrs-filter -am. src-it/support/testing brings it. -->
     <profile>
       <id>fuzz</id>
       <properties>
@@ -712,11 +712,11 @@
         <maven.test.skip>true</maven.test.skip>
       </properties>
       <modules>
-        <module>src-it/redisson3</module>
-        <module>src-it/quarkus</module>
-        <module>src-it/quarkus-jackson</module>
-        <module>src-it/helidon</module>
-        <module>src-it/kafka</module>
+        <module>src-it/support/redisson3</module>
+        <module>src-it/runtimes/quarkus</module>
+        <module>src-it/runtimes/quarkus-jackson</module>
+        <module>src-it/runtimes/helidon</module>
+        <module>src-it/support/kafka</module>
       </modules>
     </profile>
     <!-- Only what the benchmark needs: no tests, no checks. The src-it module starts it. -->

@@ -426,7 +426,7 @@
         <tests.forks>4</tests.forks>
       </properties>
     </profile>
-    <!-- The older supported major version of Redisson. src-it/redisson3 packs the same one for servers. -->
+    <!-- The older supported major version of Redisson. src-it/support/redisson3 packs the same one for servers. -->
     <profile>
       <id>redisson3</id>
       <properties>

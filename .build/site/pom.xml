@@ -98,6 +98,7 @@
                     <include>docs/**/*.md</include>
                     <include>idempotent-jaxrs-filter/src/test/golden/README.md</include>
                     <include>sample-war/README.md</include>
+                    <include>src-it/README.md</include>
                     <include>src-it/releases/README.md</include>
                   </includes>
                 </resource>
@@ -139,8 +140,7 @@
                     <include>idempotent-*/src/**</include>
                     <include>sample-war/src/main/**</include>
                     <include>src-it/src/**</include>
-                    <include>src-it/quarkus/src/**</include>
-                    <include>src-it/quarkus/src/**</include>
+                    <include>src-it/runtimes/quarkus/src/**</include>
                     <include>src-it/scenarios/src/**</include>
                   </includes>
                   <excludes>

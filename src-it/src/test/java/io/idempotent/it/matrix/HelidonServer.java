@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /** The scenarios in a Helidon application, which is a class path. */
 final class HelidonServer extends ServerProcess {
-    private static final String LIBRARIES = "helidon/target/libraries";
+    private static final String LIBRARIES = "runtimes/helidon/target/libraries";
 
     private final List<Path> further;
 
@@ -39,7 +39,7 @@ final class HelidonServer extends ServerProcess {
     private String classPath() throws IOException {
         try (Stream<Path> libraries = Files.list(Installed.program(LIBRARIES))) {
             Stream<Path> own =
-                    Stream.of(Installed.program("helidon/target/classes"), Installed.program("helidon/target/index"));
+                    Stream.of(Installed.program("runtimes/helidon/target/classes"), Installed.program("runtimes/helidon/target/index"));
             return Stream.of(own, libraries.sorted(), further.stream())
                     .flatMap(jars -> jars)
                     .map(Path::toString)

@@ -23,7 +23,7 @@ final class QuarkusServer extends ServerProcess {
 
     @Override
     ProcessBuilder program(List<Deployment> deployments) {
-        Path jar = Installed.program(module + BUILT).resolve("quarkus-run.jar");
+        Path jar = Installed.program("runtimes/" + module + BUILT).resolve("quarkus-run.jar");
         ProcessBuilder program = new ProcessBuilder(
                 jdk().home().resolve("bin/java").toString(),
                 "-Xmx512m",

@@ -8,7 +8,7 @@
     <groupId>io.idempotent</groupId>
     <artifactId>idempotent-parent</artifactId>
     <version>1.1.0-SNAPSHOT</version>
-    <relativePath>../../pom.xml</relativePath>
+    <relativePath>../../../pom.xml</relativePath>
   </parent>
 
   <artifactId>testing</artifactId>
