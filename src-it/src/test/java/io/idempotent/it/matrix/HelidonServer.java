@@ -38,8 +38,9 @@ final class HelidonServer extends ServerProcess {
 
     private String classPath() throws IOException {
         try (Stream<Path> libraries = Files.list(Installed.program(LIBRARIES))) {
-            Stream<Path> own =
-                    Stream.of(Installed.program("runtimes/helidon/target/classes"), Installed.program("runtimes/helidon/target/index"));
+            Stream<Path> own = Stream.of(
+                    Installed.program("runtimes/helidon/target/classes"),
+                    Installed.program("runtimes/helidon/target/index"));
             return Stream.of(own, libraries.sorted(), further.stream())
                     .flatMap(jars -> jars)
                     .map(Path::toString)

@@ -2,8 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.it.matrix;
 
-import java.util.stream.Stream;
-import io.idempotent.testing.Dashboards;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;
@@ -16,7 +14,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
+import io.idempotent.testing.Dashboards;
 import io.idempotent.testing.Eventually;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
@@ -82,7 +82,10 @@ class QuarkusIT extends ServerSuite {
         assertThat(http().call("quarkus/job").statusCode()).isEqualTo(204);
         http().keyed("request/remote/UNCHECKED_FIRST", key, key);
 
-        Eventually.holds(PATIENCE, () -> Stream.of("in_doubt_age_seconds{", "in_doubt_calls{", "last_success_seconds{").allMatch(http().get("/q/metrics")::contains));
+        Eventually.holds(
+                PATIENCE,
+                () -> Stream.of("in_doubt_age_seconds{", "in_doubt_calls{", "last_success_seconds{")
+                        .allMatch(http().get("/q/metrics")::contains));
         Dashboards.assertServedBy(http().get("/q/metrics"));
     }
 

@@ -2,11 +2,11 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.junit.internal;
 
-import io.idempotent.internal.settings.Message;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
+import io.idempotent.internal.settings.Message;
 import io.smallrye.config.PropertiesConfigSource;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.spi.ConfigProviderResolver;

@@ -121,7 +121,10 @@ class LiteTest {
                                 110,
                                 "Keys#pay(String)",
                                 "no key at all: write \"#{order}\" in 'key', or mark a parameter with @IdempotencyKey"),
-                        problem(103, "Keys#settle(String)", "'lease' must be a duration such as 500ms, 30s, 5m, 12h, 7d or PT30S"),
+                        problem(
+                                103,
+                                "Keys#settle(String)",
+                                "'lease' must be a duration such as 500ms, 30s, 5m, 12h, 7d or PT30S"),
                         problem(
                                 110,
                                 "Keys#settle(String)",
