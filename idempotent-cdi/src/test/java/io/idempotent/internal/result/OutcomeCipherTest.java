@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -16,6 +17,8 @@ import io.idempotent.internal.settings.Warnings;
 import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Digest;
 import io.idempotent.testing.LogBook;
+import io.smallrye.config.PropertiesConfigSource;
+import io.smallrye.config.SmallRyeConfigBuilder;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -115,6 +118,22 @@ class OutcomeCipherTest {
             assertThat(settings(wrong).problems()).as(wrong).hasSize(1);
             assertThat(settings(wrong).toString()).doesNotContain("AAAA");
         }
+    }
+
+    @Test
+    void undefinedVariable_isWarnedOf_unlikeAKeyOrNone() {
+        assertThat(warning("a:${undefined}")).contains("IDEMPOTENT-582");
+        assertThat(warning(A)).isEmpty();
+        assertThat(warning("none")).isEmpty();
+    }
+
+    private static String warning(String keys) {
+        return EncryptionKeys.warning(new SmallRyeConfigBuilder()
+                        .addDefaultInterceptors()
+                        .withSources(new PropertiesConfigSource(Map.of(EncryptionKeys.SETTING, keys), "test", 1000))
+                        .build())
+                .map(Object::toString)
+                .orElse("");
     }
 
     private static Settings settings(String keys) {

@@ -3,7 +3,7 @@
 package io.idempotent.it.quarkus;
 
 import java.time.Duration;
-import io.idempotent.Idempotency;
+
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
@@ -14,6 +14,7 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Response;
 
 import io.idempotent.Durability;
+import io.idempotent.Idempotency;
 import io.idempotent.Idempotent;
 import io.idempotent.KeyType;
 import io.idempotent.it.scenarios.CheckedFailure;
@@ -37,7 +38,12 @@ public class QuarkusResource {
     @POST
     @Path("job")
     public void job() throws Exception {
-        idempotency.operation("hourly").period(Duration.ofHours(1)).build().key("all").run(() -> {});
+        idempotency
+                .operation("hourly")
+                .period(Duration.ofHours(1))
+                .build()
+                .key("all")
+                .run(() -> {});
     }
 
     /**
