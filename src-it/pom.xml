@@ -438,7 +438,7 @@
               <arguments>
                 <argument>-XX:TieredStopAtLevel=1</argument>
                 <argument>-cp</argument>
-                <argument>${project.basedir}/testing/target/classes</argument>
+                <argument>${project.basedir}/support/testing/target/classes</argument>
                 <argument>io.idempotent.testing.reports.Summary</argument>
                 <argument>${maven.multiModuleProjectDirectory}</argument>
                 <argument>${maven.build.timestamp}</argument>
