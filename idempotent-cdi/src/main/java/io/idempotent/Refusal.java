@@ -42,7 +42,7 @@ public enum Refusal {
             "an earlier call with this key failed after its transaction had committed; it is not run again. Check its effect,"
                     + " or list the exception in replayOn."),
     /**
-     * An earlier call succeeded, and its result can no longer be read, for example after an incompatible change of its
+     * An earlier call has ended, and its result can no longer be read, for example after an incompatible change of its
      * type.
      */
     @SuppressWarnings("deprecation")
@@ -51,7 +51,7 @@ public enum Refusal {
             0,
             Outcome.RESULT_GONE,
             "A request with this key has completed. Its response is not stored; look the result up.",
-            "an earlier call with this key succeeded, but its result can no longer be read; it is not run again."),
+            "an earlier call with this key has ended, but its result or exception cannot be read; it is not run again."),
     /**
      * This attempt was paused or cut off for longer than its lease, and another call may have taken its key over. Its
      * transaction is rolled back; what it did outside of one stays. A retry gets the new owner's result.

@@ -5,7 +5,7 @@ package io.idempotent;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The first call with this key succeeded, but its result cannot be replayed. The method is not run again.
+ * The first call with this key has ended, but its result or exception cannot be replayed. It is not run again.
  *
  * @deprecated catch {@link IdempotencyException} and check for {@link Refusal#ANSWER_GONE}. This class is still thrown.
  */

@@ -7,7 +7,9 @@ import java.util.Optional;
 import io.idempotent.AlreadySucceededException;
 import io.idempotent.OnErrorStatus;
 import io.idempotent.WhenSucceeded;
+import io.idempotent.internal.call.AttemptState.Ownership;
 import io.idempotent.internal.call.Transaction.End;
+import io.idempotent.internal.call.TransactionState.Scope;
 import io.idempotent.internal.settings.Message;
 import io.idempotent.spi.Completion;
 import io.idempotent.spi.PendingAnswer.Kind;
@@ -70,6 +72,14 @@ final class EndingWarnings {
                             "the method failed with the AlreadySucceededException of another call, which its caller may take for a"
                                     + " success. Catch it in the method");
         }
+        if (losesReplayedException(state)) {
+            attempt.warnings()
+                    .once(
+                            Message.EXCEPTION_NOT_STORED,
+                            "an exception in replayOn was rolled back with the call's claim, so a retry runs"
+                                    + " again. To store it, let its transaction commit: list it in dontRollbackOn,"
+                                    + " or in an EJB use @ApplicationException");
+        }
         boolean hasCommitted =
                 state.transaction().endedAs(End.COMMITTED) || state.start().endedAs(End.COMMITTED);
         if (!hasCommitted || isIntended(attempt, state.call())) {
@@ -91,6 +101,16 @@ final class EndingWarnings {
                                     + " Roll back with rollbackOn = Exception.class or setRollbackOnly(). If the method is asynchronous, move its"
                                     + " writes to a synchronous idempotent method");
         }
+    }
+
+    /** Without {@code idempotent.rollback-on-any-exception}, such a checked exception commits and is replayed. */
+    private static boolean losesReplayedException(AttemptState state) {
+        return state.key() == Ownership.CLAIMED
+                && state.transaction().scope() == Scope.OWN
+                && !state.method().runs().isNotDone()
+                && state.call() instanceof CallState.Threw threw
+                && threw.type() == CallState.FailureType.REPLAYED
+                && threw.rollsBack();
     }
 
     private static boolean isIntended(Attempt attempt, CallState exit) {

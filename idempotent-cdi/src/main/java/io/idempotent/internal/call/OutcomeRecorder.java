@@ -330,8 +330,8 @@ final class OutcomeRecorder {
     private static void warnOfCommittedException(Attempt attempt, String type) {
         String text =
                 "the method threw " + type + ", and its transaction committed. The call is recorded as failed, and a"
-                        + " retry with its key does not run. To roll back, use @Transactional(rollbackOn = Exception.class), or the builder's"
-                        + " rollbackOn, or call"
+                        + " retry with its key does not run. To roll back, use @Transactional(rollbackOn = Exception.class)"
+                        + " outside an EJB, or the builder's rollbackOn, or call"
                         + " IdempotencyContext.markNotDone() before throwing. If the commit is intended, list the exception in"
                         + " replayOn or dontRollbackOn";
         attempt.warnings().each(Message.COMMITTED_AFTER_EXCEPTION, text);
