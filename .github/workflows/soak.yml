@@ -24,6 +24,8 @@ jobs:
             arguments: -Dsoak -Plong -pl idempotent-jaxrs-filter -am test
           - name: redeployments
             arguments: -Dsoak -Pmatrix -Dit.test=WildFlyIT,OpenLibertyIT verify
+          - name: pools
+            arguments: -Dsoak -Pmatrix -Dit.test=ServerGuaranteeIT verify
           - name: fuzzing
             arguments: -Pfuzz -Dfuzz.seconds=600 -pl idempotent-jaxrs-filter -am test
           - name: mutations

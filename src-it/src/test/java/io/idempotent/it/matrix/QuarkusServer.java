@@ -8,8 +8,6 @@ import java.util.Optional;
 
 /** The scenarios, built into a Quarkus application. */
 final class QuarkusServer extends ServerProcess {
-    private static final String BUILT = "/target/quarkus-app";
-
     private final String module;
 
     QuarkusServer(String name, Optional<Jdk> jdk) {
@@ -17,13 +15,17 @@ final class QuarkusServer extends ServerProcess {
     }
 
     QuarkusServer(String name, Optional<Jdk> jdk, String module) {
-        super(name, Installed.versionIn(module + BUILT + "/lib/main", "io.quarkus.quarkus-core-"), jdk);
+        super(name, Installed.versionIn(built(module) + "/lib/main", "io.quarkus.quarkus-core-"), jdk);
         this.module = module;
+    }
+
+    private static String built(String module) {
+        return "runtimes/" + module + "/target/quarkus-app";
     }
 
     @Override
     ProcessBuilder program(List<Deployment> deployments) {
-        Path jar = Installed.program("runtimes/" + module + BUILT).resolve("quarkus-run.jar");
+        Path jar = Installed.program(built(module)).resolve("quarkus-run.jar");
         ProcessBuilder program = new ProcessBuilder(
                 jdk().home().resolve("bin/java").toString(),
                 "-Xmx512m",

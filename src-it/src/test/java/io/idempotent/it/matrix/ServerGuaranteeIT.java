@@ -3,10 +3,13 @@
 package io.idempotent.it.matrix;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 
 import io.idempotent.it.scenarios.callers.Route;
 import io.idempotent.testing.RedisProcess;
+import io.idempotent.testing.Soak;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
@@ -81,7 +84,7 @@ class ServerGuaranteeIT {
     }
 
     private static void inFull(GuaranteeRun run) throws Exception {
-        for (Pool pool : Pool.all()) {
+        for (Pool pool : pools()) {
             run.addRoutes(pool, false, GuaranteeRun.ALL);
         }
         run.addRoutes(Pool.of(POSTGRESQL, false, true).named("auto-commit"), true, SAMPLE);
@@ -91,6 +94,13 @@ class ServerGuaranteeIT {
             run.addCombinations(Pool.of(MARIADB, false, true).named("combinations"), false, redis);
             run.assertNoBreach(Map.of());
         }
+    }
+
+    /** The two usual pools differ in database, XA and who defines them. A soak run has all eight. */
+    private static List<Pool> pools() {
+        return Soak.<Supplier<List<Pool>>>length(
+                        () -> List.of(Pool.of(POSTGRESQL, false, true), Pool.of(MARIADB, true, false)), Pool::all)
+                .get();
     }
 
     private static void sample(GuaranteeRun run) throws Exception {
