@@ -5,9 +5,13 @@ package io.idempotent.calls;
 import java.time.Duration;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 
 import io.idempotent.CallResult.Status;
 import io.idempotent.Idempotency;
+import io.idempotent.IdempotencyException;
 import io.idempotent.IdempotentOperation;
 import io.idempotent.OperationBuilder;
 import io.idempotent.TransactionLostException;
@@ -27,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static io.idempotent.calls.BatchScript.ITEMS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 /** DDL in an item commits the claims of its whole batch, which then no longer show a rollback. */
@@ -101,6 +106,37 @@ class DdlInBatchesTest {
                     book.key(2).run(() -> work.run(2));
                 }))
                 .hasStackTraceContaining("rolled the call back");
+    }
+
+    @Test
+    void job_isNotSkippedForAReleasedClaimInItsSnapshot() throws Exception {
+        IdempotentOperation<Void> job = builder.period(Duration.ofHours(1)).build();
+        Timer timer = application.bean(Timer.class);
+        BatchScript work = staged("D B B B B");
+        CountDownLatch claimCommitted = new CountDownLatch(1);
+        CountDownLatch snapshotTaken = new CountDownLatch(1);
+        FutureTask<Throwable> failing = new FutureTask<>(() ->
+                catchThrowable(() -> timer.fire(() -> job.key(0).run(() -> {
+                    work.run(0);
+                    claimCommitted.countDown();
+                    snapshotTaken.await();
+                    throw new IllegalStateException("staged");
+                }))));
+        new Thread(failing).start();
+        assertThat(claimCommitted.await(1, TimeUnit.MINUTES)).isTrue();
+
+        Throwable rejection = catchThrowable(() -> timer.fire(() -> {
+            assertThat(work.bookings()).isEqualTo("00000");
+            snapshotTaken.countDown();
+            assertThat(failing.get()).hasMessage("staged");
+            job.key(0).run(() -> work.run(1));
+        }));
+        if (rejection != null) {
+            assertThat(rejection).isInstanceOf(IdempotencyException.class);
+            timer.fire(() -> job.key(0).run(() -> work.run(1)));
+        }
+
+        assertThat(work.bookings()).isEqualTo("01000");
     }
 
     @Test

@@ -30,6 +30,9 @@ final class SkipCheck {
         // First, since the first read of a claim can fix its transaction's snapshot.
         boolean isUnlocked = unreleased.unlock(call.digest());
         Acquisition first = step.apply(store);
+        if (mayBeReleased(call, first)) {
+            return unavailable("The transaction still sees the claim of a call that has failed");
+        }
         if (!(first instanceof Acquisition.InProgress)) {
             return first;
         }
@@ -54,6 +57,15 @@ final class SkipCheck {
             }
         }
         return unavailable("The key is locked, but no call is known to hold it");
+    }
+
+    /** The snapshot of a caller's transaction can show a provisional claim after its release. */
+    private static boolean mayBeReleased(Call call, Acquisition reply) {
+        return reply instanceof Acquisition.Succeeded found
+                && ProvisionalClaim.timeOf(found.outcome()).isPresent()
+                && TransactionGuard.of(call)
+                        .filter(guard -> !guard.isCommitted(call.digest()))
+                        .isPresent();
     }
 
     private static Acquisition unavailable(String reason) {

@@ -68,6 +68,9 @@ public interface TransactionGuard {
     /** Returns true only if another connection does not see the completion. */
     boolean isUncommitted(Hold hold);
 
+    /** Returns true only if another connection sees that the record is claimed or completed. */
+    boolean isCommitted(Digest digest);
+
     /** Returns the database's id of the calling thread's transaction, if it exposes one. */
     Optional<String> transactionId();
 

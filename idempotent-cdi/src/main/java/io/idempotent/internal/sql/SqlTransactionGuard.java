@@ -15,6 +15,7 @@ import java.util.concurrent.locks.LockSupport;
 import io.idempotent.internal.call.MisconfiguredStoreException;
 import io.idempotent.internal.call.TransactionGuard;
 import io.idempotent.internal.sql.Session.SqlFunction;
+import io.idempotent.spi.Digest;
 import io.idempotent.spi.Hold;
 import io.idempotent.spi.Transition;
 
@@ -103,6 +104,18 @@ record SqlTransactionGuard(SqlDatabase database) implements TransactionGuard {
     public boolean isUncommitted(Hold hold) {
         try {
             return database.read(session -> completed(session, hold)).isEmpty();
+        } catch (Exception failure) {
+            log(failure);
+            return false;
+        }
+    }
+
+    @Override
+    public boolean isCommitted(Digest digest) {
+        try {
+            return database.read(session -> database.dialect().read(session, digest))
+                    .filter(row -> row.state().committed())
+                    .isPresent();
         } catch (Exception failure) {
             log(failure);
             return false;
