@@ -77,8 +77,8 @@ final class EndingWarnings {
                     .once(
                             Message.EXCEPTION_NOT_STORED,
                             "an exception in replayOn was rolled back with the call's claim, so a retry runs"
-                                    + " again. To store it, let its transaction commit: list it in dontRollbackOn,"
-                                    + " or in an EJB use @ApplicationException");
+                                    + " again. To store it, let its transaction commit: annotate it with"
+                                    + " @ApplicationException");
         }
         boolean hasCommitted =
                 state.transaction().endedAs(End.COMMITTED) || state.start().endedAs(End.COMMITTED);
@@ -103,7 +103,7 @@ final class EndingWarnings {
         }
     }
 
-    /** Without {@code idempotent.rollback-on-any-exception}, such a checked exception commits and is replayed. */
+    /** Without {@code idempotent.rollback-on-any-exception}, an EJB commits such an exception, and replays it. */
     private static boolean losesReplayedException(AttemptState state) {
         return state.key() == Ownership.CLAIMED
                 && state.transaction().scope() == Scope.OWN

@@ -31,6 +31,8 @@ final class SaferDefaults {
             call("alone/ejb", "annotated", true);
             call("alone/ejb", "inherited", true);
             call("alone/ejb", "not-inherited", false);
+            call("alone/ejb", "listed", false);
+            call("alone/ejb", "stored", true);
             call("joined/ejb", "checked", true);
             requests("defaults-ejb");
             request("defaults-ejb/request/annotated", 500, true);
@@ -44,7 +46,9 @@ final class SaferDefaults {
         String path = "defaults/" + route + "/" + ending + "/" + event;
         softly.assertThat(Http.text(http.call(path))).as(path).isEqualTo(ending);
         softly.assertThat(rows(event)).as(path).isEqualTo(commits ? 1 : 0);
-        softly.assertThat(Http.text(http.call(path))).as("retry of " + path).isEqualTo(commits ? "FAILED" : ending);
+        boolean isRejected = commits && !ending.equals("stored");
+        softly.assertThat(Http.text(http.call(path))).as("retry of " + path).isEqualTo(isRejected ? "FAILED" : ending);
+        softly.assertThat(rows(event)).as("retry of " + path).isEqualTo(commits ? 1 : 0);
     }
 
     private void requests(String resource) {

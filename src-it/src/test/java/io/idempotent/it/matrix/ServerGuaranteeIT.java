@@ -37,6 +37,9 @@ class ServerGuaranteeIT {
         assertThat(server.log().contains("IDEMPOTENT-460"))
                 .as("the warning of an open connection")
                 .isTrue();
+        assertThat(server.log().contains("IDEMPOTENT-560"))
+                .as("the warning of an exception that is not stored")
+                .isTrue();
     }
 
     @Test

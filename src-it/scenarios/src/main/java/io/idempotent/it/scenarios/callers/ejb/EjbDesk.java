@@ -31,8 +31,26 @@ public class EjbDesk implements Failures.Desk {
         }
     }
 
+    /** It is listed in {@code replayOn}, and rolls back. */
+    public static class Listed extends Exception {
+        public Listed(String message) {
+            super(message);
+        }
+    }
+
+    /** It is listed in {@code replayOn}, and commits. */
+    @ApplicationException
+    public static class Stored extends Exception {
+        public Stored(String message) {
+            super(message);
+        }
+    }
+
     @Override
-    @Idempotent(name = "defaults-ejb", key = "#{event}")
+    @Idempotent(
+            name = "defaults-ejb",
+            key = "#{event}",
+            replayOn = {Listed.class, Stored.class})
     public void book(String ending, String event) throws Exception {
         failures.writeAndFail(ending, event, exception(ending));
     }
@@ -42,6 +60,8 @@ public class EjbDesk implements Failures.Desk {
             case "annotated" -> new Annotated(ending);
             case "inherited" -> new Annotated(ending) {};
             case "not-inherited" -> new NotInherited(ending) {};
+            case "listed" -> new Listed(ending);
+            case "stored" -> new Stored(ending);
             default -> new Exception(ending);
         };
     }
