@@ -57,6 +57,12 @@ class KafkaIT {
                 .isTrue();
         assertThat(outcomes(second)).containsOnly("IN_PROGRESS");
         http(first).openGate("HELD-1");
+        // The first node commits the offset, too, so the offset does not show that the second has retried.
+        assertThat(Patience.of(LIMIT)
+                        .until(() -> outcomes(second).contains("REPLAYED")
+                                && !outcomes(first).isEmpty()))
+                .as(second.log())
+                .isTrue();
         awaitCommitted("shop", 1);
         assertThat(outcomes(first)).containsExactly("EXECUTED");
         assertThat(outcomes(second)).containsOnly("IN_PROGRESS", "REPLAYED").endsWith("REPLAYED");
