@@ -283,9 +283,9 @@
         <configuration>
           <java>
             <includes combine.children="append">
-              <include>quarkus*/src/main/java/**/*.java</include>
+              <include>runtimes/quarkus*/src/main/java/**/*.java</include>
               <include>guarantee/java/**/*.java</include>
-              <include>helidon/src/main/java/**/*.java</include>
+              <include>runtimes/helidon/src/main/java/**/*.java</include>
             </includes>
           </java>
         </configuration>

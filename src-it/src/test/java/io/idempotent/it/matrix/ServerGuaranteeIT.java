@@ -33,7 +33,7 @@ class ServerGuaranteeIT {
     @Test
     void payara6() throws Exception {
         ServerProcess server = new PayaraMicroServer("Payara Micro 6 guarantee", "payara-micro", Jdk.from(17));
-        inFull(onPayara(server));
+        everyRoute(onPayara(server));
         assertThat(server.log().contains("IDEMPOTENT-460"))
                 .as("the warning of an open connection")
                 .isTrue();
@@ -44,7 +44,7 @@ class ServerGuaranteeIT {
 
     @Test
     void wildFly() throws Exception {
-        inFull(new GuaranteeRun(
+        everyRoute(new GuaranteeRun(
                 new WildFlyServer("WildFly guarantee", "wildfly", Jdk.from(17)), OBSERVER_JOINS_ENDED_TRANSACTION));
     }
 
@@ -86,7 +86,7 @@ class ServerGuaranteeIT {
         return new GuaranteeRun(server, NO_EJB_AFTER_XA, JDBC_BELOW_EJB);
     }
 
-    private static void inFull(GuaranteeRun run) throws Exception {
+    private static void everyRoute(GuaranteeRun run) throws Exception {
         for (Pool pool : pools()) {
             run.addRoutes(pool, false, GuaranteeRun.ALL);
         }
