@@ -19,6 +19,7 @@ import io.idempotent.WhenSucceeded;
 import io.idempotent.calls.CallsThatSkipTest.Timer;
 import io.idempotent.testing.Application;
 import io.idempotent.testing.Eventually;
+import io.idempotent.testing.LogBook;
 import io.idempotent.testing.OnDatabases;
 import io.idempotent.testing.TestDatabase;
 import org.junit.jupiter.api.Test;
@@ -144,8 +145,15 @@ class DdlInBatchesTest {
         IdempotentOperation<Void> book = builder.optionalKey().build();
         BatchScript work = staged("B DB BE BD B");
 
-        book.runBatch(ITEMS, item -> book.key(item % 2 == 0 ? item : ""), work);
+        try (LogBook log = LogBook.open()) {
+            book.runBatch(ITEMS, item -> book.key("plain " + item), item -> {});
+            assertThat(log.warnings()).noneMatch(line -> line.startsWith("IDEMPOTENT-592"));
 
+            book.runBatch(ITEMS, item -> book.key(item % 2 == 0 ? item : ""), work);
+            assertThat(log.warnings())
+                    .filteredOn(line -> line.startsWith("IDEMPOTENT-592"))
+                    .hasSize(database == TestDatabase.MARIADB ? 1 : 0);
+        }
         assertThat(work.bookings()).isEqualTo("11111");
     }
 

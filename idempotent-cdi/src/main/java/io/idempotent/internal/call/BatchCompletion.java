@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 import io.idempotent.TransactionLostException;
 import io.idempotent.WhenSucceeded;
@@ -48,7 +49,7 @@ sealed interface BatchCompletion {
             return Optional.of(new Deferred(guarded, call, completer.get(), new ArrayList<>()));
         }
         return guarded.commitsBeforeDdl()
-                ? Optional.of(new OneByOne(guarded, call, new ArrayDeque<>(), new ArrayList<>()))
+                ? Optional.of(new OneByOne(guarded, call, store.setSavepoint(), new ArrayDeque<>(), new ArrayList<>()))
                 : Optional.empty();
     }
 
@@ -57,8 +58,17 @@ sealed interface BatchCompletion {
     }
 
     /** A rollback in an item undoes the completion of the item before it, or the marker that takes its place. */
-    record OneByOne(GuardedTransaction guarded, Call call, Deque<Attempt> items, List<BatchMarker> markers)
+    record OneByOne(
+            GuardedTransaction guarded,
+            Call call,
+            Optional<BooleanSupplier> savepoint,
+            Deque<Attempt> items,
+            List<BatchMarker> markers)
             implements BatchCompletion {
+        private static final String UNCHECKED =
+                "the database committed in the middle of a batch, as it does before DDL. If the same item then caught a"
+                        + " deadlock, it is recorded as done without its writes. Run DDL in a transaction of its own";
+
         @Override
         public void starts(Attempt item) {
             Attempt previous = items.peekLast();
@@ -73,8 +83,12 @@ sealed interface BatchCompletion {
         @Override
         public void finish() {
             markers.forEach(BatchMarker::remove);
-            if (GuardedTransaction.checked(call, guarded::hasUndoneCompletion)) {
+            if (savepoint.isPresent() && GuardedTransaction.checked(call, savepoint.get()::getAsBoolean)) {
+                guarded.completedWithTheirClaims(items);
+            } else if (GuardedTransaction.checked(call, guarded::hasUndoneCompletion)) {
                 BatchMarker.requireApplied(call.operation().name(), Transition.NOT_OWNER);
+            } else if (savepoint.isPresent()) {
+                call.operation().warnings().once(Message.BATCH_UNCHECKED, UNCHECKED);
             }
         }
     }
@@ -105,7 +119,8 @@ sealed interface BatchCompletion {
                 throw new TransactionLostException(call.operation().name(), ROLLED_BACK + ".", null);
             }
             BatchMarker.requireApplied(call.operation().name(), reply);
-            items.stream().findFirst().ifPresent(guarded::written);
+            // A later rollback undoes all of these completions or none.
+            items.stream().findFirst().ifPresent(guarded::completed);
         }
     }
 }

@@ -5,6 +5,7 @@ package io.idempotent.internal.call;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Completion;
@@ -31,6 +32,14 @@ public interface BatchStore extends IdempotencyStore {
      * @throws IllegalStateException if the database fails, which must fail the batch
      */
     Optional<Completer> deferCompletions();
+
+    /**
+     * Sets a savepoint in the calling thread's transaction, if that is cheap.
+     *
+     * @return what releases it, and returns false if a commit or a rollback has removed it
+     * @throws IllegalStateException if the database fails at either step
+     */
+    Optional<BooleanSupplier> setSavepoint();
 
     /** Completes the claims of a batch after its last item. */
     @FunctionalInterface

@@ -275,9 +275,8 @@ final class CommitPoint {
                 : Optional.empty();
         if (guarded.filter(found -> found.isDeferred(attempt)).isEmpty()) {
             requireApplied(attempt, attempt.steps().write(attempt, entry.completion()));
-            guarded.ifPresent(found -> found.written(attempt));
+            guarded.ifPresent(found -> found.completed(attempt));
         }
-        guarded.ifPresent(found -> found.completed(attempt));
     }
 
     private static void requireApplied(Attempt attempt, Transition reply) {

@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.call;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -13,6 +14,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.idempotent.TransactionLostException;
@@ -101,9 +103,9 @@ final class GuardedTransaction {
         nextItems.put(item, next.hold());
     }
 
-    /** Notes that the database has a completion. */
-    void written(Attempt attempt) {
-        unchecked.add(attempt.hold());
+    /** Notes that no commit came between the claims of these items and their completions. */
+    void completedWithTheirClaims(Collection<Attempt> items) {
+        unchecked.removeAll(items.stream().map(Attempt::hold).collect(Collectors.toSet()));
     }
 
     /** Returns true if DDL has committed a claim, and a rollback has then undone its completion. */
@@ -162,6 +164,7 @@ final class GuardedTransaction {
 
     /** The caller goes on after this completion. A rollback takes the first one, or the last one if DDL has committed the first. */
     void completed(Attempt attempt) {
+        unchecked.add(attempt.hold());
         if (lastCompleted.getAndSet(attempt.hold()) == null
                 && !attempt.warnings().isSuppressed(Message.ROLLED_BACK_BY_DATABASE)) {
             Optional<String> id = checked(attempt.call(), guard::transactionId);

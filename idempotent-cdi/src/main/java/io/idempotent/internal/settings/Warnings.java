@@ -3,6 +3,7 @@
 package io.idempotent.internal.settings;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
@@ -20,6 +21,7 @@ public final class Warnings {
     private final String place;
     private final List<String> classes;
     private final Set<Message> logged = ConcurrentHashMap.newKeySet();
+    private final Map<Message, Boolean> checks = new ConcurrentHashMap<>();
 
     /**
      * The warnings of an operation.
@@ -41,7 +43,7 @@ public final class Warnings {
 
     /** Rejects a call, unless the check is suppressed. It also logs, since a fallback can swallow the exception. */
     public void reject(Message message, String text) {
-        if (!isSuppressed(message)) {
+        if (!isListed(message)) {
             once(message, text);
             throw new Problem(message, place, text).refusal(operation);
         }
@@ -54,13 +56,17 @@ public final class Warnings {
 
     /** The same with a stack trace. */
     public void each(Message message, String text, @Nullable Throwable cause) {
-        if (!isSuppressed(message)) {
+        if (!isListed(message)) {
             LOG.log(System.Logger.Level.WARNING, new Problem(message, place, text).toString(), cause);
         }
     }
 
-    /** Whether the application has turned a check off for this operation. */
+    /** Whether the application has turned a check off for this operation. Each call asks, so the answer is cached. */
     public boolean isSuppressed(Message message) {
+        return checks.computeIfAbsent(message, this::isListed);
+    }
+
+    private boolean isListed(Message message) {
         Set<Findings.Suppression> suppressed = suppressed();
         return Stream.concat(Stream.of(place), classes.stream())
                 .anyMatch(subject -> Findings.isSuppressed(new Problem(message, subject, ""), suppressed));

@@ -177,6 +177,11 @@ public interface Dialect {
         return Optional.empty();
     }
 
+    /** Sets a savepoint, if that is cheap. The function releases it, and returns false if it was gone. */
+    default Optional<Session.SqlFunction<Session, Boolean>> setSavepoint(Session session) throws SQLException {
+        return Optional.empty();
+    }
+
     /** Completes the claims of a batch after its last item. */
     interface Completer {
         /** Stores successes. Returns false if the database may have rolled an item back. */

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 import io.idempotent.internal.call.AsyncCommit;
@@ -135,12 +136,21 @@ public final class SqlStore
 
     @Override
     public Optional<Completer> deferCompletions() {
+        return database.options().defersBatchCompletion()
+                ? inBatch(database.dialect()::deferCompletions).map(this::inCallers)
+                : Optional.empty();
+    }
+
+    @Override
+    public Optional<BooleanSupplier> setSavepoint() {
+        return inBatch(database.dialect()::setSavepoint).map(release -> () -> inBatch(release));
+    }
+
+    private <T> T inBatch(Session.SqlFunction<Session, T> check) {
         try {
-            return database.options().defersBatchCompletion()
-                    ? database.inCallers(database.dialect()::deferCompletions).map(this::inCallers)
-                    : Optional.empty();
+            return database.inCallers(check);
         } catch (SQLException failure) {
-            throw new IllegalStateException("The database could not begin a batch", database.reported(failure));
+            throw new IllegalStateException("The database failed a check of a batch", database.reported(failure));
         }
     }
 

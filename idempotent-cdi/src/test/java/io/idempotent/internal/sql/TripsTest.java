@@ -104,10 +104,10 @@ class TripsTest extends Samples {
         boolean isMySql = TestDatabase.MARIADB.isMySql();
         int bounds = isMySql ? 2 : 0;
         int claim = (isMySql ? 2 : 1) + bounds;
-        // On MySQL, queries return the ids and the digests that were set.
-        int chunk = isMySql ? 4 : 1;
-        // A deferred batch counts rollbacks, sets and releases a savepoint, and updates. Another one reads its rows.
-        IntUnaryOperator completions = items -> isDeferred ? 4 : items + 1;
+        // A query reads the clock. On MySQL, others return the ids and the digests that were set.
+        int chunk = isMySql ? 5 : 2;
+        // Both set and release a savepoint. A deferred batch counts rollbacks, updates, and checks one row, not two.
+        IntUnaryOperator completions = items -> 2 + (isDeferred ? 3 : items + 2);
         try (TripCounter proxy = new TripCounter(TestDatabase.MARIADB.newUrl());
                 Application application = Application.start(
                         TestDatabase.MARIADB,
@@ -153,8 +153,8 @@ class TripsTest extends Samples {
             book.runBatch(done, book::key, item -> {});
             int empty = plain - proxy.fewest(work::run);
             assertThat(proxy.fewest(() -> book.runBatch(keys(50), book::key, item -> {})) - empty)
-                    .as("one chunk, the completions, and two checks")
-                    .isEqualTo(bounds + chunk + completions.applyAsInt(50) + 2);
+                    .as("one chunk, the completions, and their checks")
+                    .isEqualTo(bounds + chunk + completions.applyAsInt(50));
             assertThat(proxy.fewest(() -> book.runBatch(
                                     Stream.concat(done.stream(), keys(25).stream())
                                             .toList(),
@@ -162,7 +162,7 @@ class TripsTest extends Samples {
                                     item -> {}))
                             - empty)
                     .as("one read for all duplicates, before which the driver asks for the isolation level")
-                    .isEqualTo(2 + bounds + chunk + completions.applyAsInt(25) + 2);
+                    .isEqualTo(2 + bounds + chunk + completions.applyAsInt(25));
         }
     }
 

@@ -75,6 +75,10 @@ final class InboxPart implements Part {
         Load load = Load.of(Selection.callers(), Rounds.SLICE);
         Meter library = new Meter(server, pair.ledger(), pair.library(), load);
         Meter rival = new Meter(server, pair.ledger(), pair.rival(), load);
+        // More callers take other branches, for which the JIT compiler starts again.
+        Load halfSecond = Load.of(Selection.callers(), Duration.ofMillis(500));
+        Load.untilCompiled(() -> new Meter(server, pair.ledger(), pair.library(), halfSecond).slice()
+                + new Meter(server, pair.ledger(), pair.rival(), halfSecond).slice());
         ratiosByRival
                 .computeIfAbsent(pair.rival().name(), any -> new Grid())
                 .add(

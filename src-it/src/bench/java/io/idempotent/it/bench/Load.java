@@ -7,6 +7,7 @@ import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicReference;
@@ -41,6 +42,11 @@ record Load(ThreadFactory threads, int callers, Duration length) {
      * and most of all that of the contender with the most code. Few callers leave the compiler a processor.
      */
     static void warmUp(int callers, Work work) throws Exception {
+        untilCompiled(() -> of(callers, Duration.ofSeconds(1)).run(work));
+    }
+
+    /** Repeats a second of load until the JIT compiler is quiet. */
+    static void untilCompiled(Callable<?> load) throws Exception {
         CompilationMXBean compiler = ManagementFactory.getCompilationMXBean();
         // Two seconds, since a compilation is counted only when it ends.
         int quiet = 0;
@@ -48,7 +54,7 @@ record Load(ThreadFactory threads, int callers, Duration length) {
         int second = 0;
         for (; second < longest && quiet < 2; second++) {
             long before = compiler.getTotalCompilationTime();
-            of(callers, Duration.ofSeconds(1)).run(work);
+            load.call();
             quiet = compiler.getTotalCompilationTime() - before < QUIET_COMPILER_MILLIS ? quiet + 1 : 0;
         }
         System.out.println(

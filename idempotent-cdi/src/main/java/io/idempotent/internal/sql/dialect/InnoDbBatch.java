@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 import io.idempotent.internal.sql.Claim;
@@ -27,6 +28,14 @@ import io.idempotent.spi.Digest;
  * duplicates, one query reads their rows, and the keys that have none are inserted together. Only the rest are claimed one by one.
  */
 abstract class InnoDbBatch {
+    /** The clock is read once for all rows, since its expression in each of them takes longer to parse. */
+    static final Sql CLOCK = Sql.of(Locks.NONE, "SELECT " + InnoDbDialect.MICROS);
+
+    static final Sql INSERT = Sql.of(Locks.SEVERAL, """
+            INSERT INTO {reservation}
+              ({call_columns} state, result, attempt, reserved_at, lease_until, handled_at, expires_at)
+            VALUES ({call_values} :state, :result, 1, :now, :now, :now, :now + :retention)""");
+
     static final Sql READ = Sql.of(Locks.NONE, """
             SELECT r.digest, {row_columns}, l.lease_until - {now} AS renewed_left
             FROM {reservation} r
@@ -58,6 +67,16 @@ abstract class InnoDbBatch {
 
     /** Inserts keys in their order. One without a status is not inserted: it is a duplicate, or was rolled back with another key. */
     abstract Map<Digest, Status> insert(List<Claim> claims) throws SQLException;
+
+    /** Returns the database's time in microseconds. */
+    final long readClock() throws SQLException {
+        return session.first(CLOCK, row -> row.getLong(1), Parameters.NONE).orElseThrow();
+    }
+
+    /** Returns one row of {@link #INSERT}. */
+    static Parameters values(Claim claim, long micros) {
+        return ClaimedRow.parameters(claim).and("now", TimeUnit.MICROSECONDS.toMillis(micros));
+    }
 
     /** The replies, up to the first rejection. */
     final List<Acquisition> run(List<Claim> chunk) throws SQLException {

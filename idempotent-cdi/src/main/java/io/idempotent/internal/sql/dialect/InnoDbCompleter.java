@@ -16,6 +16,7 @@ import io.idempotent.internal.sql.Parameters;
 import io.idempotent.internal.sql.Session;
 import io.idempotent.internal.sql.Sql;
 import io.idempotent.internal.sql.Sql.Locks;
+import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Completion;
 import io.idempotent.spi.Hold;
 
@@ -25,21 +26,20 @@ import io.idempotent.spi.Hold;
  *
  * @param rollbacks that count before the first item
  */
-record InnoDbCompleter(String savepoint, long rollbacks) implements Dialect.Completer {
-    /**
-     * The results are sent in hex, since MySQL prepares the arguments of ELT as text. Within the retention margin the
-     * expiry stays, and so does its index.
-     */
-    static final Sql COMPLETE = Sql.of(
-            Locks.SEVERAL,
-            "UPDATE " + InnoDbDialect.TABLE + " SET result = UNHEX(ELT(FIELD(id, :ids), :results)),"
-                    + " handled_at = {present}, expires_at = GREATEST(expires_at, {present} + :retention)"
-                    + InnoDbDialect.OWN_ROWS);
+record InnoDbCompleter(InnoDbSavepoint savepoint, long rollbacks) implements Dialect.Completer {
+    static final Sql SAME_RESULT = completion(":result");
 
-    private static final int NO_SUCH_SAVEPOINT = 1305;
+    /** The results are sent in hex, since MySQL prepares the arguments of ELT as text. */
+    static final Sql OWN_RESULTS = completion("UNHEX(ELT(FIELD(id, :ids), :results))");
 
-    /** Counts the batches that are begun in one transaction, since an item may run another batch. */
-    private static final String BATCHES = InnoDbCompleter.class.getName();
+    /** Within the retention margin the expiry stays, and so does its index. */
+    private static Sql completion(String result) {
+        return Sql.of(
+                Locks.SEVERAL,
+                "UPDATE " + InnoDbDialect.TABLE + " SET result = " + result
+                        + ", handled_at = {present}, expires_at = GREATEST(expires_at, {present} + :retention)"
+                        + InnoDbDialect.OWN_ROWS);
+    }
 
     /** Returns empty if the server does not count rollbacks. */
     static Optional<Dialect.Completer> begin(Session session) throws SQLException {
@@ -47,23 +47,19 @@ record InnoDbCompleter(String savepoint, long rollbacks) implements Dialect.Comp
         if (rollbacks.isEmpty()) {
             return Optional.empty();
         }
-        int number = session.resource(BATCHES, Integer.class).orElse(0) + 1;
-        session.putResource(BATCHES, number);
-        String savepoint = "idempotent_batch_" + number;
-        StandardDialect.execute(session.connection(), "SAVEPOINT " + savepoint);
-        return Optional.of(new InnoDbCompleter(savepoint, rollbacks.get()));
+        return Optional.of(new InnoDbCompleter(InnoDbSavepoint.set(session), rollbacks.get()));
     }
 
     @Override
     public boolean complete(Session session, Map<Hold, Completion> completions) throws SQLException {
-        if (mayHaveRolledBack(session.connection())) {
+        if (!savepoint.release(session) && !countRollbacks(session.connection()).equals(Optional.of(rollbacks))) {
             return false;
         }
         var byRetention = completions.entrySet().stream()
                 .collect(Collectors.groupingBy(item -> item.getValue().retention()));
         for (var items : byRetention.values()) {
             for (var chunk : StandardDialect.chunks(items)) {
-                if (session.update(COMPLETE, parameters(session, chunk)) != chunk.size()) {
+                if (update(session, chunk) != chunk.size()) {
                     return false;
                 }
             }
@@ -71,26 +67,18 @@ record InnoDbCompleter(String savepoint, long rollbacks) implements Dialect.Comp
         return true;
     }
 
-    private static Parameters parameters(Session session, List<Map.Entry<Hold, Completion>> chunk) {
-        List<String> results = chunk.stream()
-                .map(item -> item.getValue().outcome().orElseThrow().hex())
+    private static int update(Session session, List<Map.Entry<Hold, Completion>> chunk) throws SQLException {
+        List<Bytes> results = chunk.stream()
+                .map(item -> item.getValue().outcome().orElseThrow())
                 .toList();
-        return InnoDbDialect.ownRows(
+        Parameters rows = InnoDbDialect.ownRows(
                         session, chunk.stream().map(Map.Entry::getKey).toList())
-                .and("results", results)
                 .and("retention", chunk.get(0).getValue().retention());
-    }
-
-    private boolean mayHaveRolledBack(Connection connection) throws SQLException {
-        try {
-            StandardDialect.execute(connection, "RELEASE SAVEPOINT " + savepoint);
-            return false;
-        } catch (SQLException failure) {
-            if (failure.getErrorCode() != NO_SUCH_SAVEPOINT) {
-                throw failure;
-            }
-            return !countRollbacks(connection).equals(Optional.of(rollbacks));
-        }
+        return results.stream().allMatch(results.get(0)::equals)
+                ? session.update(SAME_RESULT, rows.and("result", results.get(0)))
+                : session.update(
+                        OWN_RESULTS,
+                        rows.and("results", results.stream().map(Bytes::hex).toList()));
     }
 
     private static Optional<Long> countRollbacks(Connection connection) throws SQLException {

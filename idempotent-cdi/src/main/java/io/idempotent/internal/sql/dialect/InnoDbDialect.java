@@ -46,7 +46,9 @@ import io.idempotent.spi.Hold;
  */
 abstract class InnoDbDialect extends StandardDialect {
     /** UTC, since a local time stands for two instants when the clocks are put back. Constant within a statement. */
-    private static final String NOW = "(TIMESTAMPDIFF(MICROSECOND, '1970-01-01', UTC_TIMESTAMP(6)) DIV 1000)";
+    static final String MICROS = "TIMESTAMPDIFF(MICROSECOND, '1970-01-01', UTC_TIMESTAMP(6))";
+
+    private static final String NOW = "(" + MICROS + " DIV 1000)";
 
     /** A value may name an earlier column, which is less to parse. */
     private static final String CLAIM_TIMES = "{now}, reserved_at, reserved_at, reserved_at + :retention";
@@ -117,7 +119,12 @@ abstract class InnoDbDialect extends StandardDialect {
         return Stream.of(
                         super.ownStatements(),
                         EMPTY_WRITES,
-                        List.of(RESULT, RESULTS, InnoDbCompleter.COMPLETE),
+                        List.of(
+                                RESULT,
+                                RESULTS,
+                                InnoDbCompleter.SAME_RESULT,
+                                InnoDbCompleter.OWN_RESULTS,
+                                InnoDbBatch.CLOCK),
                         List.of(COMPLETE_CLAIM, SET_RESULT, ADD_EXPIRED_LEASE, InnoDbBatch.READ, lockRow))
                 .flatMap(List::stream)
                 .toList();
@@ -209,9 +216,10 @@ abstract class InnoDbDialect extends StandardDialect {
     @Override
     List<Acquisition> claimInOrder(Session session, List<Claim> claims) throws SQLException {
         List<Acquisition> replies = new ArrayList<>();
-        while (replies.size() < claims.size() && shouldContinue(replies)) {
-            int end = Math.min(replies.size() + CHUNK, claims.size());
-            replies.addAll(newBatch(session).run(claims.subList(replies.size(), end)));
+        for (List<Claim> chunk : chunks(claims)) {
+            if (shouldContinue(replies)) {
+                replies.addAll(newBatch(session).run(chunk));
+            }
         }
         return replies;
     }
@@ -252,6 +260,11 @@ abstract class InnoDbDialect extends StandardDialect {
     @Override
     public Optional<Completer> deferCompletions(Session session) throws SQLException {
         return InnoDbCompleter.begin(session);
+    }
+
+    @Override
+    public Optional<Session.SqlFunction<Session, Boolean>> setSavepoint(Session session) throws SQLException {
+        return Optional.of(InnoDbSavepoint.set(session)::release);
     }
 
     @Override

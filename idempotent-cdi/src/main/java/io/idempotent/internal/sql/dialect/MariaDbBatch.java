@@ -8,17 +8,15 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 import io.idempotent.internal.sql.Claim;
-import io.idempotent.internal.sql.ClaimedRow;
 import io.idempotent.internal.sql.Parameters;
 import io.idempotent.internal.sql.Session;
 import io.idempotent.internal.sql.Sql;
 import io.idempotent.internal.sql.Sql.Locks;
-import io.idempotent.internal.sql.SqlStatement;
 import io.idempotent.spi.Digest;
 
 /** Inserts all keys or none. With IGNORE, each duplicate would lock a gap, and other errors would be hidden. */
 final class MariaDbBatch extends InnoDbBatch {
-    static final Sql INSERT = Sql.of(Locks.SEVERAL, SqlStatement.CLAIM.template() + " RETURNING digest, id");
+    static final Sql INSERT_RETURNING = Sql.of(Locks.SEVERAL, INSERT.template() + " RETURNING digest, id");
 
     MariaDbBatch(InnoDbDialect dialect, Session session) {
         super(dialect, session);
@@ -26,9 +24,11 @@ final class MariaDbBatch extends InnoDbBatch {
 
     @Override
     Map<Digest, Status> insert(List<Claim> claims) throws SQLException {
-        List<Parameters> rows = claims.stream().map(ClaimedRow::parameters).toList();
+        long micros = readClock();
+        List<Parameters> rows =
+                claims.stream().map(claim -> values(claim, micros)).toList();
         try {
-            return session.insertAll(INSERT, InnoDbBatch::inserted, rows).stream()
+            return session.insertAll(INSERT_RETURNING, InnoDbBatch::inserted, rows).stream()
                     .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
         } catch (SQLException failure) {
             return switch (dialect.fault(failure)) {

@@ -44,7 +44,7 @@ final class MariaDbDialect extends InnoDbDialect {
 
     @Override
     public String templateInCallers(Sql statement) {
-        if (statement.equals(SqlStatement.CLAIM) || statement.equals(MariaDbBatch.INSERT)) {
+        if (statement.equals(SqlStatement.CLAIM) || statement.equals(MariaDbBatch.INSERT_RETURNING)) {
             return waiting("0", statement.template());
         }
         return statement.equals(ADD_EXPIRED_LEASE) ? waiting("1", statement.template()) : statement.template();
@@ -66,7 +66,7 @@ final class MariaDbDialect extends InnoDbDialect {
 
     @Override
     List<Sql> ownStatements() {
-        return Stream.concat(super.ownStatements().stream(), Stream.of(MariaDbBatch.INSERT))
+        return Stream.concat(super.ownStatements().stream(), Stream.of(MariaDbBatch.INSERT_RETURNING))
                 .toList();
     }
 

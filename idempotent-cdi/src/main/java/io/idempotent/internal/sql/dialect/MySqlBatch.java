@@ -42,7 +42,7 @@ final class MySqlBatch extends InnoDbBatch {
 
     private static final Sql DELETE = Sql.of(Locks.SEVERAL, "DELETE {reservation} FROM " + TABLE + OWN_ROWS);
 
-    static final List<Sql> STATEMENTS = List.of(LAST_ID, SET_DIGESTS, DIGESTS, DELETE);
+    static final List<Sql> STATEMENTS = List.of(INSERT, LAST_ID, SET_DIGESTS, DIGESTS, DELETE);
 
     MySqlBatch(InnoDbDialect dialect, Session session) {
         super(dialect, session);
@@ -64,8 +64,13 @@ final class MySqlBatch extends InnoDbBatch {
     }
 
     private List<TemporaryRow> insertTemporary(List<Claim> claims) throws SQLException {
+        long micros = readClock();
         session.insertAll(
-                MySqlClaim.INSERT, claims.stream().map(MySqlClaim::parameters).toList());
+                INSERT,
+                claims.stream()
+                        .map(claim ->
+                                values(claim, micros).and("digest", MySqlClaim.temporaryDigest(digest(claim), micros)))
+                        .toList());
         return session.first(LAST_ID, ids -> numbered(claims, ids.getLong(1), ids.getLong(2)), Parameters.NONE)
                 .orElseThrow();
     }

@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.sql.dialect;
 
+import java.nio.ByteBuffer;
 import java.sql.SQLException;
 import java.util.concurrent.ThreadLocalRandom;
 
@@ -69,13 +70,25 @@ final class MySqlClaim extends InnoDbDialect.InnoDbClaim {
         return true;
     }
 
-    /** Those of {@link #INSERT}. */
-    static Parameters parameters(Claim claim) {
-        byte[] nonce = new byte[Long.BYTES];
-        ThreadLocalRandom.current().nextBytes(nonce);
+    private static Parameters parameters(Claim claim) {
         return ClaimedRow.parameters(claim)
                 .and("prefix", precedingPrefix(claim.reservation().digest()))
-                .and("nonce", Bytes.of(nonce));
+                .and("nonce", Bytes.of(nonce()));
+    }
+
+    /** Returns the digest that {@link #INSERT} would compute at a time of the database. */
+    static Bytes temporaryDigest(Digest digest, long micros) {
+        return Bytes.of(ByteBuffer.allocate(2 * PREFIX_LENGTH)
+                .put(precedingPrefix(digest).toArray())
+                .putLong(~micros)
+                .put(nonce())
+                .array());
+    }
+
+    private static byte[] nonce() {
+        byte[] nonce = new byte[Long.BYTES];
+        ThreadLocalRandom.current().nextBytes(nonce);
+        return nonce;
     }
 
     /** The first half of the digest, minus one. */

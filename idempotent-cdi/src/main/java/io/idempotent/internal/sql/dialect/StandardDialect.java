@@ -49,7 +49,7 @@ abstract class StandardDialect implements Dialect {
             Sql.of(Locks.NONE, "UPDATE {lease} SET lease_until = lease_until WHERE 1 = 0"));
 
     /** With this many of the longest keys, a statement stays below a megabyte. */
-    static final int CHUNK = 200;
+    private static final int CHUNK = 200;
 
     abstract OldestVersion oldestVersion();
 
