@@ -5,15 +5,20 @@ package io.idempotent;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import jakarta.enterprise.util.Nonbinding;
+import jakarta.interceptor.InterceptorBinding;
+
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaConstructorCall;
 import com.tngtech.archunit.core.domain.JavaField;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ImportOption;
@@ -386,5 +391,41 @@ class ArchitectureTest {
                         field, explained, field.getDescription() + " can change without other threads seeing it"));
             }
         };
+    }
+
+    @ArchTest
+    static void everyMemberOfEveryBinding_isNonbinding(JavaClasses classes) {
+        List<JavaClass> bindings = classes.stream()
+                .filter(type -> type.isAnnotatedWith(InterceptorBinding.class))
+                .toList();
+        assertThat(bindings).extracting(JavaClass::getName).contains(Idempotent.class.getName());
+        assertThat(bindings)
+                .flatExtracting(JavaClass::getMethods)
+                .isNotEmpty()
+                .allSatisfy(member -> assertThat(member.isAnnotatedWith(Nonbinding.class))
+                        .as(member.toString())
+                        .isTrue());
+    }
+
+    @ArchTest
+    static void theLibrary_doesNotBypassTheFactories(JavaClasses classes) {
+        noClasses()
+                .that()
+                .resideOutsideOfPackage("io.idempotent")
+                .should()
+                .callConstructorWhere(DescribedPredicate.describe(
+                        "IdempotencyException.of or KeyInvalidException.missing would choose a subclass",
+                        ArchitectureTest::bypassesFactory))
+                .check(classes);
+    }
+
+    private static boolean bypassesFactory(JavaConstructorCall call) {
+        List<String> parameters = call.getTarget().getRawParameterTypes().stream()
+                .map(type -> type.getName())
+                .toList();
+        return (call.getTargetOwner().isEquivalentTo(IdempotencyException.class)
+                        || call.getTargetOwner().isEquivalentTo(KeyInvalidException.class))
+                && parameters.contains(Refusal.class.getName())
+                && !parameters.contains(Duration.class.getName());
     }
 }

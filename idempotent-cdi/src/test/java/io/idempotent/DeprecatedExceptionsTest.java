@@ -2,18 +2,10 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent;
 
-import java.time.Duration;
-import java.util.List;
-
-import com.tngtech.archunit.base.DescribedPredicate;
-import com.tngtech.archunit.core.domain.JavaConstructorCall;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Applications that catch a deprecated exception still get it. */
@@ -46,29 +38,5 @@ class DeprecatedExceptionsTest {
                 .isInstanceOf(KeyMissingException.class)
                 .returns(Refusal.KEY_MISSING, IdempotencyException::refusal)
                 .returns("id", KeyInvalidException::part);
-    }
-
-    @Test
-    void theLibrary_doesNotBypassTheFactories() {
-        noClasses()
-                .that()
-                .resideOutsideOfPackage("io.idempotent")
-                .should()
-                .callConstructorWhere(DescribedPredicate.describe(
-                        "IdempotencyException.of or KeyInvalidException.missing would choose a subclass",
-                        DeprecatedExceptionsTest::bypassesFactory))
-                .check(new ClassFileImporter()
-                        .withImportOption(new ImportOption.DoNotIncludeTests())
-                        .importPackages("io.idempotent.internal"));
-    }
-
-    private static boolean bypassesFactory(JavaConstructorCall call) {
-        List<String> parameters = call.getTarget().getRawParameterTypes().stream()
-                .map(type -> type.getName())
-                .toList();
-        return (call.getTargetOwner().isEquivalentTo(IdempotencyException.class)
-                        || call.getTargetOwner().isEquivalentTo(KeyInvalidException.class))
-                && parameters.contains(Refusal.class.getName())
-                && !parameters.contains(Duration.class.getName());
     }
 }

@@ -4,17 +4,10 @@ package io.idempotent.calls;
 
 import java.lang.reflect.Method;
 import java.math.BigDecimal;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
-import jakarta.enterprise.util.Nonbinding;
-import jakarta.interceptor.InterceptorBinding;
-
-import com.tngtech.archunit.core.domain.JavaClass;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import io.idempotent.AlreadySucceededException;
 import io.idempotent.Idempotent;
 import io.idempotent.testing.Application;
@@ -28,21 +21,6 @@ class BindingTest {
     /** These need a resource method; the HTTP module's tests call such methods. */
     private static final Set<String> OF_REQUESTS =
             Set.of("type", "keyHeader", "anonymous", "replayStatuses", "onErrorStatus");
-
-    @Test
-    void everyMemberOfEveryBinding_isNonbinding() {
-        List<JavaClass> bindings = new ClassFileImporter()
-                .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS).importPackages("io.idempotent").stream()
-                        .filter(type -> type.isAnnotatedWith(InterceptorBinding.class))
-                        .toList();
-        assertThat(bindings).extracting(JavaClass::getName).contains(Idempotent.class.getName());
-        assertThat(bindings)
-                .flatExtracting(JavaClass::getMethods)
-                .isNotEmpty()
-                .allSatisfy(member -> assertThat(member.isAnnotatedWith(Nonbinding.class))
-                        .as(member.toString())
-                        .isTrue());
-    }
 
     @Test
     void everyMemberAtAnotherValue_isStillIntercepted() throws Exception {

@@ -685,6 +685,7 @@ abstract class IdempotentCallsContract {
                 if (System.nanoTime() - until > 0) {
                     throw inProgress;
                 }
+                Thread.sleep(20);
             }
         }
     }

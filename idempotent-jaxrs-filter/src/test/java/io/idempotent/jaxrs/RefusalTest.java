@@ -6,6 +6,7 @@ import java.util.stream.Stream;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.core.importer.ImportOption;
 import io.idempotent.IdempotencyException;
 import io.idempotent.Refusal;
 import org.junit.jupiter.api.Test;
@@ -36,7 +37,10 @@ class RefusalTest {
     }
 
     private static Stream<Class<?>> subclasses() {
-        JavaClass root = new ClassFileImporter().importPackages("io.idempotent").get(IdempotencyException.class);
+        JavaClass root = new ClassFileImporter()
+                .withImportOption(new ImportOption.DoNotIncludeTests())
+                .importPackages("io.idempotent")
+                .get(IdempotencyException.class);
         return root.getAllSubclasses().stream().map(JavaClass::reflect);
     }
 }

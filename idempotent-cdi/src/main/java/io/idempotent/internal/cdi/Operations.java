@@ -71,6 +71,7 @@ final class Operations {
     private final RouteCheck routes = new RouteCheck();
 
     private final Map<BeanMethod, Operation> methods = new ConcurrentHashMap<>();
+    private final Set<Class<?>> lateClasses = ConcurrentHashMap.newKeySet();
     private final Set<String> offered = ConcurrentHashMap.newKeySet();
     private final Map<String, Operation> byName = new ConcurrentHashMap<>();
     private final Map<String, DeployedOperation> deployed = new ConcurrentHashMap<>();
@@ -150,7 +151,9 @@ final class Operations {
         List<Problem> problems = new ArrayList<>();
         Definition definition = checked(asked, problems);
         reject(Problem.place(asked.method()), problems);
-        application.checkLate(asked.beanClass(), context.findings());
+        if (lateClasses.add(asked.beanClass())) {
+            application.checkLate(asked.beanClass(), context.findings());
+        }
         return operationOf(asked, definition);
     }
 

@@ -70,11 +70,11 @@ public record BeanMethod(Method method, Class<?> beanClass) {
     private static final Set<String> EJBS =
             Set.of("jakarta.ejb.Stateless", "jakarta.ejb.Stateful", "jakarta.ejb.Singleton", MESSAGE_DRIVEN);
 
-    /** Each resource method is asked about more than once, and a class has many. */
-    private static final PerClass<List<ClassFile.Code>> CODE =
-            new PerClass<>(type -> ClassFile.of(type.getName(), type.getClassLoader())
-                    .map(ClassFile::code)
-                    .orElse(List.of()));
+    /** The checks of each method ask for those of its class many times. */
+    private static final PerClass<List<Annotation>> OF_CLASS = new PerClass<>(BeanMethod::withCarried);
+
+    /** Reflection copies all methods of a class each time. */
+    private static final PerClass<List<Method>> DECLARED = new PerClass<>(type -> List.of(type.getDeclaredMethods()));
 
     /** The names of the annotations on elements, and of those that they carry, as stereotypes do. */
     static Set<String> annotations(AnnotatedElement... elements) {
@@ -85,18 +85,24 @@ public record BeanMethod(Method method, Class<?> beanClass) {
 
     /** Element by element, those on it before those that they carry, at whatever depth. */
     private static Stream<Annotation> present(AnnotatedElement... elements) {
-        return Arrays.stream(elements).flatMap(element -> {
-            Map<Class<?>, Annotation> found = new LinkedHashMap<>();
-            Deque<AnnotatedElement> open = new ArrayDeque<>(List.of(element));
-            while (!open.isEmpty()) {
-                for (Annotation annotation : open.remove().getAnnotations()) {
-                    if (found.putIfAbsent(annotation.annotationType(), annotation) == null) {
-                        open.add(annotation.annotationType());
-                    }
+        return Arrays.stream(elements)
+                .flatMap(element ->
+                        (element instanceof Class<?> type ? OF_CLASS.get(type) : withCarried(element)).stream());
+    }
+
+    private static List<Annotation> withCarried(AnnotatedElement element) {
+        Map<Class<?>, Annotation> found = new LinkedHashMap<>();
+        Deque<AnnotatedElement> open = new ArrayDeque<>(List.of(element));
+        while (!open.isEmpty()) {
+            for (Annotation annotation : open.remove().getAnnotations()) {
+                Class<? extends Annotation> type = annotation.annotationType();
+                if (!type.getPackageName().equals("java.lang.annotation")
+                        && found.putIfAbsent(type, annotation) == null) {
+                    open.add(type);
                 }
             }
-            return found.values().stream();
-        });
+        }
+        return List.copyOf(found.values());
     }
 
     /**
@@ -245,7 +251,10 @@ public record BeanMethod(Method method, Class<?> beanClass) {
 
     /** What it calls, itself or by other methods of its class. */
     Stream<ClassFile.Signature> calls() {
-        List<ClassFile.Code> code = CODE.get(method.getDeclaringClass());
+        Class<?> type = method.getDeclaringClass();
+        List<ClassFile.Code> code = ClassFile.of(type.getName(), type.getClassLoader())
+                .map(ClassFile::code)
+                .orElse(List.of());
         List<ClassFile.Code> reached = new ArrayList<>(code.stream()
                 .filter(one -> UninterceptedCalls.isOf(one.method(), method))
                 .toList());
@@ -272,7 +281,7 @@ public record BeanMethod(Method method, Class<?> beanClass) {
     Stream<Method> declarations() {
         Class<?> owner = method.getDeclaringClass();
         return DeclaredTypes.hierarchy(owner).stream()
-                .flatMap(type -> Arrays.stream(type.getDeclaredMethods()))
+                .flatMap(type -> DECLARED.get(type).stream())
                 .filter(other -> overrides(other)
                         || (other.getName().equals(method.getName())
                                 && Arrays.equals(parameters(other, owner), method.getParameterTypes())));

@@ -40,7 +40,7 @@ public record EnabledInterceptor(String name, @Nullable Integer priority, Set<St
 
     Optional<Problem> lateAuthorization(BeanMethod method) {
         boolean skipsDuplicates = priority != null && priority > DeploymentChecks.OUTSIDE_PRIORITY;
-        if (!skipsDuplicates || !intercepts(method) || !authorizes() || !replaysToAnyCaller(method)) {
+        if (!skipsDuplicates || !replaysToAnyCaller(method) || !intercepts(method) || !authorizes()) {
             return Optional.empty();
         }
         return Optional.of(new Problem(

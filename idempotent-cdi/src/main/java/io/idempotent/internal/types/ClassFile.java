@@ -151,6 +151,10 @@ public final class ClassFile {
 
     /** Empty if there is no class file, as for a class that was made at run time. */
     public static Optional<ClassFile> of(String name, ClassLoader loader) {
+        return RecentClassFiles.of(loader).computeIfAbsent(name, unread -> parse(name, loader));
+    }
+
+    private static Optional<ClassFile> parse(String name, ClassLoader loader) {
         try (InputStream file = loader.getResourceAsStream(name.replace('.', '/') + ".class")) {
             if (file == null) {
                 return Optional.empty();

@@ -10,11 +10,14 @@ import java.util.Optional;
 import io.idempotent.TransactionBoundary;
 import io.idempotent.internal.key.KeyTemplate;
 import io.idempotent.internal.result.OutcomeFormat;
+import io.idempotent.internal.settings.Settings;
 import io.idempotent.internal.settings.SettingsReader;
 import io.idempotent.spi.IdempotencyStore;
 
 /** Operations for tests that drive the protocol themselves. */
 public final class TestOperations {
+    private static final Settings DEFAULTS = SettingsReader.read(setting -> Optional.empty());
+
     private TestOperations() {}
 
     /**
@@ -31,8 +34,7 @@ public final class TestOperations {
             Map<String, Object> members) {
         Map<String, Object> said = new HashMap<>(members);
         said.put("name", name);
-        Definition definition = Definition.ofProgram(
-                "a test", said, SettingsReader.read(setting -> Optional.empty()), new ArrayList<>());
+        Definition definition = Definition.ofProgram("a test", said, DEFAULTS, new ArrayList<>());
         return new Operation(
                 definition, store, outcomes, transaction, KeyTemplate.none(), false, new AsyncCommit(false));
     }

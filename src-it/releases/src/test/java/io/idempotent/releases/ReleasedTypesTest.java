@@ -66,7 +66,7 @@ class ReleasedTypesTest {
         Path folder = Files.createTempDirectory(scratch, "api");
         Path source = Files.writeString(folder.resolve("Api.java"), "package shop; public " + type);
         Path jar = folder.resolve("api.jar");
-        run("javac", "-proc:none", "-d", folder.toString(), source.toString());
+        run("javac", "-proc:none", "-cp", folder.toString(), "-d", folder.toString(), source.toString());
         run("jar", "--create", "--file", jar.toString(), "-C", folder.toString(), "shop");
         return List.of(jar);
     }

@@ -2,6 +2,10 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.lite;
 
+import org.jboss.jandex.CompositeIndex;
+import org.jboss.jandex.IndexView;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.Map;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -18,6 +22,8 @@ import org.jboss.jandex.Indexer;
 
 /** The classes that an application is built of: this library's, and a program. */
 final class Classes {
+private static final Map<Path, Index> LIBRARIES = new ConcurrentHashMap<>();
+
     private Classes() {}
 
     /** Where a class comes from: a folder, or a jar. */
@@ -31,12 +37,14 @@ final class Classes {
     }
 
     /** Everything in the library, and the classes of a program. */
-    static Index index(Path library, Class<?>... program) {
-        Indexer indexer = new Indexer();
-        try {
-            for (Class<?> type : program) {
-                indexer.indexClass(type);
-            }
+    static IndexView index(Path library, Class<?>... program) {
+try { return CompositeIndex.create(Index.of(program), LIBRARIES.computeIfAbsent(library, Classes::indexOf));
+} catch (IOException unreadable) { throw new UncheckedIOException(unreadable); }
+}
+
+private static Index indexOf(Path library) {
+Indexer indexer = new Indexer();
+try {
             if (Files.isDirectory(library)) {
                 indexBelow(library, indexer);
             } else {
