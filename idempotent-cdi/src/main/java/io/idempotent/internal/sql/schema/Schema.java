@@ -191,7 +191,8 @@ public final class Schema {
             }
             String name = creates.group(2);
             boolean exists = switch (creates.group(1)) {
-                case "TABLE" -> tables.exists(name);
+                // A second look could differ from the first, since ALTER TABLE can hide a table for a moment.
+                case "TABLE" -> name.equals(TableNames.RESERVATION) ? !isNew : tables.exists(name);
                 case "INDEX" -> tables.hasIndex(name);
                 default -> hasFunction(connection, name);
             };

@@ -3,6 +3,7 @@
 package io.idempotent.internal.sql.schema;
 
 import java.io.InputStream;
+import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -19,11 +20,13 @@ import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.idempotent.Recovery;
 import io.idempotent.internal.call.KeyHint;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.settings.SchemaMode;
+import io.idempotent.internal.sql.Dialect;
 import io.idempotent.internal.sql.Migration;
 import io.idempotent.internal.sql.OnDatabase;
 import io.idempotent.internal.sql.SqlDatabase;
@@ -218,6 +221,33 @@ class MigrationTest extends OnDatabase {
 
         assertThat(startAtOnce())
                 .allSatisfy(node -> assertThat(node.acquire(call(1, 1))).isInstanceOf(Acquisition.Succeeded.class));
+    }
+
+    /** H2 replaces a table to alter it, so another node's migration hides it for a moment. */
+    @Test
+    void tableThatIsMissingAtFirst_isMigratedAllTheSame() {
+        AtomicBoolean isHidden = new AtomicBoolean(true);
+        Dialect restoring = (Dialect) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {Dialect.class}, (proxy, method, arguments) -> {
+                    // Schema asks for the name of the script after its first look at the table.
+                    if (method.getName().equals("name") && isHidden.getAndSet(false)) {
+                        server().execute("ALTER TABLE altered RENAME TO idempotency_reservation");
+                    }
+                    return method.invoke(fixture.dialect(), arguments);
+                });
+        SqlDatabase node = new SqlDatabase(
+                fixture.database(SqlFixture.LONG_TIMEOUTS).source(),
+                server().newTransaction(),
+                server().registry(),
+                restoring,
+                SqlFixture.LONG_TIMEOUTS,
+                SqlDatabase::pause);
+        server().execute("ALTER TABLE idempotency_reservation RENAME TO altered");
+
+        assertThat(new Schema(node, MAX_RESULT, warnings::add).apply(SchemaMode.CREATE))
+                .isEmpty();
+
+        assertThat(warnings).isEmpty();
     }
 
     @Test
