@@ -3,6 +3,7 @@
 package io.idempotent.internal.sql.dialect;
 
 import java.sql.SQLException;
+
 import io.idempotent.internal.sql.Session;
 
 /** Shows whether a batch has stayed in one transaction of the database, since DDL and deadlocks remove savepoints. */

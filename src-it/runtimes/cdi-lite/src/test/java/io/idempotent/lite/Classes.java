@@ -2,10 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.lite;
 
-import org.jboss.jandex.CompositeIndex;
-import org.jboss.jandex.IndexView;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.Map;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -15,14 +11,18 @@ import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
+import org.jboss.jandex.CompositeIndex;
 import org.jboss.jandex.Index;
+import org.jboss.jandex.IndexView;
 import org.jboss.jandex.Indexer;
 
 /** The classes that an application is built of: this library's, and a program. */
 final class Classes {
-private static final Map<Path, Index> LIBRARIES = new ConcurrentHashMap<>();
+    private static final Map<Path, Index> LIBRARIES = new ConcurrentHashMap<>();
 
     private Classes() {}
 
@@ -38,13 +38,16 @@ private static final Map<Path, Index> LIBRARIES = new ConcurrentHashMap<>();
 
     /** Everything in the library, and the classes of a program. */
     static IndexView index(Path library, Class<?>... program) {
-try { return CompositeIndex.create(Index.of(program), LIBRARIES.computeIfAbsent(library, Classes::indexOf));
-} catch (IOException unreadable) { throw new UncheckedIOException(unreadable); }
-}
+        try {
+            return CompositeIndex.create(Index.of(program), LIBRARIES.computeIfAbsent(library, Classes::indexOf));
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException(unreadable);
+        }
+    }
 
-private static Index indexOf(Path library) {
-Indexer indexer = new Indexer();
-try {
+    private static Index indexOf(Path library) {
+        Indexer indexer = new Indexer();
+        try {
             if (Files.isDirectory(library)) {
                 indexBelow(library, indexer);
             } else {
