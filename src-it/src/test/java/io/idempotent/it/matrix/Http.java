@@ -28,8 +28,13 @@ import io.idempotent.it.Patience;
 final class Http {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
-    private final HttpClient client =
-            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    /**
+     * Helidon sends the 500 of an unmapped exception with keep-alive, and then closes the connection. No later request
+     * may get that connection, so threads share none.
+     */
+    @SuppressWarnings("ThreadLocalUsage") // A later server on the same port must not get these connections.
+    private final ThreadLocal<HttpClient> client = ThreadLocal.withInitial(
+            () -> HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build());
 
     private final URI api;
 
@@ -90,15 +95,16 @@ final class Http {
     CompletableFuture<HttpResponse<byte[]>> callLater(String path, Map<String, String> headers) {
         HttpRequest.Builder request = request(path).POST(BodyPublishers.noBody());
         headers.forEach(request::header);
-        return client.sendAsync(request.build(), BodyHandlers.ofByteArray());
+        return client.get().sendAsync(request.build(), BodyHandlers.ofByteArray());
     }
 
     CompletableFuture<HttpResponse<byte[]>> callLater(String path) {
-        return client.sendAsync(request(path).POST(BodyPublishers.noBody()).build(), BodyHandlers.ofByteArray());
+        return client.get()
+                .sendAsync(request(path).POST(BodyPublishers.noBody()).build(), BodyHandlers.ofByteArray());
     }
 
     CompletableFuture<HttpResponse<byte[]>> keyedLater(String path, String key, String body) {
-        return client.sendAsync(keyedRequest(path, key, body).build(), BodyHandlers.ofByteArray());
+        return client.get().sendAsync(keyedRequest(path, key, body).build(), BodyHandlers.ofByteArray());
     }
 
     long effects(String key) {
@@ -171,7 +177,11 @@ final class Http {
 
     private HttpResponse<byte[]> send(HttpRequest.Builder request) {
         try {
-            return client.send(request.build(), BodyHandlers.ofByteArray());
+            HttpResponse<byte[]> response = client.get().send(request.build(), BodyHandlers.ofByteArray());
+            if (response.statusCode() == 500) {
+                client.remove();
+            }
+            return response;
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         } catch (InterruptedException stopped) {
