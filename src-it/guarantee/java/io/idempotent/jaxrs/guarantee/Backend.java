@@ -9,6 +9,8 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import javax.sql.DataSource;
 
@@ -94,7 +96,7 @@ final class Backend {
 
     /** In place of waiting for it. */
     void expireLeases() throws SQLException {
-        execute("UPDATE idempotency_reservation SET lease_until = 0 WHERE state = 'P'");
+        updateRecords("lease_until = 0", "state = 'P'");
         Resp.send(redisPort, "EVAL", EXPIRE_LEASES, "0");
     }
 
@@ -104,9 +106,30 @@ final class Backend {
      */
     void settle(String key, String item) throws SQLException {
         if (isInnoDb) {
-            execute("UPDATE idempotency_reservation SET "
-                    + (rows(item) > 0 ? "result = LEFT(result, 2)" : "state = 'R'") + " WHERE key_text = '" + key
-                    + "' AND LENGTH(result) = 10");
+            updateRecords(
+                    rows(item) > 0 ? "result = LEFT(result, 2)" : "state = 'R'",
+                    "key_text = '" + key + "' AND LENGTH(result) = 10");
+        }
+    }
+
+    /**
+     * Updates each row by its primary key. An update that searches the index on the state locks that index before the
+     * row, and can deadlock with a release that the library retries in the background.
+     */
+    private void updateRecords(String assignment, String condition) throws SQLException {
+        try (Connection connection = pool.getConnection();
+                Statement statement = connection.createStatement()) {
+            List<Long> ids = new ArrayList<>();
+            try (ResultSet found =
+                    statement.executeQuery("SELECT id FROM idempotency_reservation WHERE " + condition)) {
+                while (found.next()) {
+                    ids.add(found.getLong(1));
+                }
+            }
+            String table = "idempotency_reservation" + (isInnoDb ? " FORCE INDEX (PRIMARY)" : "");
+            for (long id : ids) {
+                statement.execute("UPDATE " + table + " SET " + assignment + " WHERE id = " + id + " AND " + condition);
+            }
         }
     }
 
