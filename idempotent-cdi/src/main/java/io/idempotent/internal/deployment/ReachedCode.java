@@ -4,7 +4,6 @@ package io.idempotent.internal.deployment;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +22,6 @@ public final class ReachedCode {
 
     private final Class<?> start;
     private final String application;
-    private final Map<String, Optional<ClassFile>> files = new HashMap<>();
 
     private ReachedCode(Class<?> start) {
         this.start = start;
@@ -80,7 +78,7 @@ public final class ReachedCode {
     private List<ClassFile.Code> code(String type, Predicate<String> methods) {
         return Optional.of(type)
                 .filter(name -> name.startsWith(application))
-                .flatMap(name -> files.computeIfAbsent(name, unread -> ClassFile.of(name, start.getClassLoader())))
+                .flatMap(name -> ClassFile.of(name, start.getClassLoader()))
                 .stream()
                 .flatMap(file -> Stream.concat(file.code().stream(), code(file.superclass(), methods).stream()))
                 .filter(code -> methods.test(code.method().name()))

@@ -67,7 +67,6 @@ final class UninterceptedCalls {
 
     private final Set<String> idempotentBeans;
     private final boolean interceptsOwnCalls;
-    private final Map<String, Optional<ClassFile>> files = new HashMap<>();
     private final Map<String, List<Code>> withInherited = new HashMap<>();
     private final Set<Signature> followed = new HashSet<>();
     private final Set<Signature> resolved = new HashSet<>();
@@ -96,10 +95,8 @@ final class UninterceptedCalls {
         return problems;
     }
 
-    private Optional<ClassFile> file(String name, Class<?> user) {
-        return name.startsWith("java.")
-                ? Optional.empty()
-                : files.computeIfAbsent(name, absent -> ClassFile.of(absent, user.getClassLoader()));
+    private static Optional<ClassFile> file(String name, Class<?> user) {
+        return name.startsWith("java.") ? Optional.empty() : ClassFile.of(name, user.getClassLoader());
     }
 
     private List<Problem> madeWithNew(Class<?> beanClass) {
