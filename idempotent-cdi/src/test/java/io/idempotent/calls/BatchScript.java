@@ -12,7 +12,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /**
  * The steps of five items, separated by spaces. B books the item, D is DDL, R leaves the connection as a caught deadlock
- * does, E catches another SQL error, and F fails.
+ * does, E catches another SQL error, S sets a savepoint, U rolls back to it, and F fails.
  */
 record BatchScript(Application application, String script) implements ItemAction<Integer> {
     static final List<Integer> ITEMS = List.of(0, 1, 2, 3, 4);
@@ -24,6 +24,8 @@ record BatchScript(Application application, String script) implements ItemAction
                 case 'B' -> application.bean(Ledger.class).add(item.toString());
                 case 'D' -> application.execute("CREATE TABLE IF NOT EXISTS staging(line INT)");
                 case 'R' -> application.execute("ROLLBACK");
+                case 'S' -> application.execute("SAVEPOINT staged");
+                case 'U' -> application.execute("ROLLBACK TO SAVEPOINT staged");
                 case 'E' -> assertThatThrownBy(() -> application.execute("INSERT INTO ledger(id) VALUES (-1), (-1)"));
                 default -> throw new IllegalStateException("staged");
             }

@@ -67,7 +67,8 @@ class DdlInBatchesTest {
                 "B B B DB BR",
                 "B DB BR DB B",
                 "B DB BR DB F",
-                "B BR B DB B"
+                "B BR B DB B",
+                "B SB B UB B"
             })
     void caughtRollback_failsTheBatch_whoseRetryBooksEachItemOnce(String script) throws Exception {
         IdempotentOperation<Void> book = builder.build();

@@ -83,11 +83,9 @@ sealed interface BatchCompletion {
         @Override
         public void finish() {
             markers.forEach(BatchMarker::remove);
-            if (savepoint.isPresent() && GuardedTransaction.checked(call, savepoint.get()::getAsBoolean)) {
-                guarded.completedWithTheirClaims(items);
-            } else if (GuardedTransaction.checked(call, guarded::hasUndoneCompletion)) {
+            if (GuardedTransaction.checked(call, guarded::hasUndoneCompletion)) {
                 BatchMarker.requireApplied(call.operation().name(), Transition.NOT_OWNER);
-            } else if (savepoint.isPresent()) {
+            } else if (savepoint.isPresent() && !GuardedTransaction.checked(call, savepoint.get()::getAsBoolean)) {
                 call.operation().warnings().once(Message.BATCH_UNCHECKED, UNCHECKED);
             }
         }

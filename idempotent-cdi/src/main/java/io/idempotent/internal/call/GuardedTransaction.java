@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.call;
 
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -14,7 +13,6 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.idempotent.TransactionLostException;
@@ -103,12 +101,7 @@ final class GuardedTransaction {
         nextItems.put(item, next.hold());
     }
 
-    /** Notes that no commit came between the claims of these items and their completions. */
-    void completedWithTheirClaims(Collection<Attempt> items) {
-        unchecked.removeAll(items.stream().map(Attempt::hold).collect(Collectors.toSet()));
-    }
-
-    /** Returns true if DDL has committed a claim, and a rollback has then undone its completion. */
+    /** Returns true if a rollback has undone a completion, but DDL or a savepoint has kept its claim. */
     boolean hasUndoneCompletion() {
         List<Hold> holds = List.copyOf(unchecked);
         if (holds.isEmpty()) {

@@ -106,8 +106,8 @@ class TripsTest extends Samples {
         int claim = (isMySql ? 2 : 1) + bounds;
         // A query reads the clock. On MySQL, others return the ids and the digests that were set.
         int chunk = isMySql ? 5 : 2;
-        // Both set and release a savepoint. A deferred batch counts rollbacks, updates, and checks one row, not two.
-        IntUnaryOperator completions = items -> 2 + (isDeferred ? 3 : items + 2);
+        // Both set and release a savepoint. A deferred batch counts rollbacks, updates, and sends one check, not three.
+        IntUnaryOperator completions = items -> 2 + (isDeferred ? 3 : items + 3);
         try (TripCounter proxy = new TripCounter(TestDatabase.MARIADB.newUrl());
                 Application application = Application.start(
                         TestDatabase.MARIADB,
