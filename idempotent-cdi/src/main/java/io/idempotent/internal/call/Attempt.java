@@ -227,7 +227,7 @@ public final class Attempt {
 
     /** The fencing token, once no crash of the database can give it to another attempt. */
     public OptionalLong fence() {
-        call.operation().asyncCommit().beforeFenceIsRead(this, lease);
+        FenceWait.beforeFenceIsRead(this, lease);
         return hold.fence();
     }
 

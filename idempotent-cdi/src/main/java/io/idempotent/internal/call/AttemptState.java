@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 import io.idempotent.internal.call.Decision.Action;
-import io.idempotent.internal.call.RequestAttempt.Service;
 import io.idempotent.internal.call.ResponseState.Response;
 import io.idempotent.internal.call.Transaction.End;
 import io.idempotent.internal.call.TransactionState.Active;
@@ -172,15 +171,15 @@ record AttemptState(
 
     // Events of the request.
 
-    AttemptState requested(Service service) {
-        AttemptState next = with(new ResponseState.Unjoined(service));
-        return service == Service.ALONE ? next.with(new MethodState.Unobserved()) : next;
+    AttemptState requested(RequestMode mode) {
+        AttemptState next = with(new ResponseState.Unjoined(mode));
+        return mode == RequestMode.ALONE ? next.with(new MethodState.Unobserved()) : next;
     }
 
     AttemptState joined() {
         if (response instanceof ResponseState.Unjoined unjoined) {
             return with(
-                    unjoined.service() == Service.STAGED ? new ResponseState.Deferred() : new ResponseState.Awaited());
+                    unjoined.mode() == RequestMode.ASYNC ? new ResponseState.Deferred() : new ResponseState.Awaited());
         }
         return this;
     }
@@ -188,7 +187,7 @@ record AttemptState(
     /** Only the first response counts. One that is sent while an asynchronous method runs, such as a timeout's, is not the method's. */
     AttemptState responded(Response sent) {
         if (response instanceof ResponseState.Unjoined unjoined) {
-            return with(new ResponseState.Bypassed(unjoined.service(), sent));
+            return with(new ResponseState.Bypassed(unjoined.mode(), sent));
         }
         if (response instanceof ResponseState.Awaited) {
             return with(new ResponseState.Sent(sent));

@@ -207,7 +207,7 @@ public record Call(
     }
 
     boolean claimsProvisionally() {
-        return TransactionGuard.of(this).filter(TransactionGuard::mayRestart).isPresent();
+        return TransactionGuard.of(operation.store()).filter(TransactionGuard::mayRestart).isPresent();
     }
 
     /** It has ended with an error response that duplicates do not get. */

@@ -12,7 +12,6 @@ import io.idempotent.internal.call.CallState.FailureType;
 import io.idempotent.internal.call.Decision.Action;
 import io.idempotent.internal.call.Decision.CallerResult;
 import io.idempotent.internal.call.Decision.CommitStep;
-import io.idempotent.internal.call.RequestAttempt.Service;
 import io.idempotent.internal.call.ResultState.StoreEntry;
 import io.idempotent.internal.call.StoreState.Replied;
 import io.idempotent.internal.call.StoreState.Reply;
@@ -240,7 +239,7 @@ record CompletionPolicy(
     /** The method did not run, or has no interceptors: the response alone reports what happened. */
     private Action withoutInterceptor(AttemptState state, ResponseState.Bypassed bypassed) {
         Optional<Kind> status = bypassed.response().status();
-        if (bypassed.service() != Service.ALONE) {
+        if (bypassed.mode() != RequestMode.ALONE) {
             // A success can come from an object that CDI did not create. Then the effect is there.
             boolean isResult =
                     bypassed.response().is(Kind.SUCCESS) || bypassed.response().is(Kind.LISTED);

@@ -194,7 +194,7 @@ final class GuardedTransaction {
         }
         CommitPoint.orRollBack(
                 transaction,
-                () -> TransactionGuard.of(held.call()).ifPresent(guard -> {
+                () -> TransactionGuard.of(held.call().operation().store()).ifPresent(guard -> {
                     if (checked(held.call(), () -> guard.find(held.hold())) == Written.ABSENT) {
                         throw new TransactionLostException(held.operationName(), UNDONE, null);
                     }

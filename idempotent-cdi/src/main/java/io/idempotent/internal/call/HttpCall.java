@@ -44,8 +44,8 @@ public final class HttpCall {
      *
      * @throws IdempotencyException why the call is rejected
      */
-    public Beginning begin(Call call, RequestAttempt.Service service) {
-        return begin(call, service, caller(call.operation()));
+    public Beginning begin(Call call, RequestMode mode) {
+        return begin(call, mode, caller(call.operation()));
     }
 
     /** To be asked in a filter: the container begins the transaction of an EJB after the filters and before the interceptors. */
@@ -68,7 +68,7 @@ public final class HttpCall {
         CallDriver driver = driver(operation);
         return driver.after(call, () -> {
             Beginning beginning = begin(
-                    call, operation.isStaged() ? RequestAttempt.Service.STAGED : RequestAttempt.Service.JOINED, caller);
+                    call, operation.isStaged() ? RequestMode.ASYNC : RequestMode.JOINED, caller);
             if (beginning.pending().isEmpty()) {
                 Object replayed = driver.immediately(() -> request.replay(beginning));
                 return () -> replayed;
@@ -96,7 +96,7 @@ public final class HttpCall {
         return operation.isStaged() ? async : sync;
     }
 
-    private Beginning begin(Call call, RequestAttempt.Service service, Caller caller) {
+    private Beginning begin(Call call, RequestMode mode, Caller caller) {
         long begin = events.begin();
         Gate.Decision decision = gate.admitRequest(call, begin);
         if (decision instanceof Gate.Decision.Replay replay) {
@@ -105,8 +105,8 @@ public final class HttpCall {
         if (!(decision instanceof Gate.Decision.Run run)) {
             throw new IllegalStateException("A request cannot join the call that it started");
         }
-        run.attempt().report(state -> state.requested(service));
-        return Beginning.begun(new RequestAttempt(run.attempt(), recorder, service, caller));
+        run.attempt().report(state -> state.requested(mode));
+        return Beginning.begun(new RequestAttempt(run.attempt(), recorder, mode, caller));
     }
 
     private Beginning replayed(Call call, Bytes outcome, long begin) {

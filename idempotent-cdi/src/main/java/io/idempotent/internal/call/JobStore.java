@@ -8,7 +8,7 @@ import java.util.Optional;
 import io.idempotent.spi.Digest;
 import io.idempotent.spi.Hold;
 
-/** A store that helps {@link Ticks} with late runs. Neither method throws. */
+/** A store that helps {@code Ticks} with late runs. Neither method throws. */
 public interface JobStore {
     /** Returns how long ago the record of a success has expired: negative if it has not, and empty if unknown. */
     Optional<Duration> sinceExpiry(Digest digest);

@@ -22,25 +22,15 @@ public final class RequestAttempt implements PendingAnswer {
 
     private final Attempt attempt;
     private final OutcomeRecorder recorder;
-    private final Service service;
+    private final RequestMode mode;
     private final Caller caller;
     private final AtomicReference<@Nullable CompletionStage<?>> recorded = new AtomicReference<>();
 
-    RequestAttempt(Attempt attempt, OutcomeRecorder recorder, Service service, Caller caller) {
+    RequestAttempt(Attempt attempt, OutcomeRecorder recorder, RequestMode mode, Caller caller) {
         this.attempt = attempt;
         this.recorder = recorder;
-        this.service = service;
+        this.mode = mode;
         this.caller = caller;
-    }
-
-    /** How a request is served. */
-    public enum Service {
-        /** By a method whose interceptor joins the attempt. */
-        JOINED,
-        /** The same, and the method's result comes from another thread, maybe after the request scope has ended. */
-        STAGED,
-        /** By an object that has no interceptors: the response alone reports what happened. */
-        ALONE
     }
 
     Attempt attempt() {
@@ -58,7 +48,7 @@ public final class RequestAttempt implements PendingAnswer {
 
     /** Whether the method responds after it has returned. */
     public boolean respondsLater() {
-        return service == Service.STAGED;
+        return mode == RequestMode.ASYNC;
     }
 
     /** Makes responses of what the method returns. */
@@ -78,7 +68,7 @@ public final class RequestAttempt implements PendingAnswer {
     @Override
     public void answered(Kind kind, Optional<Bytes> content) {
         if (kind == Kind.SUCCESS
-                && service != Service.ALONE
+                && mode != RequestMode.ALONE
                 && attempt.state().response() instanceof ResponseState.Unjoined) {
             LOG.log(
                     System.Logger.Level.ERROR,

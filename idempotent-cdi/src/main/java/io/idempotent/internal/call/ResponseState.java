@@ -4,7 +4,6 @@ package io.idempotent.internal.call;
 
 import java.util.Optional;
 
-import io.idempotent.internal.call.RequestAttempt.Service;
 import io.idempotent.spi.Bytes;
 import io.idempotent.spi.PendingAnswer.Kind;
 
@@ -14,7 +13,7 @@ sealed interface ResponseState {
     record NoRequest() implements ResponseState {}
 
     /** The filter has begun the attempt; no interceptor has joined it. */
-    record Unjoined(Service service) implements ResponseState {}
+    record Unjoined(RequestMode mode) implements ResponseState {}
 
     /** The method responds before it returns, and the attempt ends with the response. */
     record Awaited() implements ResponseState {}
@@ -28,7 +27,7 @@ sealed interface ResponseState {
     record Late(Response response) implements ResponseState {}
 
     /** The request ended, and no interceptor had joined. */
-    record Bypassed(Service service, Response response) implements ResponseState {}
+    record Bypassed(RequestMode mode, Response response) implements ResponseState {}
 
     /**
      * How a request ended.

@@ -63,7 +63,7 @@ final class SkipCheck {
     private static boolean mayBeReleased(Call call, Acquisition reply) {
         return reply instanceof Acquisition.Succeeded found
                 && ProvisionalClaim.timeOf(found.outcome()).isPresent()
-                && TransactionGuard.of(call)
+                && TransactionGuard.of(call.operation().store())
                         .filter(guard -> !guard.isCommitted(call.digest()))
                         .isPresent();
     }

@@ -115,16 +115,12 @@ public interface TransactionGuard {
         TransactionGuard guard();
     }
 
-    /** Empty also if the database cannot be opened, which the call's next step reports. */
-    static Optional<TransactionGuard> of(Call call) {
-        return of(call.operation().store());
-    }
-
     /** Throws {@link StoreUnavailableException} if the database cannot be opened. */
     static Optional<TransactionGuard> open(IdempotencyStore store) {
         return LayeredStore.innermost(store) instanceof Source source ? Optional.of(source.guard()) : Optional.empty();
     }
 
+    /** Empty also if the database cannot be opened, which the call's next step reports. */
     static Optional<TransactionGuard> of(IdempotencyStore store) {
         try {
             return open(store);

@@ -18,6 +18,7 @@ import io.idempotent.Durability;
 import io.idempotent.KeyType;
 import io.idempotent.internal.call.Operation;
 import io.idempotent.internal.call.RequestAttempt;
+import io.idempotent.internal.call.RequestMode;
 import io.idempotent.internal.deployment.BeanMethod;
 import io.idempotent.internal.deployment.ReachedCode;
 import io.idempotent.internal.settings.Findings;
@@ -64,7 +65,7 @@ public class RequestAttempts implements Attempts {
         Operation idempotent = runtime.started().operations().of(method, beanClass);
         BeanMethod resource = new BeanMethod(method, beanClass);
         return idempotent.outcomes().responseFormat().isPresent()
-                ? Optional.of(new KeyedMethod(resource, idempotent, service(resource, idempotent)))
+                ? Optional.of(new KeyedMethod(resource, idempotent, mode(resource, idempotent)))
                 : Optional.empty();
     }
 
@@ -75,7 +76,7 @@ public class RequestAttempts implements Attempts {
                 .map(type -> runtime.started().operations().of(method, type))
                 .filter(idempotent -> idempotent.outcomes().responseFormat().isEmpty())
                 .map(idempotent ->
-                        new KeyedMethod(new BeanMethod(method, beanClass), idempotent, RequestAttempt.Service.JOINED));
+                        new KeyedMethod(new BeanMethod(method, beanClass), idempotent, RequestMode.JOINED));
     }
 
     @Override
@@ -103,17 +104,17 @@ public class RequestAttempts implements Attempts {
         return DeclaredTypes.superclasses(type).stream().anyMatch(runtime::isBean);
     }
 
-    private RequestAttempt.Service service(BeanMethod resource, Operation idempotent) {
+    private RequestMode mode(BeanMethod resource, Operation idempotent) {
         if (!isBean(resource.beanClass())) {
             return alone(resource.method(), idempotent);
         }
         return resource.isSuspended() || resource.isStaged()
-                ? RequestAttempt.Service.STAGED
-                : RequestAttempt.Service.JOINED;
+                ? RequestMode.ASYNC
+                : RequestMode.JOINED;
     }
 
     /** Without interceptors there is no commit point. */
-    private static RequestAttempt.Service alone(Method method, Operation idempotent) {
+    private static RequestMode alone(Method method, Operation idempotent) {
         if (!idempotent.definition().isForRequests()) {
             throw new Problem(
                             Message.RESOURCE_NOT_INTERCEPTED,
@@ -130,7 +131,7 @@ public class RequestAttempts implements Attempts {
                                     + " make the operation " + Durability.VOLATILE)
                     .refusal(idempotent.name());
         }
-        return RequestAttempt.Service.ALONE;
+        return RequestMode.ALONE;
     }
 
     /** Not those of the start, which may create beans that ask for them. */
@@ -176,12 +177,12 @@ public class RequestAttempts implements Attempts {
     private final class KeyedMethod implements KeyedOperation {
         private final BeanMethod resource;
         private final Operation idempotent;
-        private final RequestAttempt.Service service;
+        private final RequestMode mode;
 
-        KeyedMethod(BeanMethod resource, Operation idempotent, RequestAttempt.Service service) {
+        KeyedMethod(BeanMethod resource, Operation idempotent, RequestMode mode) {
             this.resource = resource;
             this.idempotent = idempotent;
-            this.service = service;
+            this.mode = mode;
         }
 
         @Override
@@ -217,7 +218,7 @@ public class RequestAttempts implements Attempts {
                             runtime.callers()
                                     .call(idempotent.withResponseFormat(responses), request)
                                     .with(request.earlier()),
-                            service);
+                            mode);
             beginning.pending().ifPresent(pending -> serve(Optional.of((RequestAttempt) pending)));
             return beginning;
         }

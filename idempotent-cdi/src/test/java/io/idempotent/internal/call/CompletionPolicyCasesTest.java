@@ -10,7 +10,6 @@ import io.idempotent.Recovery;
 import io.idempotent.internal.call.CallState.FailureType;
 import io.idempotent.internal.call.Decision.Action;
 import io.idempotent.internal.call.Decision.CommitStep;
-import io.idempotent.internal.call.RequestAttempt.Service;
 import io.idempotent.internal.call.ResponseState.Response;
 import io.idempotent.internal.call.ResultState.StoreEntry;
 import io.idempotent.internal.call.StoreState.Reply;
@@ -31,7 +30,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class CompletionPolicyCasesTest {
     private static final CompletionPolicy DURABLE = policy(Recovery.RETRY, false);
     private static final AttemptState REQUEST =
-            AttemptState.RESERVED.requested(Service.JOINED).joined();
+            AttemptState.RESERVED.requested(RequestMode.JOINED).joined();
 
     private static CompletionPolicy policy(Recovery recovery, boolean isToken) {
         return new CompletionPolicy(recovery, true, false, isToken, OnErrorStatus.DEFAULT);
@@ -129,7 +128,7 @@ class CompletionPolicyCasesTest {
         "ERROR, RECONCILE, DOUBT"
     })
     void withoutInterceptors_theStatusDecides(Kind status, Recovery recovery, Action action) {
-        AttemptState state = AttemptState.RESERVED.requested(Service.ALONE).responded(response(status));
+        AttemptState state = AttemptState.RESERVED.requested(RequestMode.ALONE).responded(response(status));
 
         assertThat(policy(recovery, false).decide(state).action()).isEqualTo(action);
     }
@@ -143,7 +142,7 @@ class CompletionPolicyCasesTest {
     })
     void lateResponse_isAddedOnlyToWhatThisAttemptStored(Action last, Reply reply, Action next) {
         AttemptState state = committed(
-                        AttemptState.RESERVED.requested(Service.STAGED).joined(), Outcome.EXECUTED)
+                        AttemptState.RESERVED.requested(RequestMode.ASYNC).joined(), Outcome.EXECUTED)
                 .replied(last, reply)
                 .performing(Action.FINISH)
                 .responded(response(Kind.SUCCESS));

@@ -142,7 +142,7 @@ class RequestAttemptTest {
     /** Nobody reports whether its object ran: the key is released when the lease expires, and not before. */
     @Test
     void requestWithoutInterceptors_thatNeverGetsAResponse_holdsItsKeyUntilItsLeaseExpires() throws Exception {
-        application.begun(call, RequestAttempt.Service.ALONE).endedWithoutResponse();
+        application.begun(call, RequestMode.ALONE).endedWithoutResponse();
 
         assertThatExceptionOfType(OperationInProgressException.class).isThrownBy(this::again);
         assertThat(ran).hasValue(0);

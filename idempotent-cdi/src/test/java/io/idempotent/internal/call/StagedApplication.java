@@ -178,12 +178,12 @@ final class StagedApplication {
 
     /** A request whose filter begins the call, for a method that an interceptor should join. */
     RequestAttempt begun(Call call) {
-        return begun(call, RequestAttempt.Service.JOINED);
+        return begun(call, RequestMode.JOINED);
     }
 
     /** A request whose filter begins the call. */
-    RequestAttempt begun(Call call, RequestAttempt.Service service) {
-        Beginning beginning = drivers.http().begin(call, service);
+    RequestAttempt begun(Call call, RequestMode mode) {
+        Beginning beginning = drivers.http().begin(call, mode);
         return (RequestAttempt) beginning.pending().orElseThrow();
     }
 

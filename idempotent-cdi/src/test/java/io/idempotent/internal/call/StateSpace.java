@@ -17,7 +17,6 @@ import io.idempotent.internal.call.AttemptState.Ownership;
 import io.idempotent.internal.call.CallState.FailureType;
 import io.idempotent.internal.call.Decision.Action;
 import io.idempotent.internal.call.Decision.CommitStep;
-import io.idempotent.internal.call.RequestAttempt.Service;
 import io.idempotent.internal.call.ResponseState.Response;
 import io.idempotent.internal.call.ResultState.StoreEntry;
 import io.idempotent.internal.call.StoreState.Reply;
@@ -105,10 +104,10 @@ final class StateSpace {
     /** Visits the states of calls whose key comes with a request. */
     static void ofRequests(CompletionPolicy policy, Consumer<Step> check) {
         StateSpace space = new StateSpace(policy, check);
-        for (Service service : Service.values()) {
-            AttemptState begun = AttemptState.RESERVED.requested(service);
+        for (RequestMode mode : RequestMode.values()) {
+            AttemptState begun = AttemptState.RESERVED.requested(mode);
             RESPONSES.forEach(response -> space.reach(new Node(begun.responded(response), SUCCESS, Fate.ROLLS_BACK)));
-            if (service != Service.ALONE) {
+            if (mode != RequestMode.ALONE) {
                 space.invoke(begun.joined(), EXITS);
                 space.invoke(begun.joined(), HTTP_EXITS);
             }

@@ -20,7 +20,7 @@ import io.idempotent.internal.call.Drivers;
 import io.idempotent.internal.call.EventPublisher;
 import io.idempotent.internal.call.Operation;
 import io.idempotent.internal.call.Renewals;
-import io.idempotent.internal.call.RequestAttempt;
+import io.idempotent.internal.call.RequestMode;
 import io.idempotent.internal.call.Waiters;
 import io.idempotent.internal.key.KeyTemplate;
 import io.idempotent.internal.result.JsonbResultCodec;
@@ -70,7 +70,7 @@ final class OpenAttempts implements AutoCloseable {
             int key = next.getAndIncrement();
             if (key < count
                     && drivers.http()
-                            .begin(call(name + key), RequestAttempt.Service.ALONE)
+                            .begin(call(name + key), RequestMode.ALONE)
                             .pending()
                             .isEmpty()) {
                 throw new IllegalStateException("Not begun");

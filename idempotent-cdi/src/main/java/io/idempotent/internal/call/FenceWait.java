@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.internal.call;
+
+import java.time.Duration;
+import java.util.concurrent.locks.LockSupport;
+
+import io.idempotent.IdempotencyException;
+import io.idempotent.Refusal;
+import io.idempotent.StoreUnavailableException;
+import io.idempotent.internal.call.AttemptState.Ownership;
+import io.idempotent.internal.call.Transaction.End;
+
+/** Makes a method that reads its fencing token wait until its reservation is on disk. {@link AsyncCommit} explains why it may not be. */
+final class FenceWait {
+    private static final Duration DISK_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
+
+    private FenceWait() {}
+
+    /** Returns once no crash of the database can give the attempt's fencing token to another one. */
+    static void beforeFenceIsRead(Attempt attempt, Lease lease) {
+        attempt.call().operation().asyncCommit().turnOff();
+        if (attempt.call().commitsAsync()
+                && attempt.state().key() == Ownership.RESERVED
+                && LayeredStore.innermost(attempt.call().operation().store()) instanceof AsyncCommit.Store store
+                && store.hasAsyncCommit()) {
+            awaitDisk(attempt, lease);
+        }
+    }
+
+    /**
+     * Waits for the next round of renewals, whose commit brings the reservation to the disk. One connection then serves all calls that
+     * wait, and the method's transaction is not touched.
+     */
+    private static void awaitDisk(Attempt attempt, Lease lease) {
+        lease.renewSoon();
+        long until = System.nanoTime() + DISK_TIMEOUT.toNanos();
+        while (true) {
+            boolean isHeld = lease.isHeld();
+            AttemptState now = attempt.state();
+            if (lease.wasRenewed() || now.transaction().endedAs(End.COMMITTED)) {
+                return;
+            }
+            if (!(now.store() instanceof StoreState.Open)
+                    || (!isHeld && now.result().latest().isEmpty())) {
+                throw IdempotencyException.of(
+                        Refusal.LEASE_LOST,
+                        attempt.call().operation().name(),
+                        "the call no longer holds its key, and gets no fencing token.",
+                        null);
+            }
+            if (System.nanoTime() - until > 0 || Thread.currentThread().isInterrupted()) {
+                throw new StoreUnavailableException(
+                        attempt.call().operation().name(),
+                        attempt.call().definition().retryAfter(),
+                        new IllegalStateException("The database did not confirm the fencing token"));
+            }
+            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+        }
+    }
+}
