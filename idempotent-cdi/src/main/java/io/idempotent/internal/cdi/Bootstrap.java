@@ -205,7 +205,7 @@ record Bootstrap(
             resources.add(0, job);
             job.startOn(background);
         });
-        stores.factory().serve(operations, events);
+        stores.factory().serve(operations.byName(), operations.reconciled(), events);
         databases.ifPresent(all -> {
             resources.add(0, all);
             all.startOn(background);

@@ -4,6 +4,7 @@ package io.idempotent.internal.cdi;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -12,6 +13,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 import io.idempotent.internal.call.EventPublisher;
+import io.idempotent.internal.call.Operation;
 import io.idempotent.internal.database.OpenDatabase;
 import io.idempotent.internal.reconcile.ReconciliationJob;
 import io.idempotent.internal.settings.Settings;
@@ -35,7 +37,7 @@ final class DatabaseFactory {
     private final List<Consumer<SqlStore>> listeners = new CopyOnWriteArrayList<>();
     private volatile @Nullable Deployed deployed;
 
-    private record Deployed(Operations operations, EventPublisher events) {}
+    private record Deployed(Map<String, Operation> byName, Map<String, Operation> reconciled, EventPublisher events) {}
 
     DatabaseFactory(
             Settings settings,
@@ -51,21 +53,26 @@ final class DatabaseFactory {
         listeners.add(listener);
     }
 
-    /** Called before a database is opened: a database needs the operations, and those need their store. */
-    void serve(Operations operations, EventPublisher events) {
-        deployed = new Deployed(operations, events);
+    /**
+     * Called before a database is opened: a database needs the operations, and those need their store. The maps are not copied,
+     * because operations can be added later.
+     *
+     * @param byName all operations
+     * @param reconciled the operations whose attempts can be in doubt
+     */
+    void serve(Map<String, Operation> byName, Map<String, Operation> reconciled, EventPublisher events) {
+        deployed = new Deployed(byName, reconciled, events);
     }
 
     OpenDatabase create(SqlStore sql, Supplier<Optional<String>> tenant, Reconciler reconciler) {
         Deployed application = Objects.requireNonNull(deployed);
-        Operations operations = application.operations();
         EventPublisher events = application.events();
         Optional<Digest> identity = needsIdentity ? Optional.of(SqlAdmin.of(sql).identity()) : Optional.empty();
         listeners.forEach(listener -> listener.accept(sql));
         IdempotencyStore durable = withRedis
                 .map(tiered -> tiered.apply(sql, identity.orElseThrow()))
                 .orElse(sql);
-        Purge purge = SqlAdmin.of(sql).purge().sparingJobs(operations.byName());
+        Purge purge = SqlAdmin.of(sql).purge().sparingJobs(application.byName());
         return new OpenDatabase(
                 sql,
                 durable,
@@ -74,11 +81,11 @@ final class DatabaseFactory {
                 SqlAdmin.of(sql)
                         .records(
                                 durable,
-                                operations.byName(),
+                                application.byName(),
                                 events,
                                 settings.records().showsKeys()),
                 new ReconciliationJob(
-                        SqlAdmin.of(sql).doubts(), operations.reconciled(), reconciler, events, settings.reconcile()),
+                        SqlAdmin.of(sql).doubts(), application.reconciled(), reconciler, events, settings.reconcile()),
                 PacedPurge.of(
                         settings.deprecated()
                                 .purgeBatch()

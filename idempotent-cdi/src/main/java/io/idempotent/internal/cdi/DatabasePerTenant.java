@@ -38,7 +38,8 @@ import io.idempotent.spi.TenantResolver;
 
 /** The databases of an application that has a {@link TenantDatabases} bean. Thread-safe. */
 final class DatabasePerTenant implements Databases {
-    private final CdiLookup server;
+    private final boolean hasResolver;
+    private final Reconciler reconciler;
     private final ServerLookup resources;
     private final String datasource;
     private final Settings settings;
@@ -51,17 +52,27 @@ final class DatabasePerTenant implements Databases {
     private final long createdAt = System.nanoTime();
     private volatile boolean hasApplicationStarted;
 
-    /** Opens no database yet. */
-    DatabasePerTenant(CdiLookup server, String datasource, Settings settings, DatabaseFactory factory) {
-        this.server = server;
+    /**
+     * Opens no database yet.
+     *
+     * @param reconciler passes each attempt to the reconciler of its operation
+     */
+    DatabasePerTenant(
+            ServerLookup server,
+            TenantContext.RequestScope requests,
+            Reconciler reconciler,
+            String datasource,
+            Settings settings,
+            DatabaseFactory factory) {
+        TenantDatabases databases = server.bean(TenantDatabases.class).orElseThrow();
+        Optional<TenantResolver> resolver = server.bean(TenantResolver.class);
+        this.hasResolver = resolver.isPresent();
+        this.reconciler = reconciler;
         this.resources = new CachedLookup(server);
         this.datasource = datasource;
         this.settings = settings;
         this.factory = factory;
-        this.context = new TenantContext(
-                server.bean(TenantDatabases.class).orElseThrow(),
-                server.bean(TenantResolver.class).orElse(Optional::empty),
-                server::inRequestContext);
+        this.context = new TenantContext(databases, resolver.orElse(Optional::empty), requests);
         this.tenants = new Tenants(context, this::open, this::mayOpenUncalled, System::nanoTime);
         this.fanOut = new FanOut(DaemonThreads.of(server, "tenants"));
         this.overview = new TenantOverview(tenants, fanOut, System::nanoTime);
@@ -74,7 +85,7 @@ final class DatabasePerTenant implements Databases {
     @Override
     public List<Problem> problems() {
         List<Problem> problems = new ArrayList<>();
-        if (!server.has(TenantResolver.class)) {
+        if (!hasResolver) {
             problems.add(
                     new Problem(
                             Message.NO_TENANT_RESOLVER,
@@ -162,7 +173,7 @@ final class DatabasePerTenant implements Databases {
                 .orElseThrow(() -> new IllegalStateException(String.join("; ", problems)));
         // Tenants can share a database.
         Reconciler asTenant =
-                attempt -> context.callAs(attempt.tenant().or(() -> tenant), () -> server.reconcile(attempt));
+                attempt -> context.callAs(attempt.tenant().or(() -> tenant), () -> reconciler.reconcile(attempt));
         return factory.create(sql, () -> tenant, asTenant);
     }
 

@@ -18,7 +18,7 @@ import io.idempotent.spi.Monitoring;
 sealed interface Databases extends AutoCloseable permits OneDatabase, DatabasePerTenant {
     /**
      * How long a startup may take that the server does not report, as in an EJB jar on Payara. A WAR reports it unless it excludes
-     * {@link ServletStartup}, but can be minutes late: Payara Micro loads all its applications before it starts the first.
+     * {@code ServletStartup}, but can be minutes late: Payara Micro loads all its applications before it starts the first.
      */
     Duration STARTUP_TIMEOUT = Duration.ofMinutes(
             String.valueOf(Databases.class.getResource("Databases.class")).contains("/WEB-INF/") ? 30 : 1);
