@@ -13,6 +13,7 @@ import io.idempotent.internal.call.AttemptState.Ownership;
 import io.idempotent.internal.call.CallState.FailureType;
 import io.idempotent.internal.result.OutcomeFormat;
 import io.idempotent.internal.settings.Warnings;
+import io.idempotent.internal.store.StoreClock;
 import io.idempotent.spi.Completion;
 import io.idempotent.spi.Hold;
 import io.idempotent.spi.IdempotencyStore;

@@ -28,6 +28,8 @@ import io.idempotent.StoreUnavailableException;
 import io.idempotent.TransactionLostException;
 import io.idempotent.WhenSucceeded;
 import io.idempotent.internal.call.CallDriver.Caller;
+import io.idempotent.internal.store.BatchStore;
+import io.idempotent.internal.store.LayeredStore;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Digest;

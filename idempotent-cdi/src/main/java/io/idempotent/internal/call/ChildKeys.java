@@ -9,6 +9,8 @@ import io.idempotent.KeyReusedException;
 import io.idempotent.WhenSucceeded;
 import io.idempotent.internal.key.DigestEncoder;
 import io.idempotent.internal.settings.Message;
+import io.idempotent.internal.store.ChildKeyUse;
+import io.idempotent.internal.store.LayeredStore;
 import io.idempotent.spi.EarlierFingerprints;
 import io.idempotent.spi.Fingerprint;
 import io.idempotent.spi.Hold;

@@ -21,6 +21,7 @@ import io.idempotent.internal.call.ResultState.StoreEntry;
 import io.idempotent.internal.call.Transaction.End;
 import io.idempotent.internal.call.TransactionState.Scope;
 import io.idempotent.internal.settings.Message;
+import io.idempotent.internal.store.MisconfiguredStoreException;
 import io.idempotent.spi.PendingAnswer.Kind;
 import io.idempotent.spi.Transition;
 import org.jspecify.annotations.Nullable;

@@ -10,6 +10,7 @@ import io.idempotent.Refusal;
 import io.idempotent.StoreUnavailableException;
 import io.idempotent.internal.call.AttemptState.Ownership;
 import io.idempotent.internal.call.Transaction.End;
+import io.idempotent.internal.store.LayeredStore;
 
 /** Makes a method that reads its fencing token wait until its reservation is on disk. {@link AsyncCommit} explains why it may not be. */
 final class FenceWait {

@@ -16,10 +16,12 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import io.idempotent.TransactionLostException;
-import io.idempotent.internal.call.TransactionGuard.Cleanup;
-import io.idempotent.internal.call.TransactionGuard.Written;
 import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Warnings;
+import io.idempotent.internal.store.ProvisionalClaim;
+import io.idempotent.internal.store.TransactionGuard;
+import io.idempotent.internal.store.TransactionGuard.Cleanup;
+import io.idempotent.internal.store.TransactionGuard.Written;
 import io.idempotent.spi.Completion;
 import io.idempotent.spi.Hold;
 import io.idempotent.spi.IdempotencyStore;

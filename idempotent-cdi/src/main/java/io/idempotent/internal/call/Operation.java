@@ -11,6 +11,8 @@ import io.idempotent.internal.result.OutcomeCipher;
 import io.idempotent.internal.result.OutcomeFormat;
 import io.idempotent.internal.settings.EncryptionKeys;
 import io.idempotent.internal.settings.Warnings;
+import io.idempotent.internal.store.LayeredStore;
+import io.idempotent.internal.store.NoRecords;
 import io.idempotent.spi.AnswerFormat;
 import io.idempotent.spi.IdempotencyStore;
 import io.idempotent.spi.ServedRequest;

@@ -8,6 +8,9 @@ import java.util.function.Function;
 
 import io.idempotent.WhenInProgress;
 import io.idempotent.internal.settings.Message;
+import io.idempotent.internal.store.LayeredStore;
+import io.idempotent.internal.store.ProvisionalClaim;
+import io.idempotent.internal.store.TransactionGuard;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.IdempotencyStore;
 

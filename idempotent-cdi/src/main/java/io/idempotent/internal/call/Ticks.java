@@ -10,6 +10,10 @@ import java.util.function.LongSupplier;
 import io.idempotent.StoreUnavailableException;
 import io.idempotent.internal.platform.Schedule;
 import io.idempotent.internal.settings.Message;
+import io.idempotent.internal.store.JobStore;
+import io.idempotent.internal.store.LayeredStore;
+import io.idempotent.internal.store.LruMaps;
+import io.idempotent.internal.store.StoreClock;
 import io.idempotent.spi.Digest;
 import io.idempotent.spi.Hold;
 

@@ -9,7 +9,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 import io.idempotent.StoreUnavailableException;
-import io.idempotent.internal.call.LayeredStore;
+import io.idempotent.internal.store.LayeredStore;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Completion;

@@ -18,10 +18,10 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import io.idempotent.internal.call.JobStore;
-import io.idempotent.internal.call.StoreClock;
 import io.idempotent.internal.reconcile.InDoubtRecords;
 import io.idempotent.internal.reconcile.ReconciliationDecision;
+import io.idempotent.internal.store.JobStore;
+import io.idempotent.internal.store.StoreClock;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Completion;

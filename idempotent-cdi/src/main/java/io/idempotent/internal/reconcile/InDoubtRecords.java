@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 
-import io.idempotent.internal.call.KeyText;
 import io.idempotent.internal.key.DigestEncoder;
+import io.idempotent.internal.store.KeyText;
 import io.idempotent.spi.Doubt;
 import io.idempotent.spi.DoubtfulAttempt;
 import io.idempotent.spi.Hold;

@@ -13,9 +13,9 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-import io.idempotent.internal.call.RecordCache;
 import io.idempotent.internal.redis.Scripts.Step;
 import io.idempotent.internal.settings.Settings;
+import io.idempotent.internal.store.RecordCache;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Completion;

@@ -15,10 +15,10 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
 
-import io.idempotent.internal.call.KeyHint;
-import io.idempotent.internal.call.TransactionGuard.Written;
 import io.idempotent.internal.sql.Sql.Locks;
 import io.idempotent.internal.sql.SqlDatabase.Options;
+import io.idempotent.internal.store.KeyHint;
+import io.idempotent.internal.store.TransactionGuard.Written;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Completion;

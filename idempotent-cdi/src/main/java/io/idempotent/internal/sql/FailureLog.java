@@ -9,12 +9,12 @@ import java.util.Map;
 import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 
-import io.idempotent.internal.call.LruMaps;
-import io.idempotent.internal.call.MisconfiguredStoreException;
 import io.idempotent.internal.platform.ServerNames;
 import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.settings.Warnings;
+import io.idempotent.internal.store.LruMaps;
+import io.idempotent.internal.store.MisconfiguredStoreException;
 
 /**
  * Logs the database errors that make calls unavailable: each cause once a minute, however many calls it hits. Thread-safe.

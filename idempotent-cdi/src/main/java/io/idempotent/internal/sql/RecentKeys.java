@@ -4,8 +4,8 @@ package io.idempotent.internal.sql;
 
 import java.util.Map;
 
-import io.idempotent.internal.call.KeyHint;
-import io.idempotent.internal.call.LruMaps;
+import io.idempotent.internal.store.KeyHint;
+import io.idempotent.internal.store.LruMaps;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Digest;
 

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.UUID;
 
 import io.idempotent.Recovery;
-import io.idempotent.internal.call.ChildKeyUse;
+import io.idempotent.internal.store.ChildKeyUse;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Digest;

@@ -16,10 +16,10 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 import io.idempotent.Refusal;
-import io.idempotent.internal.call.ChildKeyUse;
 import io.idempotent.internal.sql.Dialect.Fault;
 import io.idempotent.internal.sql.Row.FencingToken;
 import io.idempotent.internal.sql.Row.State;
+import io.idempotent.internal.store.ChildKeyUse;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Hold;
 import io.idempotent.spi.Reservation;

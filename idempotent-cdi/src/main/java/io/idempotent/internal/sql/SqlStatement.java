@@ -95,7 +95,7 @@ public enum SqlStatement implements Sql {
             UPDATE {reservation} SET state = 'R', {released}
             WHERE id = :id AND owner = :owner AND {unfinished}"""),
 
-    /** Leaves a {@link io.idempotent.internal.call.ChildKeyUse} for the next attempt. */
+    /** Leaves a {@link io.idempotent.internal.store.ChildKeyUse} for the next attempt. */
     NOTE_CHILD_KEY_USE(Locks.ONE, """
             UPDATE {reservation} SET result = :result, expires_at = {reserved_expiry}
             WHERE id = :id AND owner = :owner AND state NOT IN ('S', 'D')"""),

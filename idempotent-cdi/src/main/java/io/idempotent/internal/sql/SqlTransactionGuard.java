@@ -12,9 +12,9 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 
-import io.idempotent.internal.call.MisconfiguredStoreException;
-import io.idempotent.internal.call.TransactionGuard;
 import io.idempotent.internal.sql.Session.SqlFunction;
+import io.idempotent.internal.store.MisconfiguredStoreException;
+import io.idempotent.internal.store.TransactionGuard;
 import io.idempotent.spi.Digest;
 import io.idempotent.spi.Hold;
 import io.idempotent.spi.Transition;

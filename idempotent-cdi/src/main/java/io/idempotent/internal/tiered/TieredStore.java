@@ -11,10 +11,10 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-import io.idempotent.internal.call.HintedStore;
-import io.idempotent.internal.call.KeyHint;
-import io.idempotent.internal.call.LayeredStore;
-import io.idempotent.internal.call.RecordCache;
+import io.idempotent.internal.store.HintedStore;
+import io.idempotent.internal.store.KeyHint;
+import io.idempotent.internal.store.LayeredStore;
+import io.idempotent.internal.store.RecordCache;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Completion;

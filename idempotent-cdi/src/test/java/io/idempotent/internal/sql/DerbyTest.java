@@ -11,8 +11,8 @@ import java.sql.SQLTransactionRollbackException;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
 
-import io.idempotent.internal.call.KeyHint;
 import io.idempotent.internal.sql.schema.StatementCheck;
+import io.idempotent.internal.store.KeyHint;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.testing.OnDatabases;
 import io.idempotent.testing.TestDatabase;

@@ -10,9 +10,9 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
-import io.idempotent.internal.call.KeyHint;
 import io.idempotent.internal.sql.admin.Purge;
 import io.idempotent.internal.sql.admin.SqlAdmin;
+import io.idempotent.internal.store.KeyHint;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Completion;

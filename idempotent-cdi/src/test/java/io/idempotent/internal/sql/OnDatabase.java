@@ -10,7 +10,7 @@ import java.util.Optional;
 import jakarta.transaction.Status;
 
 import io.idempotent.Recovery;
-import io.idempotent.internal.call.KeyHint;
+import io.idempotent.internal.store.KeyHint;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Digest;

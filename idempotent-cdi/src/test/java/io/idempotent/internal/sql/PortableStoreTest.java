@@ -5,7 +5,7 @@ package io.idempotent.internal.sql;
 import java.time.Duration;
 import java.util.List;
 
-import io.idempotent.internal.call.KeyHint;
+import io.idempotent.internal.store.KeyHint;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Hold;
 import io.idempotent.spi.IdempotencyStore;

@@ -12,9 +12,9 @@ import java.util.function.Function;
 
 import io.agroal.api.AgroalDataSource;
 import io.agroal.api.configuration.AgroalConnectionFactoryConfiguration.TransactionIsolation;
-import io.idempotent.internal.call.KeyHint;
 import io.idempotent.internal.sql.Row.FencingToken;
 import io.idempotent.internal.sql.dialect.Dialects;
+import io.idempotent.internal.store.KeyHint;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Digest;
 import io.idempotent.spi.Hold;

@@ -13,9 +13,9 @@ import java.util.concurrent.Future;
 
 import io.agroal.api.AgroalDataSource;
 import io.idempotent.Recovery;
-import io.idempotent.internal.call.KeyHint;
 import io.idempotent.internal.sql.Dialect.Fault;
 import io.idempotent.internal.sql.Row.FencingToken;
+import io.idempotent.internal.store.KeyHint;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Digest;

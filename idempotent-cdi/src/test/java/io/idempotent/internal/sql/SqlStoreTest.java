@@ -4,9 +4,9 @@ package io.idempotent.internal.sql;
 
 import java.lang.reflect.Proxy;
 
-import io.idempotent.internal.call.KeyHint;
 import io.idempotent.internal.reconcile.InDoubtRecords;
 import io.idempotent.internal.sql.admin.SqlAdmin;
+import io.idempotent.internal.store.KeyHint;
 import io.idempotent.spi.Digest;
 import io.idempotent.spi.IdempotencyStore;
 import io.idempotent.spi.InDoubtStoreContract;

@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import jakarta.transaction.RollbackException;
 import jakarta.transaction.TransactionalException;
 
-import io.idempotent.internal.call.KeyHint;
+import io.idempotent.internal.store.KeyHint;
 import io.idempotent.internal.tx.ContainerTransactions;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Digest;

@@ -18,7 +18,7 @@ import io.idempotent.Durability;
 import io.idempotent.Idempotency;
 import io.idempotent.IdempotentOperation;
 import io.idempotent.KeyedCall;
-import io.idempotent.internal.call.KeyHint;
+import io.idempotent.internal.store.KeyHint;
 import io.idempotent.internal.tx.ContainerTransactions;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Completion;

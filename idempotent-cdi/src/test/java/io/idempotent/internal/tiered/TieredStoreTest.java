@@ -15,11 +15,11 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
-import io.idempotent.internal.call.HintedStore;
-import io.idempotent.internal.call.KeyHint;
-import io.idempotent.internal.call.RecordCache;
 import io.idempotent.internal.memory.MemoryStore;
 import io.idempotent.internal.reconcile.InDoubtRecords;
+import io.idempotent.internal.store.HintedStore;
+import io.idempotent.internal.store.KeyHint;
+import io.idempotent.internal.store.RecordCache;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Completion;

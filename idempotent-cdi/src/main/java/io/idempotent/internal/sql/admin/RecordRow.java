@@ -14,13 +14,13 @@ import java.util.Optional;
 import io.idempotent.IdempotencyRecord;
 import io.idempotent.KeyType;
 import io.idempotent.internal.call.Definition;
-import io.idempotent.internal.call.KeyText;
 import io.idempotent.internal.reconcile.InDoubtRecords.InDoubtRecord;
 import io.idempotent.internal.result.OutcomeKind;
 import io.idempotent.internal.sql.Row;
 import io.idempotent.internal.sql.Row.FencingToken;
 import io.idempotent.internal.sql.Row.State;
 import io.idempotent.internal.sql.TextEncoding;
+import io.idempotent.internal.store.KeyText;
 import io.idempotent.spi.Bytes;
 import org.jspecify.annotations.Nullable;
 

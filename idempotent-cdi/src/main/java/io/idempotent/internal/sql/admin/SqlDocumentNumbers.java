@@ -13,7 +13,6 @@ import java.util.function.Supplier;
 
 import io.idempotent.DocumentNumbers;
 import io.idempotent.DocumentNumbersUnavailableException;
-import io.idempotent.internal.call.LruMaps;
 import io.idempotent.internal.key.CanonicalValue;
 import io.idempotent.internal.key.DigestEncoder;
 import io.idempotent.internal.sql.Dialect.Fault;
@@ -21,6 +20,7 @@ import io.idempotent.internal.sql.Parameters;
 import io.idempotent.internal.sql.Row;
 import io.idempotent.internal.sql.Session;
 import io.idempotent.internal.sql.SqlDatabase;
+import io.idempotent.internal.store.LruMaps;
 import io.idempotent.spi.Digest;
 
 /**

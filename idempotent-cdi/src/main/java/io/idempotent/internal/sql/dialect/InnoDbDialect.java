@@ -17,8 +17,6 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-import io.idempotent.internal.call.KeyHint;
-import io.idempotent.internal.call.TransactionGuard.Written;
 import io.idempotent.internal.sql.Claim;
 import io.idempotent.internal.sql.ClaimedRow;
 import io.idempotent.internal.sql.Dialect;
@@ -33,6 +31,8 @@ import io.idempotent.internal.sql.SqlDatabase.Options;
 import io.idempotent.internal.sql.SqlStatement;
 import io.idempotent.internal.sql.TextEncoding;
 import io.idempotent.internal.sql.Undo;
+import io.idempotent.internal.store.KeyHint;
+import io.idempotent.internal.store.TransactionGuard.Written;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Digest;
 import io.idempotent.spi.Hold;

@@ -23,7 +23,6 @@ import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-import io.idempotent.internal.call.KeyHint;
 import io.idempotent.internal.sql.Claim;
 import io.idempotent.internal.sql.NamedSql;
 import io.idempotent.internal.sql.Parameters;
@@ -36,6 +35,7 @@ import io.idempotent.internal.sql.SqlDatabase.Options;
 import io.idempotent.internal.sql.SqlStatement;
 import io.idempotent.internal.sql.TextEncoding;
 import io.idempotent.internal.sql.Undo;
+import io.idempotent.internal.store.KeyHint;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Digest;
 import io.idempotent.spi.Owner;

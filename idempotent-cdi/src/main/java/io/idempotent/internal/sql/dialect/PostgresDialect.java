@@ -17,7 +17,6 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
 import io.idempotent.Recovery;
-import io.idempotent.internal.call.KeyHint;
 import io.idempotent.internal.sql.Claim;
 import io.idempotent.internal.sql.Insertion;
 import io.idempotent.internal.sql.NamedSql;
@@ -32,6 +31,7 @@ import io.idempotent.internal.sql.SqlDatabase.Options;
 import io.idempotent.internal.sql.SqlStatement;
 import io.idempotent.internal.sql.TextEncoding;
 import io.idempotent.internal.sql.Undo;
+import io.idempotent.internal.store.KeyHint;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Digest;

@@ -17,7 +17,6 @@ import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
-import io.idempotent.internal.call.TransactionGuard.Written;
 import io.idempotent.internal.sql.Claim;
 import io.idempotent.internal.sql.Dialect;
 import io.idempotent.internal.sql.Insertion;
@@ -31,6 +30,7 @@ import io.idempotent.internal.sql.SqlDatabase.Options;
 import io.idempotent.internal.sql.SqlStatement;
 import io.idempotent.internal.sql.Undo;
 import io.idempotent.internal.sql.admin.AdminStatement;
+import io.idempotent.internal.store.TransactionGuard.Written;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Hold;

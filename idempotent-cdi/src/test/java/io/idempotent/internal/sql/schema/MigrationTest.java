@@ -23,7 +23,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.idempotent.Recovery;
-import io.idempotent.internal.call.KeyHint;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.settings.SchemaMode;
 import io.idempotent.internal.sql.Dialect;
@@ -35,6 +34,7 @@ import io.idempotent.internal.sql.SqlStore;
 import io.idempotent.internal.sql.TableNames;
 import io.idempotent.internal.sql.admin.SqlAdmin;
 import io.idempotent.internal.sql.admin.SqlOperationNames;
+import io.idempotent.internal.store.KeyHint;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Completion;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.internal.call;
+package io.idempotent.internal.store;
 
 import java.time.Duration;
 import java.util.Collections;
@@ -23,7 +23,7 @@ import io.idempotent.spi.Transition;
  *
  * @param replaced the store of the operation's other calls
  */
-record NoRecords(IdempotencyStore replaced) implements IdempotencyStore {
+public record NoRecords(IdempotencyStore replaced) implements IdempotencyStore {
     @Override
     public Acquisition acquire(Reservation reservation) {
         Hold hold =
@@ -57,7 +57,7 @@ record NoRecords(IdempotencyStore replaced) implements IdempotencyStore {
     }
 
     /** At the commit point, where no write of a record shows that a caught SQL error has aborted the transaction. */
-    Transition preventSilentRollback(String operation) {
+    public Transition preventSilentRollback(String operation) {
         try {
             TransactionGuard.of(replaced)
                     .filter(guard -> !guard.mayRestart())

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.internal.call;
+package io.idempotent.internal.store;
 
 import java.nio.ByteBuffer;
 import java.time.Instant;
@@ -20,7 +20,7 @@ public final class ProvisionalClaim {
 
     private ProvisionalClaim() {}
 
-    static Bytes at(Instant time) {
+    public static Bytes at(Instant time) {
         return Bytes.joined(
                 HEADER.toArray(),
                 ByteBuffer.allocate(Long.BYTES).putLong(time.toEpochMilli()).array());
@@ -35,7 +35,7 @@ public final class ProvisionalClaim {
                 : Optional.empty();
     }
 
-    static void warn(Warnings warnings) {
+    public static void warn(Warnings warnings) {
         warnings.each(
                 Message.IMPLICIT_COMMIT,
                 "the database committed a call before its method had ended, as it does before DDL such as CREATE TABLE or TRUNCATE."

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.internal.call;
+package io.idempotent.internal.store;
 
 import java.util.Optional;
 
@@ -17,7 +17,7 @@ public final class MisconfiguredStoreException extends IllegalStateException {
     }
 
     /** A rejection that asks for no retry, if this is why a store is unavailable. */
-    static Optional<IdempotencyException> rejection(String operation, Throwable failure) {
+    public static Optional<IdempotencyException> rejection(String operation, Throwable failure) {
         return Problem.causes(failure)
                 .filter(MisconfiguredStoreException.class::isInstance)
                 .findFirst()

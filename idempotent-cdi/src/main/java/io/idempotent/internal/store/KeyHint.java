@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.internal.call;
+package io.idempotent.internal.store;
 
 /** What is expected of a key before the database is asked. A wrong hint costs round trips or a lock wait, and changes no record. */
 public enum KeyHint {
