@@ -14,10 +14,14 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
-import io.idempotent.internal.call.Transaction.End;
-import io.idempotent.internal.call.TransactionState.Scope;
 import io.idempotent.internal.platform.CallersLoop;
 import io.idempotent.internal.platform.EventLoop;
+import io.idempotent.internal.state.CallState;
+import io.idempotent.internal.state.CompletionPolicy;
+import io.idempotent.internal.state.Transaction;
+import io.idempotent.internal.state.Transaction.End;
+import io.idempotent.internal.state.TransactionState;
+import io.idempotent.internal.state.TransactionState.Scope;
 import io.idempotent.spi.AnswerFormat;
 import org.jspecify.annotations.Nullable;
 

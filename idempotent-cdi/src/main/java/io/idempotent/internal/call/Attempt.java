@@ -9,10 +9,16 @@ import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 
 import io.idempotent.KeyType;
-import io.idempotent.internal.call.AttemptState.Ownership;
-import io.idempotent.internal.call.CallState.FailureType;
 import io.idempotent.internal.result.OutcomeFormat;
 import io.idempotent.internal.settings.Warnings;
+import io.idempotent.internal.state.AttemptState;
+import io.idempotent.internal.state.AttemptState.Ownership;
+import io.idempotent.internal.state.CallState;
+import io.idempotent.internal.state.CallState.FailureType;
+import io.idempotent.internal.state.CompletionPolicy;
+import io.idempotent.internal.state.Decision;
+import io.idempotent.internal.state.ResultState;
+import io.idempotent.internal.state.TransactionState;
 import io.idempotent.internal.store.StoreClock;
 import io.idempotent.spi.Completion;
 import io.idempotent.spi.Hold;

@@ -14,6 +14,7 @@ import java.util.function.BooleanSupplier;
 import io.idempotent.TransactionLostException;
 import io.idempotent.WhenSucceeded;
 import io.idempotent.internal.settings.Message;
+import io.idempotent.internal.state.Transaction;
 import io.idempotent.internal.store.BatchStore;
 import io.idempotent.internal.store.LayeredStore;
 import io.idempotent.internal.store.TransactionGuard;

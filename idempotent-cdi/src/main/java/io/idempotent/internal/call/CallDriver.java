@@ -11,7 +11,12 @@ import io.idempotent.IdempotencyException;
 import io.idempotent.OperationInProgressException;
 import io.idempotent.Refusal;
 import io.idempotent.WhenInProgress;
-import io.idempotent.internal.call.Decision.CallerResult;
+import io.idempotent.internal.state.CallState;
+import io.idempotent.internal.state.CompletionPolicy;
+import io.idempotent.internal.state.Decision;
+import io.idempotent.internal.state.Decision.CallerResult;
+import io.idempotent.internal.state.ResultState;
+import io.idempotent.internal.state.Transaction;
 import io.idempotent.spi.Bytes;
 import org.jspecify.annotations.Nullable;
 

@@ -7,6 +7,8 @@ import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
+import io.idempotent.internal.state.Transaction;
+
 /** The drivers of one application, which share its gate and its recorder. Thread-safe. */
 public final class Drivers {
     private final Gate gate;

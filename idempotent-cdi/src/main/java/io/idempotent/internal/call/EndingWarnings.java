@@ -7,10 +7,15 @@ import java.util.Optional;
 import io.idempotent.AlreadySucceededException;
 import io.idempotent.OnErrorStatus;
 import io.idempotent.WhenSucceeded;
-import io.idempotent.internal.call.AttemptState.Ownership;
-import io.idempotent.internal.call.Transaction.End;
-import io.idempotent.internal.call.TransactionState.Scope;
 import io.idempotent.internal.settings.Message;
+import io.idempotent.internal.state.AttemptState;
+import io.idempotent.internal.state.AttemptState.Ownership;
+import io.idempotent.internal.state.CallState;
+import io.idempotent.internal.state.CompletionPolicy;
+import io.idempotent.internal.state.StoreState;
+import io.idempotent.internal.state.Transaction.End;
+import io.idempotent.internal.state.TransactionState;
+import io.idempotent.internal.state.TransactionState.Scope;
 import io.idempotent.spi.Completion;
 import io.idempotent.spi.PendingAnswer.Kind;
 

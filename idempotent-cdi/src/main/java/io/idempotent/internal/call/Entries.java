@@ -5,9 +5,12 @@ package io.idempotent.internal.call;
 import java.util.Objects;
 
 import io.idempotent.ResultNotStorableException;
-import io.idempotent.internal.call.ResultState.StoreEntry;
 import io.idempotent.internal.result.OutcomeFormat;
 import io.idempotent.internal.settings.Message;
+import io.idempotent.internal.state.CallState;
+import io.idempotent.internal.state.MethodState;
+import io.idempotent.internal.state.ResultState;
+import io.idempotent.internal.state.ResultState.StoreEntry;
 import io.idempotent.spi.Completion;
 import org.jspecify.annotations.Nullable;
 

@@ -8,8 +8,10 @@ import java.util.concurrent.locks.LockSupport;
 import io.idempotent.IdempotencyException;
 import io.idempotent.Refusal;
 import io.idempotent.StoreUnavailableException;
-import io.idempotent.internal.call.AttemptState.Ownership;
-import io.idempotent.internal.call.Transaction.End;
+import io.idempotent.internal.state.AttemptState;
+import io.idempotent.internal.state.AttemptState.Ownership;
+import io.idempotent.internal.state.StoreState;
+import io.idempotent.internal.state.Transaction.End;
 import io.idempotent.internal.store.LayeredStore;
 
 /** Makes a method that reads its fencing token wait until its reservation is on disk. {@link AsyncCommit} explains why it may not be. */

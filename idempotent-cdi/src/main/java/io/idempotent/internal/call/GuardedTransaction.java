@@ -18,6 +18,8 @@ import java.util.stream.Stream;
 import io.idempotent.TransactionLostException;
 import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Warnings;
+import io.idempotent.internal.state.AttemptState;
+import io.idempotent.internal.state.Transaction;
 import io.idempotent.internal.store.ProvisionalClaim;
 import io.idempotent.internal.store.TransactionGuard;
 import io.idempotent.internal.store.TransactionGuard.Cleanup;

@@ -10,6 +10,8 @@ import java.util.function.Supplier;
 import io.idempotent.IdempotencyException;
 import io.idempotent.internal.call.CallDriver.Caller;
 import io.idempotent.internal.call.CallDriver.Invocation;
+import io.idempotent.internal.state.RequestMode;
+import io.idempotent.internal.state.Transaction;
 import io.idempotent.spi.Beginning;
 import io.idempotent.spi.Bytes;
 import io.idempotent.spi.ServedRequest;

@@ -11,6 +11,8 @@ import java.util.function.Supplier;
 
 import io.idempotent.OnErrorStatus;
 import io.idempotent.internal.call.CallDriver.Caller;
+import io.idempotent.internal.state.CompletionPolicy;
+import io.idempotent.internal.state.Transaction;
 import io.idempotent.spi.PendingAnswer.Kind;
 import org.jspecify.annotations.Nullable;
 

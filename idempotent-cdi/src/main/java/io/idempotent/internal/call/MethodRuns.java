@@ -10,6 +10,8 @@ import java.util.function.BiConsumer;
 import io.idempotent.IdempotencyException;
 import io.idempotent.Refusal;
 import io.idempotent.internal.settings.Message;
+import io.idempotent.internal.state.AttemptState;
+import io.idempotent.internal.state.TransactionState;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the method itself, inside all interceptors, and reports how each run ends. */

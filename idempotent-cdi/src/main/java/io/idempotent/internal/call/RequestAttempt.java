@@ -7,10 +7,14 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
 
 import io.idempotent.internal.call.CallDriver.Caller;
-import io.idempotent.internal.call.Decision.Action;
-import io.idempotent.internal.call.Decision.CallerResult;
-import io.idempotent.internal.call.ResponseState.Response;
 import io.idempotent.internal.platform.CallersLoop;
+import io.idempotent.internal.state.AttemptState;
+import io.idempotent.internal.state.Decision;
+import io.idempotent.internal.state.Decision.Action;
+import io.idempotent.internal.state.Decision.CallerResult;
+import io.idempotent.internal.state.RequestMode;
+import io.idempotent.internal.state.ResponseState;
+import io.idempotent.internal.state.ResponseState.Response;
 import io.idempotent.spi.AnswerFormat;
 import io.idempotent.spi.Bytes;
 import io.idempotent.spi.PendingAnswer;

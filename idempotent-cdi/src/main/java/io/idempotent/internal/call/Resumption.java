@@ -10,6 +10,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
 import io.idempotent.internal.platform.EventLoop;
+import io.idempotent.internal.state.TransactionState;
 import io.idempotent.spi.AnswerFormat;
 import org.jspecify.annotations.Nullable;
 

@@ -14,6 +14,8 @@ import java.util.concurrent.TimeUnit;
 import io.idempotent.TransactionLostException;
 import io.idempotent.internal.platform.ServerNames;
 import io.idempotent.internal.settings.Message;
+import io.idempotent.internal.state.CallState;
+import io.idempotent.internal.state.Transaction;
 import io.idempotent.internal.store.MisconfiguredStoreException;
 import io.idempotent.internal.store.TransactionGuard;
 

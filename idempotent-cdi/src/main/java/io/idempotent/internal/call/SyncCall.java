@@ -8,8 +8,14 @@ import java.util.function.Supplier;
 
 import io.idempotent.Durability;
 import io.idempotent.Recovery;
-import io.idempotent.internal.call.Decision.CallerResult;
-import io.idempotent.internal.call.Transaction.End;
+import io.idempotent.internal.state.AttemptState;
+import io.idempotent.internal.state.CallState;
+import io.idempotent.internal.state.Decision;
+import io.idempotent.internal.state.Decision.CallerResult;
+import io.idempotent.internal.state.ResultState;
+import io.idempotent.internal.state.Transaction;
+import io.idempotent.internal.state.Transaction.End;
+import io.idempotent.internal.state.TransactionState;
 import org.jspecify.annotations.Nullable;
 
 /** Drives a method that has ended when it returns. Its attempt ends when both the call and its transaction have. */

@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.Set;
 
 import io.idempotent.TransactionBoundary;
-import io.idempotent.internal.call.CallState.FailureType;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.settings.Settings.Rollback;
+import io.idempotent.internal.state.CallState.FailureType;
 
 /**
  * When an operation's transaction begins, and which exceptions the library rolls it back for.

@@ -13,11 +13,11 @@ import jakarta.transaction.Status;
 import jakarta.transaction.Synchronization;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 
-import io.idempotent.internal.call.Transaction;
-import io.idempotent.internal.call.Transaction.End;
 import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.settings.Warnings;
+import io.idempotent.internal.state.Transaction;
+import io.idempotent.internal.state.Transaction.End;
 
 /**
  * A transaction of the container. Keeps nothing per thread, since it may end on another one. Thread-safe.

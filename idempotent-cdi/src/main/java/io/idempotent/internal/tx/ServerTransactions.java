@@ -8,8 +8,8 @@ import java.util.function.Supplier;
 
 import jakarta.transaction.TransactionSynchronizationRegistry;
 
-import io.idempotent.internal.call.Transaction;
 import io.idempotent.internal.settings.ServerLookup;
+import io.idempotent.internal.state.Transaction;
 
 /** Finds the server's transactions. */
 public final class ServerTransactions {

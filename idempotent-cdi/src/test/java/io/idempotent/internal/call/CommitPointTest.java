@@ -13,6 +13,8 @@ import io.idempotent.ResultNotStorableException;
 import io.idempotent.StoreUnavailableException;
 import io.idempotent.TransactionLostException;
 import io.idempotent.WhenSucceeded;
+import io.idempotent.internal.state.Transaction;
+import io.idempotent.internal.state.TransactionState;
 import io.idempotent.spi.Completion;
 import io.idempotent.spi.Transition;
 import org.junit.jupiter.api.BeforeEach;

@@ -22,6 +22,7 @@ import io.idempotent.TransactionBoundary;
 import io.idempotent.WhenInProgress;
 import io.idempotent.WhenSucceeded;
 import io.idempotent.internal.result.OutcomeFormat;
+import io.idempotent.internal.state.RequestMode;
 import io.idempotent.spi.Beginning;
 import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Digest;

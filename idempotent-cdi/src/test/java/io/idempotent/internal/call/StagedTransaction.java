@@ -9,10 +9,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 
-import io.idempotent.internal.call.Transaction.End;
+import io.idempotent.internal.state.Transaction;
+import io.idempotent.internal.state.Transaction.End;
 
 /** A transaction that ends when and how a test says, on the thread that says so. */
-class StagedTransaction implements Transaction {
+public class StagedTransaction implements Transaction {
     private final StagedTransactions all;
     private final List<Consumer<End>> receivers = new CopyOnWriteArrayList<>();
     private final List<Runnable> last = new CopyOnWriteArrayList<>();
@@ -21,7 +22,7 @@ class StagedTransaction implements Transaction {
     private volatile boolean rollbackOnly;
     private volatile boolean ended;
 
-    StagedTransaction(StagedTransactions all) {
+    public StagedTransaction(StagedTransactions all) {
         this.all = all;
     }
 

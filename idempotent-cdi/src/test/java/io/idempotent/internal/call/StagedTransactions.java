@@ -7,8 +7,10 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
+import io.idempotent.internal.state.Transaction;
+
 /** The transactions of a test: which thread is in which one is what the test says. */
-final class StagedTransactions implements Supplier<Optional<Transaction>> {
+public final class StagedTransactions implements Supplier<Optional<Transaction>> {
     private final Map<Thread, StagedTransaction> current = new ConcurrentHashMap<>();
 
     StagedTransaction begin() {

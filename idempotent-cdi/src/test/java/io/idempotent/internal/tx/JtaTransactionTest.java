@@ -14,8 +14,8 @@ import java.util.logging.Logger;
 
 import jakarta.transaction.RollbackException;
 
-import io.idempotent.internal.call.Transaction;
-import io.idempotent.internal.call.Transaction.End;
+import io.idempotent.internal.state.Transaction;
+import io.idempotent.internal.state.Transaction.End;
 import io.idempotent.testing.JtaServer;
 import io.idempotent.testing.OtherThread;
 import org.junit.jupiter.api.AfterAll;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.internal.call;
+package io.idempotent.internal.state;
 
 import java.util.Optional;
 
@@ -8,7 +8,7 @@ import io.idempotent.spi.Bytes;
 import io.idempotent.spi.PendingAnswer.Kind;
 
 /** The HTTP response, if the key came with a request. */
-sealed interface ResponseState {
+public sealed interface ResponseState {
 
     record NoRequest() implements ResponseState {}
 
@@ -36,7 +36,7 @@ sealed interface ResponseState {
      * @param content what duplicates get; empty if it cannot be stored
      */
     record Response(Optional<Kind> status, Optional<Bytes> content) {
-        static final Response NONE = new Response(Optional.empty(), Optional.empty());
+        public static final Response NONE = new Response(Optional.empty(), Optional.empty());
 
         boolean is(Kind kind) {
             return status.equals(Optional.of(kind));

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.internal.call;
+package io.idempotent.internal.state;
 
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -13,15 +13,17 @@ import java.util.function.Consumer;
 
 import io.idempotent.IdempotencyEvent.Outcome;
 import io.idempotent.Recovery;
-import io.idempotent.internal.call.AttemptState.Ownership;
-import io.idempotent.internal.call.CallState.FailureType;
-import io.idempotent.internal.call.Decision.Action;
-import io.idempotent.internal.call.Decision.CommitStep;
-import io.idempotent.internal.call.ResponseState.Response;
-import io.idempotent.internal.call.ResultState.StoreEntry;
-import io.idempotent.internal.call.StoreState.Reply;
-import io.idempotent.internal.call.Transaction.End;
-import io.idempotent.internal.call.TransactionState.Scope;
+import io.idempotent.internal.call.StagedTransaction;
+import io.idempotent.internal.call.StagedTransactions;
+import io.idempotent.internal.state.AttemptState.Ownership;
+import io.idempotent.internal.state.CallState.FailureType;
+import io.idempotent.internal.state.Decision.Action;
+import io.idempotent.internal.state.Decision.CommitStep;
+import io.idempotent.internal.state.ResponseState.Response;
+import io.idempotent.internal.state.ResultState.StoreEntry;
+import io.idempotent.internal.state.StoreState.Reply;
+import io.idempotent.internal.state.Transaction.End;
+import io.idempotent.internal.state.TransactionState.Scope;
 import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Completion;
 import io.idempotent.spi.PendingAnswer.Kind;

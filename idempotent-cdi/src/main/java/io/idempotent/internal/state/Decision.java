@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.internal.call;
+package io.idempotent.internal.state;
 
 import java.util.Optional;
 
@@ -13,10 +13,10 @@ import io.idempotent.IdempotencyEvent.Outcome;
  * @param caller what the caller gets, once the action is {@link Action#WAIT} or {@link Action#FINISH}
  * @param event present if the action is {@link Action#FINISH}
  */
-record Decision(Action action, CallerResult caller, Optional<Outcome> event) {
+public record Decision(Action action, CallerResult caller, Optional<Outcome> event) {
 
     /** What is done with the record. */
-    enum Action {
+    public enum Action {
         /** Nothing, until the next event. */
         WAIT,
         /** Make the entry of a result or a replayed exception, on the thread that has it. */
@@ -46,7 +46,7 @@ record Decision(Action action, CallerResult caller, Optional<Outcome> event) {
     }
 
     /** What the caller gets. */
-    enum CallerResult {
+    public enum CallerResult {
         /** The result or exception that came back. */
         UNCHANGED,
         /** The method's result: the commit reported a failure, but the store shows that it happened. */
@@ -62,7 +62,7 @@ record Decision(Action action, CallerResult caller, Optional<Outcome> event) {
     }
 
     /** What the commit point does in the method's transaction. */
-    enum CommitStep {
+    public enum CommitStep {
         /** Write the result. */
         WRITE_RESULT,
         /** Write the exception, which counts if the container commits. */

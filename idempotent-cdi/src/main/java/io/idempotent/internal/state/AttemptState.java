@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.internal.call;
+package io.idempotent.internal.state;
 
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-import io.idempotent.internal.call.Decision.Action;
-import io.idempotent.internal.call.ResponseState.Response;
-import io.idempotent.internal.call.Transaction.End;
-import io.idempotent.internal.call.TransactionState.Active;
-import io.idempotent.internal.call.TransactionState.Scope;
+import io.idempotent.internal.state.Decision.Action;
+import io.idempotent.internal.state.ResponseState.Response;
+import io.idempotent.internal.state.Transaction.End;
+import io.idempotent.internal.state.TransactionState.Active;
+import io.idempotent.internal.state.TransactionState.Scope;
 import io.idempotent.spi.PendingAnswer.Kind;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param transaction the one that carries the record
  * @param start the one in which an asynchronous method started. It carries no record, but its rollback undoes the call
  */
-record AttemptState(
+public record AttemptState(
         Ownership key,
         CallState call,
         MethodState method,
@@ -30,7 +30,7 @@ record AttemptState(
         ResponseState response,
         StoreState store) {
 
-    static final AttemptState RESERVED = new AttemptState(
+    public static final AttemptState RESERVED = new AttemptState(
             Ownership.RESERVED,
             new CallState.InProgress(Optional.empty()),
             new MethodState.NotStarted(),
@@ -41,7 +41,7 @@ record AttemptState(
             StoreState.OPEN);
 
     /** How the attempt holds its key. */
-    enum Ownership {
+    public enum Ownership {
         /** By a record of its own, with a lease. */
         RESERVED,
         /** By a record in the transaction that it joined, which commits or rolls back with that. */
@@ -51,16 +51,16 @@ record AttemptState(
     // Queries.
 
     /** Whether the caller still waits and the key is still held for it. */
-    boolean isInProgress() {
+    public boolean isInProgress() {
         return call instanceof CallState.InProgress && store instanceof StoreState.Open;
     }
 
-    boolean mayStartMethod() {
+    public boolean mayStartMethod() {
         return isInProgress() && !(method instanceof MethodState.Skipped);
     }
 
     /** Whether a transaction is known to have begun for this call. */
-    Scope scopeOf(Transaction found) {
+    public Scope scopeOf(Transaction found) {
         return call instanceof CallState.InProgress entered
                         && !entered.callersTransaction().equals(Optional.of(found))
                 ? Scope.OWN
@@ -69,15 +69,15 @@ record AttemptState(
 
     // Events of the call.
 
-    AttemptState claimed() {
+    public AttemptState claimed() {
         return new AttemptState(Ownership.CLAIMED, call, method, transaction, start, result, response, store);
     }
 
-    AttemptState calledIn(Optional<Transaction> callersTransaction) {
+    public AttemptState calledIn(Optional<Transaction> callersTransaction) {
         return with(new CallState.InProgress(callersTransaction));
     }
 
-    AttemptState exited(CallState exit) {
+    public AttemptState exited(CallState exit) {
         boolean reportsStatus = transaction instanceof TransactionState.None && method instanceof MethodState.Returned;
         return reportsStatus && exit instanceof CallState.Returned returned
                 ? with(method.reported(returned.status())).with(exit)
@@ -85,42 +85,42 @@ record AttemptState(
     }
 
     /** An interceptor can fail after it has handed an asynchronous method to another thread. */
-    AttemptState failedToStart(CallState.Threw exit) {
+    public AttemptState failedToStart(CallState.Threw exit) {
         boolean hasEffect = method.runs().anyReturned() && !start.endedAs(End.ROLLED_BACK);
         return exited(method.runs().active() > 0 || hasEffect ? new CallState.Detached() : exit);
     }
 
     // Events of the method.
 
-    AttemptState methodStarted() {
+    public AttemptState methodStarted() {
         return mayStartMethod() ? with(method.started()) : this;
     }
 
-    AttemptState methodSkipped() {
+    public AttemptState methodSkipped() {
         return with(method.skipped());
     }
 
-    AttemptState methodReturned(@Nullable Object value, boolean wasInterrupted) {
+    public AttemptState methodReturned(@Nullable Object value, boolean wasInterrupted) {
         return onMethod(known -> known.returned(value, wasInterrupted));
     }
 
-    AttemptState methodThrew(boolean timedOut) {
+    public AttemptState methodThrew(boolean timedOut) {
         AttemptState next = onMethod(known -> known.threw(timedOut));
         return transaction instanceof Active active
                 ? next.with(new Active(active.transaction(), active.scope(), true))
                 : next;
     }
 
-    AttemptState methodReported(Kind status) {
+    public AttemptState methodReported(Kind status) {
         return status == method.runs().status() ? this : onMethod(known -> known.reported(status));
     }
 
     /** Whether {@link #markedNotDone} can still count. */
-    boolean isMethodRunning() {
+    public boolean isMethodRunning() {
         return isInProgress() && method instanceof MethodState.Running;
     }
 
-    AttemptState markedNotDone() {
+    public AttemptState markedNotDone() {
         return isMethodRunning() ? with(method.markedNotDone()) : this;
     }
 
@@ -132,21 +132,21 @@ record AttemptState(
     // Events of the transaction.
 
     /** What an earlier run has recorded no longer counts. */
-    AttemptState runsIn(Transaction joined, Scope scope) {
+    public AttemptState runsIn(Transaction joined, Scope scope) {
         boolean hasFailedRun =
                 transaction instanceof Active active && active.transaction().equals(joined) && active.hasFailedRun();
         return with(new Active(joined, scope, hasFailedRun)).with(new ResultState.None());
     }
 
-    AttemptState runsWithoutTransaction() {
+    public AttemptState runsWithoutTransaction() {
         return with(new TransactionState.None()).with(new ResultState.None());
     }
 
-    AttemptState startsIn(Transaction joined, Scope scope) {
+    public AttemptState startsIn(Transaction joined, Scope scope) {
         return isInProgress() ? withStart(new Active(joined, scope, false)) : this;
     }
 
-    AttemptState transactionEnded(Transaction ended, End end) {
+    public AttemptState transactionEnded(Transaction ended, End end) {
         if (start instanceof Active active && active.transaction().equals(ended)) {
             return withStart(new TransactionState.Ended(end, active.scope()));
         }
@@ -157,26 +157,26 @@ record AttemptState(
 
     // Events of the result.
 
-    AttemptState written(ResultState.StoreEntry entry) {
+    public AttemptState written(ResultState.StoreEntry entry) {
         return with(result.written(entry));
     }
 
-    AttemptState accepted(@Nullable Object value) {
+    public AttemptState accepted(@Nullable Object value) {
         return with(new ResultState.Accepted(result.latest(), value));
     }
 
-    AttemptState vetoed(RuntimeException reason) {
+    public AttemptState vetoed(RuntimeException reason) {
         return with(new ResultState.Vetoed(reason));
     }
 
     // Events of the request.
 
-    AttemptState requested(RequestMode mode) {
+    public AttemptState requested(RequestMode mode) {
         AttemptState next = with(new ResponseState.Unjoined(mode));
         return mode == RequestMode.ALONE ? next.with(new MethodState.Unobserved()) : next;
     }
 
-    AttemptState joined() {
+    public AttemptState joined() {
         if (response instanceof ResponseState.Unjoined unjoined) {
             return with(
                     unjoined.mode() == RequestMode.ASYNC ? new ResponseState.Deferred() : new ResponseState.Awaited());
@@ -185,7 +185,7 @@ record AttemptState(
     }
 
     /** Only the first response counts. One that is sent while an asynchronous method runs, such as a timeout's, is not the method's. */
-    AttemptState responded(Response sent) {
+    public AttemptState responded(Response sent) {
         if (response instanceof ResponseState.Unjoined unjoined) {
             return with(new ResponseState.Bypassed(unjoined.mode(), sent));
         }
@@ -201,7 +201,7 @@ record AttemptState(
     // Events of the store.
 
     /** The calling thread carries out an action. */
-    AttemptState performing(Action action) {
+    public AttemptState performing(Action action) {
         return switch (action) {
             case WAIT -> this;
             case FINISH -> with(new StoreState.Finished((StoreState.Replied) store));
@@ -210,11 +210,11 @@ record AttemptState(
         };
     }
 
-    AttemptState serialized(ResultState serialized) {
+    public AttemptState serialized(ResultState serialized) {
         return with(serialized).with(StoreState.OPEN);
     }
 
-    AttemptState replied(Action action, StoreState.Reply reply) {
+    public AttemptState replied(Action action, StoreState.Reply reply) {
         return with(new StoreState.Replied(action, reply));
     }
 

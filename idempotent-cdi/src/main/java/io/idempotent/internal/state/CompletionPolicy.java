@@ -1,22 +1,22 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.internal.call;
+package io.idempotent.internal.state;
 
 import java.util.Optional;
 
 import io.idempotent.IdempotencyEvent.Outcome;
 import io.idempotent.OnErrorStatus;
 import io.idempotent.Recovery;
-import io.idempotent.internal.call.AttemptState.Ownership;
-import io.idempotent.internal.call.CallState.FailureType;
-import io.idempotent.internal.call.Decision.Action;
-import io.idempotent.internal.call.Decision.CallerResult;
-import io.idempotent.internal.call.Decision.CommitStep;
-import io.idempotent.internal.call.ResultState.StoreEntry;
-import io.idempotent.internal.call.StoreState.Replied;
-import io.idempotent.internal.call.StoreState.Reply;
-import io.idempotent.internal.call.Transaction.End;
-import io.idempotent.internal.call.TransactionState.Scope;
+import io.idempotent.internal.state.AttemptState.Ownership;
+import io.idempotent.internal.state.CallState.FailureType;
+import io.idempotent.internal.state.Decision.Action;
+import io.idempotent.internal.state.Decision.CallerResult;
+import io.idempotent.internal.state.Decision.CommitStep;
+import io.idempotent.internal.state.ResultState.StoreEntry;
+import io.idempotent.internal.state.StoreState.Replied;
+import io.idempotent.internal.state.StoreState.Reply;
+import io.idempotent.internal.state.Transaction.End;
+import io.idempotent.internal.state.TransactionState.Scope;
 import io.idempotent.spi.PendingAnswer.Kind;
 
 /**
@@ -47,14 +47,14 @@ import io.idempotent.spi.PendingAnswer.Kind;
  * @param isToken whether the key is a one-time token
  * @param onErrorStatus whether a returned error status rolls back
  */
-record CompletionPolicy(
+public record CompletionPolicy(
         Recovery recovery,
         boolean isTransactional,
         boolean replaysStatuses,
         boolean isToken,
         OnErrorStatus onErrorStatus) {
 
-    Decision decide(AttemptState state) {
+    public Decision decide(AttemptState state) {
         Action action = action(state);
         Optional<Outcome> event =
                 action == Action.FINISH ? Optional.of(event(state, (Replied) state.store())) : Optional.empty();
@@ -69,7 +69,7 @@ record CompletionPolicy(
      * @param exit how the call comes back to it
      * @param canCommit whether the transaction is still able to commit
      */
-    CommitStep atCommitPoint(AttemptState state, CallState exit, boolean canCommit) {
+    public CommitStep atCommitPoint(AttemptState state, CallState exit, boolean canCommit) {
         MethodState method = state.method();
         boolean isOwnResult = exit instanceof CallState.Returned && method instanceof MethodState.Returned;
         if (mustRollBack(state, exit, state.transaction().scope()) && (canCommit || isNotDone(state))) {
@@ -110,7 +110,7 @@ record CompletionPolicy(
     }
 
     /** The same for an asynchronous method. Most containers do not see that a stage has failed. */
-    boolean mustRollBackStart(AttemptState state, CallState exit, Scope scope) {
+    public boolean mustRollBackStart(AttemptState state, CallState exit, Scope scope) {
         return mustRollBack(state, exit, scope)
                 || (scope == Scope.OWN
                         && exit instanceof CallState.Threw threw
@@ -122,12 +122,12 @@ record CompletionPolicy(
         return onErrorStatus == OnErrorStatus.ROLL_BACK && !reconciles() && asksForRetry(status);
     }
 
-    static boolean asksForRetry(Kind status) {
+    public static boolean asksForRetry(Kind status) {
         return status == Kind.NOT_DONE || status == Kind.UNAVAILABLE || status == Kind.ERROR;
     }
 
     /** Whether a result would hide from the caller that the library rolls back. An error status hides nothing from an HTTP client. */
-    static boolean losesCallersWork(AttemptState state, Scope scope) {
+    public static boolean losesCallersWork(AttemptState state, Scope scope) {
         return scope == Scope.SHARED && (isNotDone(state) || state.response() instanceof ResponseState.NoRequest);
     }
 
@@ -383,7 +383,7 @@ record CompletionPolicy(
     }
 
     /** Whether a call that has returned leaves nothing for a retry to do. */
-    boolean isDone(AttemptState state) {
+    public boolean isDone(AttemptState state) {
         boolean isRolledBack = state.transaction().seemsLost()
                 || state.start().seemsLost()
                 || (state.transaction() instanceof TransactionState.Active && rollsBack(status(state)));
@@ -393,14 +393,14 @@ record CompletionPolicy(
                 && (status(state) == Kind.SUCCESS || !isRolledBack);
     }
 
-    static Kind status(AttemptState state) {
+    public static Kind status(AttemptState state) {
         return state.response() instanceof ResponseState.Bypassed bypassed
                 ? bypassed.response().status().orElse(Kind.SUCCESS)
                 : state.method().runs().status();
     }
 
     /** Whether the method may have had effects that no rollback undoes, and that a reconciler must look for. */
-    boolean isInDoubt(AttemptState state) {
+    public boolean isInDoubt(AttemptState state) {
         return reconciles()
                 && state.method().hasStarted()
                 && (isNotDone(state) || meaning(status(state), state) != Meaning.NOT_DONE);

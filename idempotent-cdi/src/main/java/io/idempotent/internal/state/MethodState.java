@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.internal.call;
+package io.idempotent.internal.state;
 
 import io.idempotent.spi.PendingAnswer.Kind;
 import org.jspecify.annotations.Nullable;
 
 /** What is known of the method itself. An interceptor such as {@code @Retry} can run it several times, or not at all. */
-sealed interface MethodState {
+public sealed interface MethodState {
 
     /** It has not started, but still may. */
     record NotStarted() implements MethodState {}

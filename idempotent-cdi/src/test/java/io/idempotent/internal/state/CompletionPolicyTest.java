@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.internal.call;
+package io.idempotent.internal.state;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,23 +17,23 @@ import java.util.regex.Pattern;
 import io.idempotent.IdempotencyEvent.Outcome;
 import io.idempotent.OnErrorStatus;
 import io.idempotent.Recovery;
-import io.idempotent.internal.call.CallState.FailureType;
-import io.idempotent.internal.call.Decision.Action;
-import io.idempotent.internal.call.Decision.CallerResult;
-import io.idempotent.internal.call.Decision.CommitStep;
-import io.idempotent.internal.call.StateSpace.Step;
-import io.idempotent.internal.call.Transaction.End;
-import io.idempotent.internal.call.TransactionState.Scope;
+import io.idempotent.internal.state.CallState.FailureType;
+import io.idempotent.internal.state.Decision.Action;
+import io.idempotent.internal.state.Decision.CallerResult;
+import io.idempotent.internal.state.Decision.CommitStep;
+import io.idempotent.internal.state.StateSpace.Step;
+import io.idempotent.internal.state.Transaction.End;
+import io.idempotent.internal.state.TransactionState.Scope;
 import io.idempotent.spi.Completion;
 import io.idempotent.spi.PendingAnswer.Kind;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-import static io.idempotent.internal.call.StateSpace.SUCCESS;
-import static io.idempotent.internal.call.StateSpace.TRANSACTION;
-import static io.idempotent.internal.call.StateSpace.UNCHECKED;
-import static io.idempotent.internal.call.StateSpace.threw;
+import static io.idempotent.internal.state.StateSpace.SUCCESS;
+import static io.idempotent.internal.state.StateSpace.TRANSACTION;
+import static io.idempotent.internal.state.StateSpace.UNCHECKED;
+import static io.idempotent.internal.state.StateSpace.threw;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** The promises of the library hold in every state that an attempt can reach. */

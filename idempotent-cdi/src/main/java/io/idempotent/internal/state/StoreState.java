@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.internal.call;
+package io.idempotent.internal.state;
 
-import io.idempotent.internal.call.Decision.Action;
+import io.idempotent.internal.state.Decision.Action;
 import io.idempotent.spi.Transition;
 
 /** How far the store is with ending the attempt. Only the thread that makes it {@link Busy} carries out an action. */
-sealed interface StoreState {
+public sealed interface StoreState {
     StoreState OPEN = new Open();
 
     /** The attempt holds its key. */
@@ -26,7 +26,7 @@ sealed interface StoreState {
         NOT_OWNER,
         UNAVAILABLE;
 
-        static Reply of(Transition transition) {
+        public static Reply of(Transition transition) {
             if (transition.isUnavailable()) {
                 return UNAVAILABLE;
             }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.internal.call;
+package io.idempotent.internal.state;
 
 import java.util.Optional;
 
@@ -8,7 +8,7 @@ import io.idempotent.spi.PendingAnswer.Kind;
 import org.jspecify.annotations.Nullable;
 
 /** How the call comes back through the interceptors. That can differ from how the method ended: a commit can fail, a fallback respond. */
-sealed interface CallState {
+public sealed interface CallState {
 
     /**
      * It has not come back.
@@ -54,7 +54,7 @@ sealed interface CallState {
         }
 
         /** Whether a commit may be unintended. Even an unchecked exception commits if the transaction's owner catches it. */
-        boolean isUndeclared() {
+        public boolean isUndeclared() {
             return !isReplayed() && this != MEANT_TO_COMMIT;
         }
     }

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.internal.call;
+package io.idempotent.internal.state;
 
-import io.idempotent.internal.call.Transaction.End;
+import io.idempotent.internal.state.Transaction.End;
 
 /** The transaction in which the method last ran. */
-sealed interface TransactionState {
+public sealed interface TransactionState {
 
     record None() implements TransactionState {}
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.internal.call;
+package io.idempotent.internal.state;
 
 import java.util.Optional;
 
@@ -9,7 +9,7 @@ import io.idempotent.spi.Completion;
 import org.jspecify.annotations.Nullable;
 
 /** What duplicates are to get, and how far it has come. */
-sealed interface ResultState {
+public sealed interface ResultState {
 
     record None() implements ResultState {}
 
