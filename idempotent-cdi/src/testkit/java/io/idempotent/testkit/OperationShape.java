@@ -8,11 +8,11 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 
-import io.idempotent.internal.call.Definition;
-import io.idempotent.internal.call.Operation;
 import io.idempotent.internal.cdi.DeployedOperation;
 import io.idempotent.internal.deployment.BeanMethod;
 import io.idempotent.internal.key.Shapes;
+import io.idempotent.internal.operation.Definition;
+import io.idempotent.internal.operation.Operation;
 import io.idempotent.internal.types.DeclaredTypes;
 
 /** The lines that describe one operation. Applications check them in, so their wording must not change. */

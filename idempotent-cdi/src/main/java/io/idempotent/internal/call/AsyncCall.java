@@ -14,6 +14,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
+import io.idempotent.internal.operation.Call;
 import io.idempotent.internal.platform.CallersLoop;
 import io.idempotent.internal.platform.EventLoop;
 import io.idempotent.internal.state.CallState;

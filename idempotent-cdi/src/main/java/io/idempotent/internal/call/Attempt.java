@@ -9,6 +9,9 @@ import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 
 import io.idempotent.KeyType;
+import io.idempotent.internal.operation.Call;
+import io.idempotent.internal.operation.TimeoutClassifier;
+import io.idempotent.internal.operation.TransactionRules;
 import io.idempotent.internal.result.OutcomeFormat;
 import io.idempotent.internal.settings.Warnings;
 import io.idempotent.internal.state.AttemptState;

@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.call;
 
+import io.idempotent.internal.operation.Operation;
 import io.idempotent.internal.store.NoRecords;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Bytes;

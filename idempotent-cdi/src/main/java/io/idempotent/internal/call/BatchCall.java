@@ -28,6 +28,7 @@ import io.idempotent.StoreUnavailableException;
 import io.idempotent.TransactionLostException;
 import io.idempotent.WhenSucceeded;
 import io.idempotent.internal.call.CallDriver.Caller;
+import io.idempotent.internal.operation.Call;
 import io.idempotent.internal.state.CallState;
 import io.idempotent.internal.state.Transaction;
 import io.idempotent.internal.store.BatchStore;

@@ -13,6 +13,7 @@ import java.util.function.BooleanSupplier;
 
 import io.idempotent.TransactionLostException;
 import io.idempotent.WhenSucceeded;
+import io.idempotent.internal.operation.Call;
 import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.state.Transaction;
 import io.idempotent.internal.store.BatchStore;

@@ -5,6 +5,7 @@ package io.idempotent.internal.call;
 import java.util.Optional;
 
 import io.idempotent.TransactionLostException;
+import io.idempotent.internal.operation.Call;
 import io.idempotent.internal.store.TransactionGuard;
 import io.idempotent.spi.Hold;
 import io.idempotent.spi.Transition;

@@ -8,6 +8,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import io.idempotent.KeyReusedException;
 import io.idempotent.WhenSucceeded;
 import io.idempotent.internal.key.DigestEncoder;
+import io.idempotent.internal.operation.Call;
 import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.store.ChildKeyUse;
 import io.idempotent.internal.store.LayeredStore;

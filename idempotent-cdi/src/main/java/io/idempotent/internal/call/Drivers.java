@@ -7,6 +7,7 @@ import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
+import io.idempotent.internal.operation.Operation;
 import io.idempotent.internal.state.Transaction;
 
 /** The drivers of one application, which share its gate and its recorder. Thread-safe. */

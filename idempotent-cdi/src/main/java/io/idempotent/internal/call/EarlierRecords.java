@@ -5,6 +5,7 @@ package io.idempotent.internal.call;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;
 
+import io.idempotent.internal.operation.Call;
 import io.idempotent.internal.result.OutcomeKind;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.EarlierFingerprints;

@@ -11,6 +11,7 @@ import io.idempotent.IdempotencyEvent;
 import io.idempotent.IdempotencyEvent.Outcome;
 import io.idempotent.IdempotencyException;
 import io.idempotent.Refusal;
+import io.idempotent.internal.operation.Call;
 import io.idempotent.internal.result.OutcomeKind;
 import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Reservation;

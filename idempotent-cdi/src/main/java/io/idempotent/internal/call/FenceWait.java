@@ -8,6 +8,7 @@ import java.util.concurrent.locks.LockSupport;
 import io.idempotent.IdempotencyException;
 import io.idempotent.Refusal;
 import io.idempotent.StoreUnavailableException;
+import io.idempotent.internal.operation.AsyncCommit;
 import io.idempotent.internal.state.AttemptState;
 import io.idempotent.internal.state.AttemptState.Ownership;
 import io.idempotent.internal.state.StoreState;

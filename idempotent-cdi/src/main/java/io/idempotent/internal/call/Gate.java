@@ -26,6 +26,8 @@ import io.idempotent.StoreUnavailableException;
 import io.idempotent.TransactionLostException;
 import io.idempotent.WhenInProgress;
 import io.idempotent.WhenSucceeded;
+import io.idempotent.internal.operation.Call;
+import io.idempotent.internal.operation.Operation;
 import io.idempotent.internal.result.FilteredOutcome;
 import io.idempotent.internal.result.OutcomeKind;
 import io.idempotent.internal.state.AttemptState;

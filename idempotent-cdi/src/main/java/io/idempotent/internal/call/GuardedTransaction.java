@@ -16,6 +16,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import io.idempotent.TransactionLostException;
+import io.idempotent.internal.operation.Call;
 import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Warnings;
 import io.idempotent.internal.state.AttemptState;

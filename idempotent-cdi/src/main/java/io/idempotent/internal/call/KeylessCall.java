@@ -11,6 +11,7 @@ import java.util.function.Supplier;
 
 import io.idempotent.OnErrorStatus;
 import io.idempotent.internal.call.CallDriver.Caller;
+import io.idempotent.internal.operation.Operation;
 import io.idempotent.internal.state.CompletionPolicy;
 import io.idempotent.internal.state.Transaction;
 import io.idempotent.spi.PendingAnswer.Kind;

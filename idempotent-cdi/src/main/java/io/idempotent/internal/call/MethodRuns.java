@@ -9,6 +9,7 @@ import java.util.function.BiConsumer;
 
 import io.idempotent.IdempotencyException;
 import io.idempotent.Refusal;
+import io.idempotent.internal.operation.TimeoutClassifier;
 import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.state.AttemptState;
 import io.idempotent.internal.state.TransactionState;

@@ -11,6 +11,7 @@ import java.util.function.UnaryOperator;
 
 import io.idempotent.IdempotencyEvent.Outcome;
 import io.idempotent.WhenSucceeded;
+import io.idempotent.internal.operation.Call;
 import io.idempotent.internal.result.FilteredOutcome;
 import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.state.AttemptState;

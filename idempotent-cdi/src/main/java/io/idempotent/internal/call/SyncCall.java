@@ -8,6 +8,7 @@ import java.util.function.Supplier;
 
 import io.idempotent.Durability;
 import io.idempotent.Recovery;
+import io.idempotent.internal.operation.Operation;
 import io.idempotent.internal.state.AttemptState;
 import io.idempotent.internal.state.CallState;
 import io.idempotent.internal.state.Decision;

@@ -8,6 +8,9 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 
 import io.idempotent.StoreUnavailableException;
+import io.idempotent.internal.operation.Call;
+import io.idempotent.internal.operation.Definition;
+import io.idempotent.internal.operation.Period;
 import io.idempotent.internal.platform.Schedule;
 import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.store.JobStore;

@@ -30,8 +30,8 @@ import io.idempotent.TransactionBoundary;
 import io.idempotent.internal.call.BatchCall;
 import io.idempotent.internal.call.BatchCall.Boundary;
 import io.idempotent.internal.call.BatchCall.Item;
-import io.idempotent.internal.call.Call;
-import io.idempotent.internal.call.Operation;
+import io.idempotent.internal.operation.Call;
+import io.idempotent.internal.operation.Operation;
 import io.idempotent.internal.platform.TransactionTimeout;
 import io.idempotent.spi.Digest;
 

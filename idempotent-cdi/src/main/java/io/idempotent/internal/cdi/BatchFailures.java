@@ -12,7 +12,7 @@ import io.idempotent.StoreUnavailableException;
 import io.idempotent.TransactionLostException;
 import io.idempotent.internal.call.BatchCall;
 import io.idempotent.internal.call.BatchCall.Phase;
-import io.idempotent.internal.call.Operation;
+import io.idempotent.internal.operation.Operation;
 import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.sql.RedactedSqlError;

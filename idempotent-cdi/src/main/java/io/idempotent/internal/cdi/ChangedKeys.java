@@ -7,9 +7,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 import io.idempotent.KeyType;
-import io.idempotent.internal.call.Definition;
-import io.idempotent.internal.call.Operation;
 import io.idempotent.internal.key.Shapes;
+import io.idempotent.internal.operation.Definition;
+import io.idempotent.internal.operation.Operation;
 import io.idempotent.internal.settings.Findings;
 import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;

@@ -13,8 +13,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 import io.idempotent.internal.call.EventPublisher;
-import io.idempotent.internal.call.Operation;
 import io.idempotent.internal.database.OpenDatabase;
+import io.idempotent.internal.operation.Operation;
 import io.idempotent.internal.reconcile.ReconciliationJob;
 import io.idempotent.internal.settings.Settings;
 import io.idempotent.internal.sql.SqlStore;

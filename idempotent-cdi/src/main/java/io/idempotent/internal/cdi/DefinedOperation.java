@@ -17,12 +17,12 @@ import io.idempotent.IdempotentOperation;
 import io.idempotent.KeyedCall;
 import io.idempotent.TransactionBoundary;
 import io.idempotent.internal.call.Attempt;
-import io.idempotent.internal.call.Call;
 import io.idempotent.internal.call.CallDriver.Caller;
 import io.idempotent.internal.call.CallDriver.Invocation;
-import io.idempotent.internal.call.Operation;
 import io.idempotent.internal.call.SyncCall;
 import io.idempotent.internal.key.KeyTemplate;
+import io.idempotent.internal.operation.Call;
+import io.idempotent.internal.operation.Operation;
 import io.idempotent.internal.tx.OwnTransactions;
 import org.jspecify.annotations.Nullable;
 

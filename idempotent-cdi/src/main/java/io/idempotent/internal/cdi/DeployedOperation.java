@@ -6,8 +6,8 @@ import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Optional;
 
-import io.idempotent.internal.call.Operation;
 import io.idempotent.internal.deployment.BeanMethod;
+import io.idempotent.internal.operation.Operation;
 
 /**
  * An operation with the declarations that its records depend on.

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 
-import io.idempotent.internal.call.Definition;
 import io.idempotent.internal.deployment.DeploymentContext;
+import io.idempotent.internal.operation.Definition;
 import io.idempotent.internal.redis.RedissonVersion;
 import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;

@@ -16,10 +16,10 @@ import jakarta.inject.Inject;
 
 import io.idempotent.Durability;
 import io.idempotent.KeyType;
-import io.idempotent.internal.call.Operation;
 import io.idempotent.internal.call.RequestAttempt;
 import io.idempotent.internal.deployment.BeanMethod;
 import io.idempotent.internal.deployment.ReachedCode;
+import io.idempotent.internal.operation.Operation;
 import io.idempotent.internal.settings.Findings;
 import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;

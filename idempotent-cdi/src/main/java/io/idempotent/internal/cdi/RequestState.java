@@ -15,9 +15,9 @@ import io.idempotent.KeyType;
 import io.idempotent.Refusal;
 import io.idempotent.internal.call.Attempt;
 import io.idempotent.internal.call.CallDriver.Caller;
-import io.idempotent.internal.call.Operation;
 import io.idempotent.internal.call.RequestAttempt;
 import io.idempotent.internal.deployment.BeanMethod;
+import io.idempotent.internal.operation.Operation;
 import io.idempotent.spi.ServedRequest;
 import org.jspecify.annotations.Nullable;
 

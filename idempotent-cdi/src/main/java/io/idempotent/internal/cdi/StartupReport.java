@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 
 import io.idempotent.IdempotencyKey;
 import io.idempotent.KeyType;
-import io.idempotent.internal.call.Definition;
 import io.idempotent.internal.monitoring.ActivityLog;
+import io.idempotent.internal.operation.Definition;
 import io.idempotent.internal.platform.PersistenceUnits;
 import io.idempotent.internal.settings.Findings;
 import io.idempotent.internal.settings.ServerLookup;

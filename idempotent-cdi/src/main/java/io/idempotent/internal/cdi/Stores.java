@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-import io.idempotent.internal.call.Operation;
 import io.idempotent.internal.database.DeferredStore;
 import io.idempotent.internal.memory.MemoryStore;
+import io.idempotent.internal.operation.Operation;
 import io.idempotent.internal.redis.RedisBackend;
 import io.idempotent.internal.redis.RedisProbe;
 import io.idempotent.internal.redis.RedisStore;

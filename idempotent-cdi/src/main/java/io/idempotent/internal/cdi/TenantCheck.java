@@ -7,8 +7,8 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 
 import io.idempotent.IdempotentOperation.ItemAction;
-import io.idempotent.internal.call.Call;
-import io.idempotent.internal.call.Operation;
+import io.idempotent.internal.operation.Call;
+import io.idempotent.internal.operation.Operation;
 import io.idempotent.internal.settings.Message;
 import io.idempotent.spi.TenantResolver;
 import org.jspecify.annotations.Nullable;

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-import io.idempotent.internal.call.Definition;
+import io.idempotent.internal.operation.Definition;
 import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.settings.SettingsReader;

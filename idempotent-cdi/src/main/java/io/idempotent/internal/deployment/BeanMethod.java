@@ -25,8 +25,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.idempotent.TransactionBoundary;
-import io.idempotent.internal.call.TransactionRules;
-import io.idempotent.internal.call.TransactionRules.Start;
+import io.idempotent.internal.operation.TransactionRules;
+import io.idempotent.internal.operation.TransactionRules.Start;
 import io.idempotent.internal.platform.Mutiny;
 import io.idempotent.internal.platform.RestResponses;
 import io.idempotent.internal.platform.ServerNames;

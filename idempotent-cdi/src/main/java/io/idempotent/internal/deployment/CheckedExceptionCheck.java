@@ -8,9 +8,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.idempotent.WhenSucceeded;
-import io.idempotent.internal.call.Definition;
-import io.idempotent.internal.call.TransactionRules;
-import io.idempotent.internal.call.TransactionRules.Start;
+import io.idempotent.internal.operation.Definition;
+import io.idempotent.internal.operation.TransactionRules;
+import io.idempotent.internal.operation.TransactionRules.Start;
 import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Settings.Rollback;
 import io.idempotent.internal.types.DeclaredTypes;

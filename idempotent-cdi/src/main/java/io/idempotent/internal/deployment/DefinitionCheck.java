@@ -16,7 +16,7 @@ import io.idempotent.Recovery;
 import io.idempotent.TransactionBoundary;
 import io.idempotent.WhenInProgress;
 import io.idempotent.WhenSucceeded;
-import io.idempotent.internal.call.Definition;
+import io.idempotent.internal.operation.Definition;
 import io.idempotent.internal.result.EntityRelations;
 import io.idempotent.internal.result.JsonbResultCodec;
 import io.idempotent.internal.result.OutcomeFormat;

@@ -19,10 +19,10 @@ import io.idempotent.KeyType;
 import io.idempotent.Recovery;
 import io.idempotent.TransactionBoundary;
 import io.idempotent.WhenSucceeded;
-import io.idempotent.internal.call.Definition;
 import io.idempotent.internal.key.CollisionWarnings;
 import io.idempotent.internal.key.KeyCompiler;
 import io.idempotent.internal.key.KeyTemplate;
+import io.idempotent.internal.operation.Definition;
 import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
 

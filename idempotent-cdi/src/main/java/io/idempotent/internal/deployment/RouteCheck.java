@@ -10,7 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 import io.idempotent.KeyType;
-import io.idempotent.internal.call.Definition;
+import io.idempotent.internal.operation.Definition;
 import io.idempotent.internal.settings.Findings;
 import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;

@@ -25,7 +25,7 @@ import jakarta.inject.Named;
 import jakarta.inject.Provider;
 
 import io.idempotent.WhenSucceeded;
-import io.idempotent.internal.call.Definition;
+import io.idempotent.internal.operation.Definition;
 import io.idempotent.internal.platform.Quarkus;
 import io.idempotent.internal.settings.Findings;
 import io.idempotent.internal.settings.Message;

@@ -20,11 +20,11 @@ import java.util.stream.Stream;
 
 import io.idempotent.IdempotencyEvent;
 import io.idempotent.IdempotencyEvent.Outcome;
-import io.idempotent.internal.call.Operation;
-import io.idempotent.internal.call.Period;
 import io.idempotent.internal.call.Renewals;
 import io.idempotent.internal.call.Waiters;
 import io.idempotent.internal.monitoring.Instrument.Kind;
+import io.idempotent.internal.operation.Operation;
+import io.idempotent.internal.operation.Period;
 import io.idempotent.internal.tiered.CircuitBreaker;
 import io.idempotent.spi.Monitoring.InDoubt;
 import io.idempotent.spi.Renewal;

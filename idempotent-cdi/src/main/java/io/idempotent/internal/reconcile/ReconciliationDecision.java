@@ -9,7 +9,7 @@ import java.util.function.Function;
 import io.idempotent.IdempotencyEvent.Outcome;
 import io.idempotent.ResultNotStorableException;
 import io.idempotent.WhenSucceeded;
-import io.idempotent.internal.call.Operation;
+import io.idempotent.internal.operation.Operation;
 import io.idempotent.internal.reconcile.InDoubtRecords.InDoubtRecord;
 import io.idempotent.internal.result.OutcomeFormat;
 import io.idempotent.internal.settings.Message;

@@ -18,7 +18,7 @@ import io.idempotent.IdempotencyEvent.Outcome;
 import io.idempotent.internal.background.Background;
 import io.idempotent.internal.background.NonOverlappingTask;
 import io.idempotent.internal.call.EventPublisher;
-import io.idempotent.internal.call.Operation;
+import io.idempotent.internal.operation.Operation;
 import io.idempotent.internal.reconcile.InDoubtRecords.InDoubtRecord;
 import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;

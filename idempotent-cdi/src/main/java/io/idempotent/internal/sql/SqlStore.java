@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
-import io.idempotent.internal.call.AsyncCommit;
+import io.idempotent.internal.operation.AsyncCommit;
 import io.idempotent.internal.sql.Row.State;
 import io.idempotent.internal.store.BatchStore;
 import io.idempotent.internal.store.ChildKeyUse;

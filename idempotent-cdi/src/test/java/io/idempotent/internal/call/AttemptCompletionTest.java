@@ -12,6 +12,7 @@ import io.idempotent.IdempotencyException;
 import io.idempotent.Refusal;
 import io.idempotent.TransactionLostException;
 import io.idempotent.WhenSucceeded;
+import io.idempotent.internal.operation.Call;
 import io.idempotent.spi.Transition;
 import org.junit.jupiter.api.Test;
 

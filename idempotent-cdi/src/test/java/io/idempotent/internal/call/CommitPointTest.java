@@ -13,6 +13,7 @@ import io.idempotent.ResultNotStorableException;
 import io.idempotent.StoreUnavailableException;
 import io.idempotent.TransactionLostException;
 import io.idempotent.WhenSucceeded;
+import io.idempotent.internal.operation.Call;
 import io.idempotent.internal.state.Transaction;
 import io.idempotent.internal.state.TransactionState;
 import io.idempotent.spi.Completion;

@@ -9,6 +9,7 @@ import java.util.concurrent.TimeoutException;
 import io.idempotent.IdempotencyException;
 import io.idempotent.OperationInProgressException;
 import io.idempotent.Refusal;
+import io.idempotent.internal.operation.Call;
 import io.idempotent.spi.Transition;
 import org.junit.jupiter.api.Test;
 

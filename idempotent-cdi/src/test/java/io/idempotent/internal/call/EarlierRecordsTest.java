@@ -8,6 +8,7 @@ import java.util.Optional;
 
 import io.idempotent.IdempotencyException;
 import io.idempotent.Refusal;
+import io.idempotent.internal.operation.Call;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Completion;

@@ -15,6 +15,7 @@ import io.idempotent.OperationInProgressException;
 import io.idempotent.Refusal;
 import io.idempotent.StoreUnavailableException;
 import io.idempotent.WhenSucceeded;
+import io.idempotent.internal.operation.Call;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Reservation;

@@ -14,6 +14,7 @@ import io.idempotent.IdempotencyException;
 import io.idempotent.TransactionBoundary;
 import io.idempotent.internal.key.CanonicalValue;
 import io.idempotent.internal.key.DigestEncoder;
+import io.idempotent.internal.operation.Call;
 import io.idempotent.internal.redis.RedisBackend;
 import io.idempotent.internal.result.OutcomeFormat;
 import io.idempotent.internal.settings.Settings;

@@ -22,6 +22,7 @@ import io.idempotent.TransactionBoundary;
 import io.idempotent.internal.background.DaemonThreads;
 import io.idempotent.internal.key.CanonicalValue;
 import io.idempotent.internal.key.DigestEncoder;
+import io.idempotent.internal.operation.Call;
 import io.idempotent.internal.redis.RedisBackend;
 import io.idempotent.internal.result.OutcomeFormat;
 import io.idempotent.spi.Acquisition;

@@ -16,6 +16,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 
 import io.idempotent.internal.background.DaemonThreads;
+import io.idempotent.internal.operation.Call;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Hold;
 import io.idempotent.spi.Owner;

@@ -9,6 +9,9 @@ import java.util.Optional;
 
 import io.idempotent.TransactionBoundary;
 import io.idempotent.internal.key.KeyTemplate;
+import io.idempotent.internal.operation.AsyncCommit;
+import io.idempotent.internal.operation.Definition;
+import io.idempotent.internal.operation.Operation;
 import io.idempotent.internal.result.OutcomeFormat;
 import io.idempotent.internal.settings.Settings;
 import io.idempotent.internal.settings.SettingsReader;

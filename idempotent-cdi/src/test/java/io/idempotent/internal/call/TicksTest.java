@@ -17,6 +17,8 @@ import java.util.stream.IntStream;
 import io.idempotent.KeyedCall;
 import io.idempotent.TransactionBoundary;
 import io.idempotent.internal.memory.MemoryStore;
+import io.idempotent.internal.operation.Call;
+import io.idempotent.internal.operation.Operation;
 import io.idempotent.internal.platform.Schedule;
 import io.idempotent.internal.result.JsonbResultCodec;
 import io.idempotent.internal.result.OutcomeFormat;

@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.idempotent.Idempotent;
-import io.idempotent.internal.call.Definition;
+import io.idempotent.internal.operation.Definition;
 import io.idempotent.spi.Binding;
 import io.smallrye.config.PropertiesConfigSource;
 import io.smallrye.config.SmallRyeConfigBuilder;

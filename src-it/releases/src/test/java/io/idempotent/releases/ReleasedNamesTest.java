@@ -21,7 +21,7 @@ import javassist.bytecode.ConstPool;
 
 import io.idempotent.Idempotent;
 import io.idempotent.Refusal;
-import io.idempotent.internal.call.Definition;
+import io.idempotent.internal.operation.Definition;
 import io.idempotent.internal.settings.Settings;
 import io.idempotent.internal.settings.SettingsReader;
 import io.idempotent.spi.Binding;

@@ -8,7 +8,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 
-import io.idempotent.internal.call.Operation;
+import io.idempotent.internal.operation.Operation;
 import io.idempotent.internal.sql.Parameters;
 import io.idempotent.internal.sql.RedactedSqlError;
 import io.idempotent.internal.sql.Session;

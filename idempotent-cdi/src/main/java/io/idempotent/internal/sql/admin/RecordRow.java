@@ -13,7 +13,7 @@ import java.util.Optional;
 
 import io.idempotent.IdempotencyRecord;
 import io.idempotent.KeyType;
-import io.idempotent.internal.call.Definition;
+import io.idempotent.internal.operation.Definition;
 import io.idempotent.internal.reconcile.InDoubtRecords.InDoubtRecord;
 import io.idempotent.internal.result.OutcomeKind;
 import io.idempotent.internal.sql.Row;

@@ -14,7 +14,7 @@ import java.util.function.Function;
 import io.idempotent.IdempotencyRecord;
 import io.idempotent.PeriodicJob;
 import io.idempotent.PeriodicJob.State;
-import io.idempotent.internal.call.Operation;
+import io.idempotent.internal.operation.Operation;
 import io.idempotent.internal.sql.Parameters;
 import io.idempotent.internal.sql.Row;
 import io.idempotent.internal.sql.Sql;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.internal.call;
+package io.idempotent.internal.operation;
 
 import io.idempotent.Recovery;
 import io.idempotent.TransactionBoundary;
@@ -41,12 +41,12 @@ public final class AsyncCommit {
         return isAllowed && hasCommitted;
     }
 
-    void methodCommitted() {
+    public void methodCommitted() {
         hasCommitted = true;
     }
 
     /** Makes all later reservations of the operation wait for the disk, because a call has read its fencing token. */
-    void turnOff() {
+    public void turnOff() {
         isAllowed = false;
     }
 }

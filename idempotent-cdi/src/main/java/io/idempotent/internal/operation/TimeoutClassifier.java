@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.internal.call;
+package io.idempotent.internal.operation;
 
 import java.io.InterruptedIOException;
 import java.util.List;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Each library has its own timeouts, so a name is enough to suspect one: the worst result is a key that stays locked for a lease.
  * The opposite mistake can charge twice, so only the classes listed here prove that nothing is running.
  */
-final class TimeoutClassifier {
+public final class TimeoutClassifier {
     private static final List<String> TIMEOUT_WORDS = List.of("timeout", "timedout", "deadlineexceeded");
 
     /** With their subclasses. By name, since most of them need not be on the class path. */
@@ -50,7 +50,7 @@ final class TimeoutClassifier {
 
     private TimeoutClassifier() {}
 
-    static boolean mayStillRun(@Nullable Throwable failure) {
+    public static boolean mayStillRun(@Nullable Throwable failure) {
         List<Throwable> chain = Problem.causes(failure).toList();
         return chain.stream().anyMatch(TimeoutClassifier::isCancellation)
                 || (chain.stream().anyMatch(TimeoutClassifier::isTimeout)

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.internal.call;
+package io.idempotent.internal.operation;
 
 import java.time.Duration;
 
@@ -21,29 +21,29 @@ public record Period(Duration length) {
     private static final Duration CLOCK_CHANGE = Duration.ofHours(1);
 
     /** The least time between the starts of two punctual runs. */
-    Duration spacing() {
+    public Duration spacing() {
         return Definition.longer(length.minus(length.dividedBy(TOLERANCE_SHARE)), length.minus(MAX_TOLERANCE));
     }
 
     /** Returns how early a run may start. */
-    Duration tolerance() {
+    public Duration tolerance() {
         return length.minus(spacing());
     }
 
     /** Tells whether a measured time is this many periods. */
-    boolean fits(Duration time, long periods) {
+    public boolean fits(Duration time, long periods) {
         return time.minus(length.multipliedBy(periods)).abs().compareTo(tolerance()) <= 0;
     }
 
     /** Tells whether the time until a calendar's next tick is one period, with the clocks set back in between. */
-    boolean isLongDay(Duration untilNext) {
+    public boolean isLongDay(Duration untilNext) {
         return isWholeDays()
                 && untilNext.compareTo(length) > 0
                 && untilNext.compareTo(length.plus(CLOCK_CHANGE).plus(tolerance())) <= 0;
     }
 
     /** Tells whether a measured time is one period, with the clocks set forward in between. */
-    boolean isShortDay(Duration time) {
+    public boolean isShortDay(Duration time) {
         return isWholeDays() && fits(time.plus(CLOCK_CHANGE), 1);
     }
 
@@ -52,7 +52,7 @@ public record Period(Duration length) {
     }
 
     /** Stores count a retention from the completion, in whole milliseconds, and need a positive one. */
-    Completion remainder(Completion completion, Duration sinceStart) {
+    public Completion remainder(Completion completion, Duration sinceStart) {
         Duration left = Duration.ofMillis(Math.max(1, completion.retention().toMillis() - sinceStart.toMillis()));
         return completion
                 .outcome()

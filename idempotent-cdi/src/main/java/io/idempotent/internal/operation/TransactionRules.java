@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.internal.call;
+package io.idempotent.internal.operation;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -82,7 +82,7 @@ public record TransactionRules(
         return boundary.isTransactional() ? List.of(Error.class) : List.of();
     }
 
-    boolean rollsBack(Throwable failure) {
+    public boolean rollsBack(Throwable failure) {
         return !commits(failure) && rollbackOn.stream().anyMatch(type -> type.isInstance(failure));
     }
 
@@ -92,7 +92,7 @@ public record TransactionRules(
     }
 
     /** For an exception that {@code replayOn} does not list. */
-    FailureType typeOf(Throwable failure) {
+    public FailureType typeOf(Throwable failure) {
         if (isMeantToCommit(failure)) {
             return FailureType.MEANT_TO_COMMIT;
         }
@@ -106,11 +106,11 @@ public record TransactionRules(
     }
 
     /** Returns whether {@code idempotent.rollback-on-any-exception} covers an exception. */
-    boolean rollsBackAsAnyException(Throwable failure) {
+    public boolean rollsBackAsAnyException(Throwable failure) {
         return rollback.onAnyException() && !isMeantToCommit(failure);
     }
 
-    boolean rollsBackAsInfrastructure(Throwable failure) {
+    public boolean rollsBackAsInfrastructure(Throwable failure) {
         return rollback.onInfrastructure()
                 && Problem.causes(failure)
                         .anyMatch(cause -> isInfrastructure(cause.getClass()) || TimeoutClassifier.isTimeout(cause));

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.internal.call;
+package io.idempotent.internal.operation;
 
 import java.util.List;
 
@@ -120,7 +120,7 @@ public record Operation(
     }
 
     /** Whether its method runs, to its end, in the transaction that its caller is in. */
-    boolean joins() {
+    public boolean joins() {
         return !isStaged && (transaction == TransactionBoundary.REQUIRED || transaction == TransactionBoundary.CALLERS);
     }
 

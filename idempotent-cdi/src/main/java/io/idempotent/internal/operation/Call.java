@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.internal.call;
+package io.idempotent.internal.operation;
 
 import java.time.Clock;
 import java.time.Duration;
@@ -125,7 +125,7 @@ public record Call(
     }
 
     /** Returns the same call with another retention. Stores need whole milliseconds, and at least one. */
-    Call retainedFor(Duration time) {
+    public Call retainedFor(Duration time) {
         return timed(Duration.ofMillis(Math.max(1, time.toMillis())), schedule);
     }
 
@@ -145,7 +145,7 @@ public record Call(
     }
 
     /** The same call as an item of a batch. */
-    Call inBatch(Executor delivery) {
+    public Call inBatch(Executor delivery) {
         return new Call(
                 operation.inBatch(),
                 digest,
@@ -160,20 +160,20 @@ public record Call(
                 delivery);
     }
 
-    boolean hasKey() {
+    public boolean hasKey() {
         return !(operation.store() instanceof NoRecords);
     }
 
     /** The store of its operation, even if this call has no key. */
-    IdempotencyStore configuredStore() {
+    public IdempotencyStore configuredStore() {
         return operation.store() instanceof NoRecords none ? none.replaced() : operation.store();
     }
 
-    Definition definition() {
+    public Definition definition() {
         return operation.definition();
     }
 
-    Reservation reservation(Owner owner) {
+    public Reservation reservation(Owner owner) {
         return new Reservation(
                 digest,
                 fingerprint,
@@ -190,51 +190,51 @@ public record Call(
     // How its end is recorded.
 
     /** It returned normally. */
-    Completion success(@Nullable Object result) {
+    public Completion success(@Nullable Object result) {
         return hasKey() ? completion(operation.outcomes().returned(result), Optional.empty()) : Completion.FREE;
     }
 
     /** It failed, and its transaction commits or the failure is a result. */
-    Completion failure(Throwable failure) {
+    public Completion failure(Throwable failure) {
         return hasKey()
                 ? completion(operation.outcomes().thrown(failure), OutcomeFormat.note(failure))
                 : Completion.FREE;
     }
 
     /** What its claim records at first. If there is no result to store, a normal return has nothing to add. */
-    Completion presumed(Clock clock) {
+    public Completion presumed(Clock clock) {
         if (claimsProvisionally()) {
             return completion(ProvisionalClaim.at(clock.instant()), Optional.empty());
         }
         return operation.outcomes().returnsNothing() ? success(null) : gone();
     }
 
-    boolean claimsProvisionally() {
+    public boolean claimsProvisionally() {
         return TransactionGuard.of(operation.store()).filter(TransactionGuard::mayRestart).isPresent();
     }
 
     /** It has ended with an error response that duplicates do not get. */
-    Completion rejected() {
+    public Completion rejected() {
         return completion(operation.outcomes().rejected(), Optional.empty());
     }
 
     /** It succeeded, and its result cannot be stored. */
-    Completion gone() {
+    public Completion gone() {
         return completion(operation.outcomes().gone(), Optional.empty());
     }
 
     /** Duplicates get its response. */
-    Completion answered(Bytes content) {
+    public Completion answered(Bytes content) {
         return completion(operation.outcomes().answered(content), Optional.empty());
     }
 
     /** Returns one of its stored outcomes in clear text. */
-    Bytes decrypted(Bytes stored) {
+    public Bytes decrypted(Bytes stored) {
         return operation.cipher().decrypt(digest, stored);
     }
 
     /** Applies a change to the clear text of one of its stored outcomes. */
-    Bytes amended(Bytes stored, UnaryOperator<Bytes> change) {
+    public Bytes amended(Bytes stored, UnaryOperator<Bytes> change) {
         return operation.cipher().encrypt(digest, change.apply(decrypted(stored)));
     }
 
