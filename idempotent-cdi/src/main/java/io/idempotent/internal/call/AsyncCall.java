@@ -14,6 +14,11 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
+import io.idempotent.internal.attempt.Attempt;
+import io.idempotent.internal.attempt.CommitPoint;
+import io.idempotent.internal.attempt.EventPublisher;
+import io.idempotent.internal.attempt.MethodRuns;
+import io.idempotent.internal.attempt.OutcomeRecorder;
 import io.idempotent.internal.operation.Call;
 import io.idempotent.internal.platform.CallersLoop;
 import io.idempotent.internal.platform.EventLoop;

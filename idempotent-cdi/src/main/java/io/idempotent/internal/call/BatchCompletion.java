@@ -13,6 +13,8 @@ import java.util.function.BooleanSupplier;
 
 import io.idempotent.TransactionLostException;
 import io.idempotent.WhenSucceeded;
+import io.idempotent.internal.attempt.Attempt;
+import io.idempotent.internal.attempt.GuardedTransaction;
 import io.idempotent.internal.operation.Call;
 import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.state.Transaction;

@@ -7,6 +7,12 @@ import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
+import io.idempotent.internal.attempt.Attempt;
+import io.idempotent.internal.attempt.EventPublisher;
+import io.idempotent.internal.attempt.OutcomeRecorder;
+import io.idempotent.internal.attempt.Renewals;
+import io.idempotent.internal.attempt.RunningCalls;
+import io.idempotent.internal.attempt.UnreleasedKeys;
 import io.idempotent.internal.operation.Operation;
 import io.idempotent.internal.state.Transaction;
 

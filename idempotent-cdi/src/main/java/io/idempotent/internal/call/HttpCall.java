@@ -8,6 +8,9 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 import io.idempotent.IdempotencyException;
+import io.idempotent.internal.attempt.EventPublisher;
+import io.idempotent.internal.attempt.MethodRuns;
+import io.idempotent.internal.attempt.OutcomeRecorder;
 import io.idempotent.internal.call.CallDriver.Caller;
 import io.idempotent.internal.call.CallDriver.Invocation;
 import io.idempotent.internal.operation.Call;

@@ -10,6 +10,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 import io.idempotent.OnErrorStatus;
+import io.idempotent.internal.attempt.MethodRuns;
 import io.idempotent.internal.call.CallDriver.Caller;
 import io.idempotent.internal.operation.Operation;
 import io.idempotent.internal.state.CompletionPolicy;

@@ -6,6 +6,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
 
+import io.idempotent.internal.attempt.Attempt;
+import io.idempotent.internal.attempt.OutcomeRecorder;
 import io.idempotent.internal.call.CallDriver.Caller;
 import io.idempotent.internal.platform.CallersLoop;
 import io.idempotent.internal.state.AttemptState;

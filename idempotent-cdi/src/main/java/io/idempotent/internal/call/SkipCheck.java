@@ -7,6 +7,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 
 import io.idempotent.WhenInProgress;
+import io.idempotent.internal.attempt.UnreleasedKeys;
 import io.idempotent.internal.operation.Call;
 import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.store.LayeredStore;

@@ -8,6 +8,11 @@ import java.util.function.Supplier;
 
 import io.idempotent.Durability;
 import io.idempotent.Recovery;
+import io.idempotent.internal.attempt.Attempt;
+import io.idempotent.internal.attempt.CommitPoint;
+import io.idempotent.internal.attempt.EventPublisher;
+import io.idempotent.internal.attempt.MethodRuns;
+import io.idempotent.internal.attempt.OutcomeRecorder;
 import io.idempotent.internal.operation.Operation;
 import io.idempotent.internal.state.AttemptState;
 import io.idempotent.internal.state.CallState;

@@ -22,7 +22,7 @@ import jakarta.enterprise.inject.spi.BeanContainer;
 
 import io.idempotent.IdempotencyEvent;
 import io.idempotent.Reconciles;
-import io.idempotent.internal.call.EventPublisher;
+import io.idempotent.internal.attempt.EventPublisher;
 import io.idempotent.internal.platform.EventLoop;
 import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;

@@ -12,7 +12,7 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-import io.idempotent.internal.call.EventPublisher;
+import io.idempotent.internal.attempt.EventPublisher;
 import io.idempotent.internal.database.OpenDatabase;
 import io.idempotent.internal.operation.Operation;
 import io.idempotent.internal.reconcile.ReconciliationJob;

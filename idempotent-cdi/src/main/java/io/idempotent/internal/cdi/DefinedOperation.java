@@ -16,7 +16,7 @@ import io.idempotent.CallResult.Status;
 import io.idempotent.IdempotentOperation;
 import io.idempotent.KeyedCall;
 import io.idempotent.TransactionBoundary;
-import io.idempotent.internal.call.Attempt;
+import io.idempotent.internal.attempt.Attempt;
 import io.idempotent.internal.call.CallDriver.Caller;
 import io.idempotent.internal.call.CallDriver.Invocation;
 import io.idempotent.internal.call.SyncCall;

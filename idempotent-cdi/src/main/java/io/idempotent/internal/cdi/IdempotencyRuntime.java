@@ -31,7 +31,7 @@ import io.idempotent.IdempotencyContext;
 import io.idempotent.IdempotencyRecords;
 import io.idempotent.OperationBuilder;
 import io.idempotent.TransactionBoundary;
-import io.idempotent.internal.call.Attempt;
+import io.idempotent.internal.attempt.Attempt;
 import io.idempotent.internal.call.Drivers;
 import io.idempotent.internal.deployment.Components;
 import io.idempotent.internal.deployment.Modules;

@@ -9,11 +9,11 @@ import jakarta.interceptor.InvocationContext;
 
 import io.idempotent.IdempotencyException;
 import io.idempotent.Refusal;
-import io.idempotent.internal.call.Attempt;
+import io.idempotent.internal.attempt.Attempt;
+import io.idempotent.internal.attempt.LateResponse;
 import io.idempotent.internal.call.CallDriver;
 import io.idempotent.internal.call.CallDriver.Caller;
 import io.idempotent.internal.call.KeylessCall;
-import io.idempotent.internal.call.LateResponse;
 import io.idempotent.internal.operation.Call;
 import io.idempotent.internal.operation.Operation;
 import io.idempotent.internal.platform.Mutiny;

@@ -13,7 +13,7 @@ import jakarta.enterprise.context.RequestScoped;
 import io.idempotent.IdempotencyException;
 import io.idempotent.KeyType;
 import io.idempotent.Refusal;
-import io.idempotent.internal.call.Attempt;
+import io.idempotent.internal.attempt.Attempt;
 import io.idempotent.internal.call.CallDriver.Caller;
 import io.idempotent.internal.call.RequestAttempt;
 import io.idempotent.internal.deployment.BeanMethod;

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 
 import io.idempotent.IdempotencyEvent;
 import io.idempotent.IdempotencyEvent.Outcome;
-import io.idempotent.internal.call.Renewals;
+import io.idempotent.internal.attempt.Renewals;
 import io.idempotent.internal.call.Waiters;
 import io.idempotent.internal.monitoring.Instrument.Kind;
 import io.idempotent.internal.operation.Operation;

@@ -15,9 +15,9 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 
 import io.idempotent.IdempotencyEvent.Outcome;
+import io.idempotent.internal.attempt.EventPublisher;
 import io.idempotent.internal.background.Background;
 import io.idempotent.internal.background.NonOverlappingTask;
-import io.idempotent.internal.call.EventPublisher;
 import io.idempotent.internal.operation.Operation;
 import io.idempotent.internal.reconcile.InDoubtRecords.InDoubtRecord;
 import io.idempotent.internal.settings.Message;

@@ -18,6 +18,7 @@ import io.idempotent.IdempotencyException;
 import io.idempotent.InDoubtException;
 import io.idempotent.Refusal;
 import io.idempotent.TransactionLostException;
+import io.idempotent.internal.attempt.Attempt;
 import io.idempotent.internal.call.StagedStore.Doubted;
 import io.idempotent.spi.Doubt;
 import io.idempotent.spi.PendingAnswer;

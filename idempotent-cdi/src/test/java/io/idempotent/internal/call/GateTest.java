@@ -15,6 +15,7 @@ import io.idempotent.OperationInProgressException;
 import io.idempotent.Refusal;
 import io.idempotent.StoreUnavailableException;
 import io.idempotent.WhenSucceeded;
+import io.idempotent.internal.attempt.Attempt;
 import io.idempotent.internal.operation.Call;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Bytes;
@@ -26,7 +27,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** What each reply of a store leads to. Runs of the method are counted: only one reply lets it run. */
-class GateTest {
+public class GateTest {
     private static final Duration LEASE = StagedApplication.LEASE;
 
     private final StagedApplication application = new StagedApplication();
@@ -41,7 +42,7 @@ class GateTest {
         return application.plain(application.call(1), this::business);
     }
 
-    static Acquisition succeeded(String hex) {
+    public static Acquisition succeeded(String hex) {
         return new Acquisition.Succeeded(Bytes.of(java.util.HexFormat.of().parseHex(hex)), Duration.ofDays(1));
     }
 

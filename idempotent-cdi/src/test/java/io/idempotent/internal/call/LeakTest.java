@@ -12,6 +12,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 import io.idempotent.IdempotencyException;
 import io.idempotent.TransactionBoundary;
+import io.idempotent.internal.attempt.EventPublisher;
+import io.idempotent.internal.attempt.Renewals;
 import io.idempotent.internal.key.CanonicalValue;
 import io.idempotent.internal.key.DigestEncoder;
 import io.idempotent.internal.operation.Call;
@@ -31,7 +33,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** However calls end, and whenever their thread is interrupted: no lease is renewed afterwards, and no key is for ever. */
 @Tag("slow")
-class LeakTest {
+public class LeakTest {
     private static final int CALLS = 10_000;
     private static final long SEED = 34;
 
@@ -65,7 +67,7 @@ class LeakTest {
         }
     }
 
-    static Settings.Redis redis(String address) {
+    public static Settings.Redis redis(String address) {
         return new Settings.Redis(
                 Optional.of(address),
                 Optional.empty(),

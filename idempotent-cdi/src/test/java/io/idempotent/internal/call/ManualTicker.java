@@ -20,7 +20,7 @@ public final class ManualTicker implements LongSupplier {
         now.addAndGet(by.toNanos());
     }
 
-    void advanceNanos(long by) {
+    public void advanceNanos(long by) {
         now.addAndGet(by);
     }
 }

@@ -10,6 +10,7 @@ import io.idempotent.IdempotencyException;
 import io.idempotent.InDoubtException;
 import io.idempotent.OperationInProgressException;
 import io.idempotent.Refusal;
+import io.idempotent.internal.attempt.Attempt;
 import io.idempotent.internal.operation.Call;
 import io.idempotent.internal.state.AttemptState;
 import io.idempotent.internal.state.CallState;

@@ -21,6 +21,9 @@ import io.idempotent.Recovery;
 import io.idempotent.TransactionBoundary;
 import io.idempotent.WhenInProgress;
 import io.idempotent.WhenSucceeded;
+import io.idempotent.internal.attempt.Attempt;
+import io.idempotent.internal.attempt.EventPublisher;
+import io.idempotent.internal.attempt.Renewals;
 import io.idempotent.internal.operation.AsyncCommit;
 import io.idempotent.internal.operation.Call;
 import io.idempotent.internal.operation.Operation;
@@ -34,16 +37,16 @@ import io.idempotent.spi.Reservation;
 import io.idempotent.testing.OtherThread;
 
 /** The protocol with everything around it staged: the clock, the store, the transactions, the background. */
-final class StagedApplication {
-    static final Duration LEASE = Duration.ofSeconds(30);
-    static final Duration MAXIMUM_HOLD = Duration.ofMinutes(10);
-    static final int MAX_RESULT = 100;
+public final class StagedApplication {
+    public static final Duration LEASE = Duration.ofSeconds(30);
+    public static final Duration MAXIMUM_HOLD = Duration.ofMinutes(10);
+    public static final int MAX_RESULT = 100;
 
-    final ManualTicker ticker = new ManualTicker();
-    final StagedTransactions transactions = new StagedTransactions();
-    final StagedStore store;
-    final List<IdempotencyEvent> events = new CopyOnWriteArrayList<>();
-    final Renewals renewals = new Renewals(ticker, Runnable::run);
+    public final ManualTicker ticker = new ManualTicker();
+    public final StagedTransactions transactions = new StagedTransactions();
+    public final StagedStore store;
+    public final List<IdempotencyEvent> events = new CopyOnWriteArrayList<>();
+    public final Renewals renewals = new Renewals(ticker, Runnable::run);
     final Queue<Runnable> background = new ArrayDeque<>();
     Executor backgroundExecutor = background::add;
     final Drivers drivers = new Drivers(
@@ -54,7 +57,7 @@ final class StagedApplication {
             ticker,
             new EventPublisher(Optional.of(events::add), ticker));
 
-    StagedApplication() {
+    public StagedApplication() {
         this.store = new StagedStore(ticker, transactions);
     }
 
@@ -63,17 +66,17 @@ final class StagedApplication {
         this.store = stores.apply(transactions);
     }
 
-    Optional<Attempt> innermost() {
+    public Optional<Attempt> innermost() {
         return drivers.innermost();
     }
 
     /** How a transaction ends that was begun for one call and may commit. */
-    Consumer<StagedTransaction> committing = StagedTransaction::commit;
+    public Consumer<StagedTransaction> committing = StagedTransaction::commit;
 
     private final Map<String, Object> members = new HashMap<>(
             Map.of("lease", LEASE.toString(), "maximumHold", MAXIMUM_HOLD.toString(), "retention", "P7D"));
 
-    StagedApplication whenSucceeded(WhenSucceeded what) {
+    public StagedApplication whenSucceeded(WhenSucceeded what) {
         members.put("whenSucceeded", what);
         return this;
     }
@@ -96,7 +99,7 @@ final class StagedApplication {
         return TestOperations.of("pay", store, outcomes, TransactionBoundary.CALLERS, members);
     }
 
-    Call call(int key) {
+    public Call call(int key) {
         return call(key, Fingerprint.NONE);
     }
 
@@ -118,12 +121,12 @@ final class StagedApplication {
     }
 
     /** A method without a transaction of its own: it joins the caller's, if there is one. */
-    Object plain(Call call, Callable<?> business) throws Exception {
+    public Object plain(Call call, Callable<?> business) throws Exception {
         return outside(call, attempt -> inside(attempt, business));
     }
 
     /** A method with a transaction of its own, which ends as that of {@code @Transactional} does. */
-    Object transactional(Call call, Callable<?> business) throws Exception {
+    public Object transactional(Call call, Callable<?> business) throws Exception {
         return outside(
                 with(call, TransactionBoundary.REQUIRES_NEW),
                 attempt -> inOwnTransaction(() -> inside(attempt, business)));
@@ -169,7 +172,7 @@ final class StagedApplication {
     }
 
     /** Another caller, since a call within a call on one thread joins it. */
-    Object onOtherThread(Callable<?> call) throws Exception {
+    public Object onOtherThread(Callable<?> call) throws Exception {
         try (OtherThread other = new OtherThread()) {
             return other.does(call::call);
         } catch (java.util.concurrent.ExecutionException failed) {
@@ -200,7 +203,7 @@ final class StagedApplication {
     }
 
     /** A method whose result comes later. */
-    CompletionStage<?> staged(Call call, Callable<CompletionStage<?>> business) throws Exception {
+    public CompletionStage<?> staged(Call call, Callable<CompletionStage<?>> business) throws Exception {
         return (CompletionStage<?>) outside(staged(call), attempt -> beginning(attempt, business));
     }
 
@@ -217,7 +220,7 @@ final class StagedApplication {
     }
 
     /** Something between the two interceptors runs the method again, as a retry that sits too far outside. */
-    Object transactionalThenPlain(Call call, Callable<?> business) throws Exception {
+    public Object transactionalThenPlain(Call call, Callable<?> business) throws Exception {
         return outside(call, attempt -> {
             try {
                 return inOwnTransaction(() -> inside(attempt, business));
@@ -268,14 +271,14 @@ final class StagedApplication {
     }
 
     /** Runs what waits for the background. */
-    void runBackground() {
+    public void runBackground() {
         for (Runnable next = background.poll(); next != null; next = background.poll()) {
             next.run();
         }
     }
 
     /** How many leases a round asks to prolong that is due for every running attempt. */
-    int renewable() {
+    public int renewable() {
         int before = store.renewals.size();
         ticker.advance(LEASE.dividedBy(3));
         renewals.renewWhatIsDue();

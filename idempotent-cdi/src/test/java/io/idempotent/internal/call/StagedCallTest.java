@@ -22,6 +22,7 @@ import io.idempotent.IdempotencyException;
 import io.idempotent.OperationInProgressException;
 import io.idempotent.Refusal;
 import io.idempotent.WhenSucceeded;
+import io.idempotent.internal.attempt.Attempt;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;

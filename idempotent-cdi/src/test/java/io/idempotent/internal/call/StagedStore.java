@@ -26,13 +26,13 @@ import io.idempotent.spi.Reservation;
 import io.idempotent.spi.Transition;
 
 /** A store in memory that notes what it is asked and replies differently if a test asks for it. */
-class StagedStore implements IdempotencyStore {
+public class StagedStore implements IdempotencyStore {
     private static final Duration LOCKED = Duration.ofDays(1);
 
-    final List<Reservation> reservations = new CopyOnWriteArrayList<>();
-    final List<List<Renewal>> renewals = new CopyOnWriteArrayList<>();
-    final List<Completion> completions = new CopyOnWriteArrayList<>();
-    final List<Completion> announced = new CopyOnWriteArrayList<>();
+    public final List<Reservation> reservations = new CopyOnWriteArrayList<>();
+    public final List<List<Renewal>> renewals = new CopyOnWriteArrayList<>();
+    public final List<Completion> completions = new CopyOnWriteArrayList<>();
+    public final List<Completion> announced = new CopyOnWriteArrayList<>();
     final List<Hold> lost = new CopyOnWriteArrayList<>();
     private final Map<Owner, Completion> claims = new ConcurrentHashMap<>();
     private volatile Runnable told = () -> {};
@@ -41,7 +41,7 @@ class StagedStore implements IdempotencyStore {
     record Doubted(Doubt reason, Duration askAfter) {}
 
     final List<Doubted> doubts = new CopyOnWriteArrayList<>();
-    final List<Hold> releases = new CopyOnWriteArrayList<>();
+    public final List<Hold> releases = new CopyOnWriteArrayList<>();
     private final MemoryStore memory;
     private final StagedTransactions transactions;
     private volatile boolean transactional;
@@ -56,21 +56,21 @@ class StagedStore implements IdempotencyStore {
     }
 
     /** From now on it behaves as a store that has its authoritative records in the application's database. */
-    StagedStore transactional() {
+    public StagedStore transactional() {
         transactional = true;
         return this;
     }
 
-    void onAcquire(UnaryOperator<Acquisition> change) {
+    public void onAcquire(UnaryOperator<Acquisition> change) {
         acquiring = change;
     }
 
-    void onRenew(UnaryOperator<List<Renewal.Answer>> change) {
+    public void onRenew(UnaryOperator<List<Renewal.Answer>> change) {
         renewing = change;
     }
 
     /** When its faster parts are told which leases are prolonged. */
-    void onRenewed(Runnable step) {
+    public void onRenewed(Runnable step) {
         told = step;
     }
 
@@ -84,11 +84,11 @@ class StagedStore implements IdempotencyStore {
         return memory.inspect(digest, matches);
     }
 
-    void onComplete(Transition answer) {
+    public void onComplete(Transition answer) {
         completing = Optional.of(answer);
     }
 
-    void onRelease(Transition answer) {
+    public void onRelease(Transition answer) {
         releasing = Optional.of(answer);
     }
 

@@ -26,20 +26,20 @@ public class StagedTransaction implements Transaction {
         this.all = all;
     }
 
-    boolean hasEnded() {
+    public boolean hasEnded() {
         return ended;
     }
 
-    boolean isRollbackOnly() {
+    public boolean isRollbackOnly() {
         return rollbackOnly;
     }
 
     /** What a store does within the transaction, which holds when it commits. */
-    void does(Runnable step) {
+    public void does(Runnable step) {
         work.add(step);
     }
 
-    void commit() {
+    public void commit() {
         if (rollbackOnly) {
             rollback();
             return;
@@ -49,12 +49,12 @@ public class StagedTransaction implements Transaction {
         end(End.COMMITTED);
     }
 
-    void rollback() {
+    public void rollback() {
         end(End.ROLLED_BACK);
     }
 
     /** It commits, but the reply is lost. */
-    void commitUnheard() {
+    public void commitUnheard() {
         work.forEach(Runnable::run);
         end(End.UNKNOWN);
     }

@@ -13,13 +13,13 @@ import io.idempotent.internal.state.Transaction;
 public final class StagedTransactions implements Supplier<Optional<Transaction>> {
     private final Map<Thread, StagedTransaction> current = new ConcurrentHashMap<>();
 
-    StagedTransaction begin() {
+    public StagedTransaction begin() {
         StagedTransaction begun = new StagedTransaction(this);
         enter(begun);
         return begun;
     }
 
-    void enter(StagedTransaction transaction) {
+    public void enter(StagedTransaction transaction) {
         current.put(Thread.currentThread(), transaction);
     }
 
@@ -32,7 +32,7 @@ public final class StagedTransactions implements Supplier<Optional<Transaction>>
         return current.get(Thread.currentThread()) == transaction;
     }
 
-    StagedTransaction staged() {
+    public StagedTransaction staged() {
         return current.get(Thread.currentThread());
     }
 

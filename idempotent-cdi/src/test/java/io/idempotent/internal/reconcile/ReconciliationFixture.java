@@ -16,7 +16,7 @@ import io.idempotent.IdempotencyEvent.Outcome;
 import io.idempotent.Recovery;
 import io.idempotent.TransactionBoundary;
 import io.idempotent.WhenSucceeded;
-import io.idempotent.internal.call.EventPublisher;
+import io.idempotent.internal.attempt.EventPublisher;
 import io.idempotent.internal.call.ManualTicker;
 import io.idempotent.internal.call.TestOperations;
 import io.idempotent.internal.call.TextCodec;

@@ -13,7 +13,7 @@ import java.util.OptionalLong;
 import io.idempotent.IdempotencyRecords;
 import io.idempotent.Recovery;
 import io.idempotent.Refusal;
-import io.idempotent.internal.call.EventPublisher;
+import io.idempotent.internal.attempt.EventPublisher;
 import io.idempotent.internal.reconcile.InDoubtRecords.InDoubtRecord;
 import io.idempotent.internal.reconcile.ReconciliationDecision;
 import io.idempotent.internal.sql.Row.FencingToken;

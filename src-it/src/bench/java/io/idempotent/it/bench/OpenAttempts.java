@@ -12,10 +12,10 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import io.idempotent.TransactionBoundary;
+import io.idempotent.internal.attempt.EventPublisher;
+import io.idempotent.internal.attempt.Renewals;
 import io.idempotent.internal.background.DaemonThreads;
 import io.idempotent.internal.call.Drivers;
-import io.idempotent.internal.call.EventPublisher;
-import io.idempotent.internal.call.Renewals;
 import io.idempotent.internal.call.Waiters;
 import io.idempotent.internal.key.KeyTemplate;
 import io.idempotent.internal.operation.AsyncCommit;

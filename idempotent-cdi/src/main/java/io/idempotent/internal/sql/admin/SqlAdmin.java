@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 
 import io.idempotent.DocumentNumbers;
 import io.idempotent.IdempotencyRecords;
-import io.idempotent.internal.call.EventPublisher;
+import io.idempotent.internal.attempt.EventPublisher;
 import io.idempotent.internal.key.CanonicalValue;
 import io.idempotent.internal.key.DigestEncoder;
 import io.idempotent.internal.operation.Operation;

@@ -16,7 +16,7 @@ import io.idempotent.IdempotencyRecord;
 import io.idempotent.IdempotencyRecords;
 import io.idempotent.PeriodicJob;
 import io.idempotent.Refusal;
-import io.idempotent.internal.call.EventPublisher;
+import io.idempotent.internal.attempt.EventPublisher;
 import io.idempotent.internal.key.CanonicalValue;
 import io.idempotent.internal.key.DigestEncoder;
 import io.idempotent.internal.key.KeyCompiler;

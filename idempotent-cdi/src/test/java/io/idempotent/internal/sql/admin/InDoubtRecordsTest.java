@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
 import io.idempotent.Recovery;
 import io.idempotent.Refusal;
 import io.idempotent.TransactionBoundary;
-import io.idempotent.internal.call.EventPublisher;
+import io.idempotent.internal.attempt.EventPublisher;
 import io.idempotent.internal.call.TestOperations;
 import io.idempotent.internal.operation.Operation;
 import io.idempotent.internal.reconcile.InDoubtRecords;

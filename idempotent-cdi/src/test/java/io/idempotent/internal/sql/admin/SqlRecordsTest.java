@@ -14,7 +14,7 @@ import io.idempotent.IdempotencyRecord.State;
 import io.idempotent.IdempotencyRecords;
 import io.idempotent.KeyType;
 import io.idempotent.Recovery;
-import io.idempotent.internal.call.EventPublisher;
+import io.idempotent.internal.attempt.EventPublisher;
 import io.idempotent.internal.operation.Definition;
 import io.idempotent.internal.reconcile.InDoubtRecords.InDoubtRecord;
 import io.idempotent.internal.reconcile.ReconciliationDecision;

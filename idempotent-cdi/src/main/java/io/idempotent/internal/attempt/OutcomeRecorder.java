@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.internal.call;
+package io.idempotent.internal.attempt;
 
 import java.time.Duration;
 import java.util.List;
@@ -34,7 +34,7 @@ import io.idempotent.spi.PendingAnswer;
 import io.idempotent.spi.Transition;
 
 /** Carries out what {@link CompletionPolicy} decides, and reports the store's replies back as events. Every attempt ends here. */
-final class OutcomeRecorder {
+public final class OutcomeRecorder {
     private static final String UNRECORDED =
             "the outcome of a call was not recorded; its key stays locked until the lease expires.";
 
@@ -46,7 +46,7 @@ final class OutcomeRecorder {
     private final RunningCalls running = new RunningCalls();
     private final StageGuard stages;
 
-    OutcomeRecorder(Renewals renewals, Executor background, EventPublisher events, UnreleasedKeys unreleased) {
+    public OutcomeRecorder(Renewals renewals, Executor background, EventPublisher events, UnreleasedKeys unreleased) {
         this.renewals = renewals;
         this.ends = new PendingEnds(background);
         this.stages = new StageGuard(background);
@@ -55,15 +55,15 @@ final class OutcomeRecorder {
         this.ticks = new Ticks(renewals.ticker());
     }
 
-    Ticks ticks() {
+    public Ticks ticks() {
         return ticks;
     }
 
-    RunningCalls running() {
+    public RunningCalls running() {
         return running;
     }
 
-    UnreleasedKeys unreleased() {
+    public UnreleasedKeys unreleased() {
         return unreleased;
     }
 
@@ -72,12 +72,12 @@ final class OutcomeRecorder {
      *
      * @return the last decision
      */
-    Decision report(Attempt attempt, UnaryOperator<AttemptState> event) {
+    public Decision report(Attempt attempt, UnaryOperator<AttemptState> event) {
         return carryOut(attempt, attempt.decide(event));
     }
 
     /** The method runs in a transaction, whose end is an event from now on. */
-    void follow(Attempt attempt, Transaction transaction, Scope scope) {
+    public void follow(Attempt attempt, Transaction transaction, Scope scope) {
         attempt.report(state -> state.runsIn(transaction, scope));
         // First of all: whatever goes wrong from here on, the end of the transaction ends the attempt.
         transaction.onEnd(end -> transactionEnded(attempt, transaction, end));
@@ -90,7 +90,7 @@ final class OutcomeRecorder {
     }
 
     /** The same for the transaction in which an asynchronous method starts. */
-    void followStart(Attempt attempt, Transaction transaction) {
+    public void followStart(Attempt attempt, Transaction transaction) {
         attempt.report(state -> state.startsIn(transaction, state.scopeOf(transaction)));
         transaction.onEnd(end -> {
             transactionEnded(attempt, transaction, end);
@@ -103,7 +103,7 @@ final class OutcomeRecorder {
     }
 
     /** Waits briefly if the end of this key's last attempt is being recorded in the background. */
-    void awaitEnd(Call call) {
+    public void awaitEnd(Call call) {
         ends.await(call.digest());
     }
 

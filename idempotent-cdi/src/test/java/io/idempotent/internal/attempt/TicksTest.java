@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.internal.call;
+package io.idempotent.internal.attempt;
 
 import java.net.SocketTimeoutException;
 import java.time.Duration;
@@ -16,6 +16,11 @@ import java.util.stream.IntStream;
 
 import io.idempotent.KeyedCall;
 import io.idempotent.TransactionBoundary;
+import io.idempotent.internal.call.CallDriver;
+import io.idempotent.internal.call.Drivers;
+import io.idempotent.internal.call.ManualTicker;
+import io.idempotent.internal.call.TestOperations;
+import io.idempotent.internal.call.Waiters;
 import io.idempotent.internal.memory.MemoryStore;
 import io.idempotent.internal.operation.Call;
 import io.idempotent.internal.operation.Operation;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.internal.call;
+package io.idempotent.internal.attempt;
 
 import java.util.List;
 import java.util.Optional;
@@ -13,6 +13,11 @@ import io.idempotent.ResultNotStorableException;
 import io.idempotent.StoreUnavailableException;
 import io.idempotent.TransactionLostException;
 import io.idempotent.WhenSucceeded;
+import io.idempotent.internal.call.NoStock;
+import io.idempotent.internal.call.StagedApplication;
+import io.idempotent.internal.call.StagedStore;
+import io.idempotent.internal.call.StagedTransaction;
+import io.idempotent.internal.call.TextCodec;
 import io.idempotent.internal.operation.Call;
 import io.idempotent.internal.state.Transaction;
 import io.idempotent.internal.state.TransactionState;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.internal.call;
+package io.idempotent.internal.attempt;
 
 import java.time.Duration;
 import java.util.List;
@@ -20,6 +20,12 @@ import java.util.concurrent.TimeUnit;
 import io.idempotent.IdempotencyException;
 import io.idempotent.TransactionBoundary;
 import io.idempotent.internal.background.DaemonThreads;
+import io.idempotent.internal.call.CallDriver;
+import io.idempotent.internal.call.Drivers;
+import io.idempotent.internal.call.LeakTest;
+import io.idempotent.internal.call.TestOperations;
+import io.idempotent.internal.call.TextCodec;
+import io.idempotent.internal.call.Waiters;
 import io.idempotent.internal.key.CanonicalValue;
 import io.idempotent.internal.key.DigestEncoder;
 import io.idempotent.internal.operation.Call;

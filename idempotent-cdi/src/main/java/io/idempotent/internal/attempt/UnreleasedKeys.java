@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.internal.call;
+package io.idempotent.internal.attempt;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -29,7 +29,7 @@ import io.idempotent.spi.Transition;
  * The keys that ended attempts of this node have left locked, each for a limited time. If the store was unavailable, the step that
  * unlocks the key is retried. Every step names its owner, so a late one does no harm. Thread-safe.
  */
-final class UnreleasedKeys {
+public final class UnreleasedKeys {
     private static final Duration PAUSE = Duration.ofMillis(500);
 
     private final Map<Digest, Key> keys = new ConcurrentHashMap<>();
@@ -41,14 +41,14 @@ final class UnreleasedKeys {
     /** The step is empty if the key is meant to stay locked, as after a timeout. */
     private record Key(Digest digest, IdempotencyStore store, Optional<Supplier<Transition>> step, long expiresAt) {}
 
-    UnreleasedKeys(Executor background, LongSupplier ticker) {
+    public UnreleasedKeys(Executor background, LongSupplier ticker) {
         this.background = background;
         this.ticker = ticker;
         this.lastRound = new AtomicLong(ticker.getAsLong());
     }
 
     /** Notes the store's reply to an action that ends an attempt. */
-    void replied(Attempt attempt, Action action, Transition reply) {
+    public void replied(Attempt attempt, Action action, Transition reply) {
         Optional<Supplier<Transition>> step = reply.isUnavailable() ? unlocking(attempt, action) : Optional.empty();
         if (step.isPresent() || action == Action.LET_EXPIRE) {
             add(attempt, step, attempt.call().definition().lease());
@@ -77,13 +77,13 @@ final class UnreleasedKeys {
     }
 
     /** Tells whether a key is left locked on purpose, because its work may go on. */
-    boolean isLeftToExpire(Digest digest) {
+    public boolean isLeftToExpire(Digest digest) {
         Key key = keys.get(digest);
         return key != null && key.step().isEmpty();
     }
 
     /** Retries a key now. False if it stays locked. */
-    boolean unlock(Digest digest) {
+    public boolean unlock(Digest digest) {
         Key key = keys.get(digest);
         return key == null || unlock(key);
     }
@@ -102,7 +102,7 @@ final class UnreleasedKeys {
     }
 
     /** One round. It waits for no store, and gives each store one thread at most. */
-    void retry() {
+    public void retry() {
         if (keys.isEmpty() || ticker.getAsLong() - lastRound.get() < PAUSE.toNanos()) {
             return;
         }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.internal.call;
+package io.idempotent.internal.attempt;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -56,7 +56,7 @@ public final class Renewals implements AutoCloseable {
     private final List<ExecutorService> owned;
 
     /** Takes the clock of leases and what runs the requests. */
-    Renewals(LongSupplier ticker, Executor threads) {
+    public Renewals(LongSupplier ticker, Executor threads) {
         this(ticker, threads, List.of());
     }
 
@@ -100,11 +100,11 @@ public final class Renewals implements AutoCloseable {
     }
 
     /** Adds a task for the clock's thread, which must not wait. */
-    void afterEachRound(Runnable task) {
+    public void afterEachRound(Runnable task) {
         afterRound.add(task);
     }
 
-    void add(Attempt attempt) {
+    public void add(Attempt attempt) {
         running.add(attempt);
     }
 
@@ -127,7 +127,7 @@ public final class Renewals implements AutoCloseable {
     }
 
     /** One round. It waits for no store. */
-    synchronized void renewWhatIsDue() {
+    public synchronized void renewWhatIsDue() {
         for (Attempt attempt :
                 running.stream().filter(each -> !each.isRenewable()).toList()) {
             if (running.remove(attempt) && attempt.isOwner()) {

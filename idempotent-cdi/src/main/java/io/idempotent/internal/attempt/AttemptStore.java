@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.internal.call;
+package io.idempotent.internal.attempt;
 
 import io.idempotent.internal.operation.Operation;
 import io.idempotent.internal.store.NoRecords;
@@ -10,7 +10,7 @@ import io.idempotent.spi.Completion;
 import io.idempotent.spi.Transition;
 
 /** The steps that differ between a store that takes part in the method's transaction and one that does not. */
-sealed interface AttemptStore {
+public sealed interface AttemptStore {
     AttemptStore TRANSACTIONAL = new Transactional();
     AttemptStore EXTERNAL = new External();
 

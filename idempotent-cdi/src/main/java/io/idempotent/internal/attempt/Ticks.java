@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.internal.call;
+package io.idempotent.internal.attempt;
 
 import java.time.Duration;
 import java.util.Map;
@@ -25,7 +25,7 @@ import io.idempotent.spi.Hold;
  * from when the run was due. If that shows only at the next tick, this node then ends the period of its own run.
  * Thread-safe.
  */
-final class Ticks {
+public final class Ticks {
     private static final int MAX_KEYS = 1000;
 
     private final LongSupplier ticker;
@@ -51,7 +51,7 @@ final class Ticks {
     }
 
     /** Returns the call with the retention that its schedule asks for. It may wait for the store. */
-    Call plan(Call call) {
+    public Call plan(Call call) {
         Period period = call.definition().period().orElseThrow();
         Duration now = Duration.ofNanos(StoreClock.now(call.operation().store(), ticker) - origin);
         Schedule schedule = call.schedule();

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.internal.call;
+package io.idempotent.internal.attempt;
 
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -8,11 +8,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import io.idempotent.spi.Digest;
 
 /** The calls within an attempt that returned without being done. A retry never reaches them once the attempt is stored. Thread-safe. */
-final class InnerCalls {
+public final class InnerCalls {
     private final Set<Digest> undone = ConcurrentHashMap.newKeySet();
 
     /** The last return counts, since the outer method may retry. */
-    void returned(Attempt inner) {
+    public void returned(Attempt inner) {
         if (inner.policy().isDone(inner.state())) {
             undone.remove(inner.call().digest());
         } else {

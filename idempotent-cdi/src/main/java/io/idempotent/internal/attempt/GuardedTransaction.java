@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.internal.call;
+package io.idempotent.internal.attempt;
 
 import java.util.List;
 import java.util.Map;
@@ -31,7 +31,7 @@ import io.idempotent.spi.IdempotencyStore;
 import org.jspecify.annotations.Nullable;
 
 /** The claims and completions of one transaction, in a database that {@link TransactionGuard#mayRestart}. Thread-safe. */
-final class GuardedTransaction {
+public final class GuardedTransaction {
     private static final String LOST =
             "the database rolled the call back after it had returned, as it does after a deadlock, so the rest of the caller's"
                     + " transaction is rolled back, too. If you catch such an SQLException, call setRollbackOnly()."
@@ -66,7 +66,7 @@ final class GuardedTransaction {
         return of(transaction, call.operation().store());
     }
 
-    static Optional<GuardedTransaction> of(Transaction transaction, IdempotencyStore store) {
+    public static Optional<GuardedTransaction> of(Transaction transaction, IdempotencyStore store) {
         return TransactionGuard.of(store)
                 .filter(guard -> guard.mayRestart() && transaction.isActive())
                 .map(guard -> transaction
@@ -88,12 +88,12 @@ final class GuardedTransaction {
         }
     }
 
-    boolean commitsBeforeDdl() {
+    public boolean commitsBeforeDdl() {
         return guard.commitsBeforeDdl();
     }
 
     /** Leaves the completion of an item to its batch. */
-    void defer(Attempt item) {
+    public void defer(Attempt item) {
         deferred.add(item);
     }
 
@@ -102,12 +102,12 @@ final class GuardedTransaction {
     }
 
     /** Notes that nothing runs between the completion of one item and the callback of the next. */
-    void follows(Attempt item, Attempt next) {
+    public void follows(Attempt item, Attempt next) {
         nextItems.put(item, next.hold());
     }
 
     /** Returns true if a rollback has undone a completion, but DDL or a savepoint has kept its claim. */
-    boolean hasUndoneCompletion() {
+    public boolean hasUndoneCompletion() {
         List<Hold> holds = List.copyOf(unchecked);
         if (holds.isEmpty()) {
             return false;
@@ -161,7 +161,7 @@ final class GuardedTransaction {
     }
 
     /** The caller goes on after this completion. A rollback takes the first one, or the last one if DDL has committed the first. */
-    void completed(Attempt attempt) {
+    public void completed(Attempt attempt) {
         unchecked.add(attempt.hold());
         if (lastCompleted.getAndSet(attempt.hold()) == null
                 && !attempt.warnings().isSuppressed(Message.ROLLED_BACK_BY_DATABASE)) {
@@ -192,7 +192,7 @@ final class GuardedTransaction {
     }
 
     /** Rolls back instead of replaying a call of the same transaction that has been undone, on any database. */
-    static void requireNotUndone(Transaction transaction, Attempt held) {
+    public static void requireNotUndone(Transaction transaction, Attempt held) {
         if (held.state().key() != AttemptState.Ownership.CLAIMED
                 || held.completion().isEmpty()) {
             return;
@@ -206,7 +206,7 @@ final class GuardedTransaction {
                 }));
     }
 
-    static <T> T checked(Call call, Supplier<T> check) {
+    public static <T> T checked(Call call, Supplier<T> check) {
         try {
             return check.get();
         } catch (IllegalStateException failure) {

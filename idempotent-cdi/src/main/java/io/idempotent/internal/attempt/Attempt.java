@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.internal.call;
+package io.idempotent.internal.attempt;
 
 import java.time.Duration;
 import java.util.Optional;
@@ -49,7 +49,7 @@ public final class Attempt {
     /** Replaced under this object's lock. */
     private volatile AttemptState state = AttemptState.RESERVED;
 
-    Attempt(Call call, Hold hold, LongSupplier ticker, long askedAt) {
+    public Attempt(Call call, Hold hold, LongSupplier ticker, long askedAt) {
         this.call = call;
         this.hold = hold;
         this.ticker = ticker;
@@ -76,27 +76,27 @@ public final class Attempt {
         return hold;
     }
 
-    IdempotencyStore store() {
+    public IdempotencyStore store() {
         return call.operation().store();
     }
 
-    AttemptStore steps() {
+    public AttemptStore steps() {
         return steps;
     }
 
-    CompletionPolicy policy() {
+    public CompletionPolicy policy() {
         return policy;
     }
 
-    ChildKeys childKeys() {
+    public ChildKeys childKeys() {
         return childKeys;
     }
 
-    InnerCalls innerCalls() {
+    public InnerCalls innerCalls() {
         return innerCalls;
     }
 
-    OutcomeFormat outcomes() {
+    public OutcomeFormat outcomes() {
         return call.operation().outcomes();
     }
 
@@ -104,7 +104,7 @@ public final class Attempt {
         return call.operation().warnings();
     }
 
-    String operationName() {
+    public String operationName() {
         return call.operation().name();
     }
 
@@ -137,7 +137,7 @@ public final class Attempt {
 
     // The state.
 
-    AttemptState state() {
+    public AttemptState state() {
         return state;
     }
 
@@ -146,14 +146,14 @@ public final class Attempt {
      *
      * @return the state before it
      */
-    synchronized AttemptState report(UnaryOperator<AttemptState> event) {
+    public synchronized AttemptState report(UnaryOperator<AttemptState> event) {
         AttemptState before = state;
         state = event.apply(before);
         return before;
     }
 
     /** Applies an event and decides. No other thread gets the same action. */
-    synchronized Decision decide(UnaryOperator<AttemptState> event) {
+    public synchronized Decision decide(UnaryOperator<AttemptState> event) {
         AttemptState next = event.apply(state);
         Decision decision = policy.decide(next);
         state = next.performing(decision.action());
@@ -161,12 +161,12 @@ public final class Attempt {
     }
 
     /** Classifies a result. */
-    CallState.Returned returned(@Nullable Object result) {
+    public CallState.Returned returned(@Nullable Object result) {
         return new CallState.Returned(result, outcomes().kind(result));
     }
 
     /** Classifies an exception, on the thread that caught it. */
-    CallState.Threw threw(Throwable failure) {
+    public CallState.Threw threw(Throwable failure) {
         boolean timedOut = locksKeyAfterTimeout()
                 && (Thread.currentThread().isInterrupted() || TimeoutClassifier.mayStillRun(failure));
         FailureType type = typeOf(failure);
@@ -204,7 +204,7 @@ public final class Attempt {
     }
 
     /** What the commit point has written, which counts if the transaction commits. */
-    Optional<Completion> completion() {
+    public Optional<Completion> completion() {
         return state.result().latest().map(ResultState.StoreEntry::completion);
     }
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.internal.call;
+package io.idempotent.internal.attempt;
 
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -16,7 +16,7 @@ import io.idempotent.internal.state.TransactionState;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the method itself, inside all interceptors, and reports how each run ends. */
-final class MethodRuns {
+public final class MethodRuns {
     private static final String AROUND =
             " An interceptor that moves methods to other threads must run outside the @Idempotent interceptor: give it"
                     + " @Priority(Interceptor.Priority.PLATFORM_BEFORE).";
@@ -24,7 +24,7 @@ final class MethodRuns {
     private MethodRuns() {}
 
     /** For a method that has ended when it returns. */
-    static @Nullable Object run(Attempt attempt, Callable<? extends @Nullable Object> method) throws Exception {
+    public static @Nullable Object run(Attempt attempt, Callable<? extends @Nullable Object> method) throws Exception {
         try {
             Object result = start(attempt, method);
             boolean wasInterrupted = Thread.currentThread().isInterrupted();
@@ -40,7 +40,7 @@ final class MethodRuns {
     }
 
     /** Starts a run, unless an interceptor has held it back until its caller left or another attempt may have the key. */
-    static @Nullable Object start(Attempt attempt, Callable<? extends @Nullable Object> method) throws Exception {
+    public static @Nullable Object start(Attempt attempt, Callable<? extends @Nullable Object> method) throws Exception {
         if (attempt.state().mayStartMethod() && !attempt.isOwner()) {
             throw IdempotencyException.of(Refusal.LEASE_LOST, attempt.operationName());
         }
@@ -63,14 +63,14 @@ final class MethodRuns {
         }
     }
 
-    static IdempotencyException tooLate(Attempt attempt) {
+    public static IdempotencyException tooLate(Attempt attempt) {
         String late = "The method did not run, since its caller had already got a result." + AROUND;
         attempt.warnings().each(Message.METHOD_ON_OTHER_THREAD, late);
         return IdempotencyException.of(Refusal.LEASE_LOST, attempt.operationName(), late, null);
     }
 
     /** The method's own stage, whose end is reported before any interceptor sees it. */
-    static CompletionStage<@Nullable Object> reporting(
+    public static CompletionStage<@Nullable Object> reporting(
             Attempt attempt, CompletionStage<? extends @Nullable Object> stage) {
         return after(stage, (result, failure) -> {
             if (failure == null) {
@@ -82,7 +82,7 @@ final class MethodRuns {
     }
 
     /** Like {@code whenComplete}, but leaves the failure unwrapped, and does not pass a cancellation back. */
-    static CompletionStage<@Nullable Object> after(
+    public static CompletionStage<@Nullable Object> after(
             CompletionStage<? extends @Nullable Object> stage, BiConsumer<@Nullable Object, @Nullable Throwable> step) {
         CompletableFuture<@Nullable Object> next = new CompletableFuture<>();
         stage.whenComplete((result, failure) -> {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.internal.call;
+package io.idempotent.internal.attempt;
 
 import java.util.List;
 import java.util.Set;
@@ -13,7 +13,7 @@ public final class RunningCalls {
 
     RunningCalls() {}
 
-    void add(Attempt attempt) {
+    public void add(Attempt attempt) {
         attempts.add(attempt);
     }
 
@@ -22,7 +22,7 @@ public final class RunningCalls {
     }
 
     /** Drops those that have lost their key, since they may never end. */
-    void dropAbandoned() {
+    public void dropAbandoned() {
         attempts.removeIf(attempt -> !attempt.isRenewable());
     }
 

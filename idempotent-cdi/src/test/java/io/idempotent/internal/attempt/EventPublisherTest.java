@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.internal.call;
+package io.idempotent.internal.attempt;
 
 import java.time.Duration;
 import java.util.Map;
@@ -13,6 +13,10 @@ import io.idempotent.IdempotencyEvent;
 import io.idempotent.IdempotencyEvent.Outcome;
 import io.idempotent.Refusal;
 import io.idempotent.WhenSucceeded;
+import io.idempotent.internal.call.Declined;
+import io.idempotent.internal.call.GateTest;
+import io.idempotent.internal.call.StagedApplication;
+import io.idempotent.internal.call.StagedStore;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Owner;
 import io.idempotent.spi.Transition;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.internal.call;
+package io.idempotent.internal.attempt;
 
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -21,7 +21,7 @@ import io.idempotent.spi.Transition;
  * The child keys of one attempt. They do not depend on the payload, so their receiver takes a retry with another
  * payload for the failed attempt: it confirms a charge of 10, and the method credits 500. Thread-safe.
  */
-final class ChildKeys {
+public final class ChildKeys {
     private final Call call;
     private final Hold hold;
     private final Optional<ChildKeyUse.Store> store;
@@ -55,7 +55,7 @@ final class ChildKeys {
     }
 
     /** Decides whether the method may run. After a crash, only the declaration tells that it uses child keys. */
-    boolean admit() {
+    public boolean admit() {
         boolean wereUsed = earlier.filter(ChildKeyUse::isCertain).isPresent()
                 || !call.definition().childKeys().isEmpty();
         return !wereUsed || acceptPayload();
@@ -100,7 +100,7 @@ final class ChildKeys {
     }
 
     /** Follows a step that has released the key. Returns its reply, unless the note failed and needs a retry. */
-    Transition afterRelease(Transition reply) {
+    public Transition afterRelease(Transition reply) {
         if (reply != Transition.APPLIED || !needNote()) {
             return reply;
         }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.internal.call;
+package io.idempotent.internal.attempt;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,6 +16,9 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 
 import io.idempotent.internal.background.DaemonThreads;
+import io.idempotent.internal.call.ManualTicker;
+import io.idempotent.internal.call.StagedApplication;
+import io.idempotent.internal.call.StagedStore;
 import io.idempotent.internal.operation.Call;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Hold;

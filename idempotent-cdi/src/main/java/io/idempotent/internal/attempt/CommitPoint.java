@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.internal.call;
+package io.idempotent.internal.attempt;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -37,18 +37,17 @@ import org.jspecify.annotations.Nullable;
  * at all. What cannot be recorded must not commit: the transaction is marked for rollback <em>and</em> an exception is thrown, since
  * the mark alone would return the normal result for a lost effect. {@link CompletionPolicy#atCommitPoint} chooses the step.
  */
-final class CommitPoint {
+public final class CommitPoint {
     private final Supplier<Optional<Transaction>> transactions;
     private final OutcomeRecorder recorder;
 
-    CommitPoint(Supplier<Optional<Transaction>> transactions, OutcomeRecorder recorder) {
+    public CommitPoint(Supplier<Optional<Transaction>> transactions, OutcomeRecorder recorder) {
         this.transactions = transactions;
         this.recorder = recorder;
     }
 
     /** Runs the rest of the call and takes the commit point on every exit. */
-    @Nullable
-    Object around(Attempt attempt, Callable<? extends @Nullable Object> rest) throws Exception {
+    public @Nullable Object around(Attempt attempt, Callable<? extends @Nullable Object> rest) throws Exception {
         AttemptState state = attempt.state();
         if (state.transaction().endedAs(End.COMMITTED)) {
             // If something retries whole transactions, one that committed its failure is the last.
@@ -115,7 +114,7 @@ final class CommitPoint {
      * A claim can say that its void method has returned, or that it is provisional. If something commits the transaction before the
      * commit point, neither is true.
      */
-    void guardPresumedSuccess(Attempt attempt) {
+    public void guardPresumedSuccess(Attempt attempt) {
         AttemptState state = attempt.state();
         if (state.key() == Ownership.CLAIMED
                 && (attempt.outcomes().returnsNothing() || attempt.call().claimsProvisionally())
@@ -134,7 +133,7 @@ final class CommitPoint {
     }
 
     /** If a claimed call never reached its method, the transaction may commit all the same, and must not leave the call done. */
-    void withdrawIfSkipped(Attempt attempt) {
+    public void withdrawIfSkipped(Attempt attempt) {
         if (attempt.state().key() != Ownership.CLAIMED || attempt.completion().isPresent()) {
             return;
         }
@@ -146,7 +145,7 @@ final class CommitPoint {
         }
     }
 
-    static TransactionLostException lost(String operation) {
+    public static TransactionLostException lost(String operation) {
         return new TransactionLostException(
                 operation,
                 "the transaction that it is called in has timed out, or is marked for rollback, so that its effect would be"
@@ -155,7 +154,7 @@ final class CommitPoint {
     }
 
     /** The method returned, and its result must not reach the caller. */
-    static TransactionLostException lostAfterReturn(Attempt attempt) {
+    public static TransactionLostException lostAfterReturn(Attempt attempt) {
         return attempt.state().method().runs().isNotDone()
                 ? new TransactionLostException(
                         attempt.operationName(),

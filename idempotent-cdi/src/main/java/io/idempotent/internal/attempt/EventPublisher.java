@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.internal.call;
+package io.idempotent.internal.attempt;
 
 import java.time.Duration;
 import java.util.Optional;
@@ -51,11 +51,11 @@ public final class EventPublisher {
     }
 
     /** When a call began; meaningful to this object only. */
-    long begin() {
+    public long begin() {
         return observer.isPresent() ? ticker.getAsLong() : 0;
     }
 
-    void replayed(Call call, Bytes outcome, long begin) {
+    public void replayed(Call call, Bytes outcome, long begin) {
         if (observer.isPresent()) {
             String trace = OutcomeKind.trace(outcome).hex();
             Optional<String> firstTrace = Optional.of(trace).filter(ids -> !ids.isEmpty());
@@ -64,7 +64,7 @@ public final class EventPublisher {
     }
 
     /** A call did not run and got no result. */
-    void rejected(Call call, IdempotencyException rejection, long begin) {
+    public void rejected(Call call, IdempotencyException rejection, long begin) {
         Optional<String> errorType = Optional.of(rejection.getClass().getName());
         publish(
                 call,
@@ -81,14 +81,14 @@ public final class EventPublisher {
         publish(attempt.call(), reported, Optional.empty(), Optional.empty(), errorType, attempt.startedAt());
     }
 
-    void withoutKey(String operation, Optional<String> tenant) {
+    public void withoutKey(String operation, Optional<String> tenant) {
         if (observer.isPresent()) {
             observer.get().accept(new IdempotencyEvent(Outcome.UNGUARDED, operation, tenant, Duration.ZERO));
         }
     }
 
     /** Something became of a call, or of the one that had its key before. */
-    void publish(Call call, Outcome outcome, long begin) {
+    public void publish(Call call, Outcome outcome, long begin) {
         publish(call, outcome, Optional.empty(), Optional.empty(), Optional.empty(), begin);
     }
 
