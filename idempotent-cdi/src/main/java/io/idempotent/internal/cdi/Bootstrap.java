@@ -26,6 +26,8 @@ import io.idempotent.internal.background.Background;
 import io.idempotent.internal.background.DaemonThreads;
 import io.idempotent.internal.call.Drivers;
 import io.idempotent.internal.call.Waiters;
+import io.idempotent.internal.datasource.DatabasePerTenant;
+import io.idempotent.internal.datasource.Databases;
 import io.idempotent.internal.deployment.BeanMethod;
 import io.idempotent.internal.deployment.DefinitionCheck;
 import io.idempotent.internal.deployment.OverrideCheck;

@@ -14,6 +14,8 @@ import java.util.stream.Stream;
 
 import io.idempotent.IdempotencyKey;
 import io.idempotent.KeyType;
+import io.idempotent.internal.datasource.CachedLookup;
+import io.idempotent.internal.datasource.OneDatabase;
 import io.idempotent.internal.monitoring.ActivityLog;
 import io.idempotent.internal.operation.Definition;
 import io.idempotent.internal.platform.PersistenceUnits;

@@ -8,6 +8,11 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 import io.idempotent.internal.database.DeferredStore;
+import io.idempotent.internal.datasource.CachedLookup;
+import io.idempotent.internal.datasource.DatabaseFactory;
+import io.idempotent.internal.datasource.DatabasePerTenant;
+import io.idempotent.internal.datasource.Databases;
+import io.idempotent.internal.datasource.OneDatabase;
 import io.idempotent.internal.memory.MemoryStore;
 import io.idempotent.internal.operation.Operation;
 import io.idempotent.internal.redis.RedisBackend;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.internal.cdi;
+package io.idempotent.internal.datasource;
 
 import java.util.Map;
 import java.util.Optional;
@@ -9,11 +9,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import io.idempotent.internal.settings.ServerLookup;
 
 /** Retains the JNDI resources that it has found, for background threads, which cannot resolve their names. Thread-safe. */
-final class CachedLookup implements ServerLookup {
+public final class CachedLookup implements ServerLookup {
     private final ServerLookup server;
     private final Map<String, Object> resources = new ConcurrentHashMap<>();
 
-    CachedLookup(ServerLookup server) {
+    public CachedLookup(ServerLookup server) {
         this.server = server;
     }
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.internal.cdi;
+package io.idempotent.internal.datasource;
 
 import java.time.Duration;
 import java.util.List;
@@ -27,7 +27,7 @@ import io.idempotent.spi.Reconciler;
 import org.jspecify.annotations.Nullable;
 
 /** Builds an {@link OpenDatabase} on tables that have passed their checks. Thread-safe. */
-final class DatabaseFactory {
+public final class DatabaseFactory {
     /** Not a setting: expired records do no harm, so they are looked for more rarely than abandoned attempts. */
     private static final int ROUNDS_PER_PURGE = 6;
 
@@ -39,7 +39,7 @@ final class DatabaseFactory {
 
     private record Deployed(Map<String, Operation> byName, Map<String, Operation> reconciled, EventPublisher events) {}
 
-    DatabaseFactory(
+    public DatabaseFactory(
             Settings settings,
             Optional<BiFunction<SqlStore, Digest, IdempotencyStore>> withRedis,
             boolean isPerTenant) {
@@ -49,7 +49,7 @@ final class DatabaseFactory {
     }
 
     /** Runs something for each database before its first use. Call it before {@link #serve}. */
-    void whenOpen(Consumer<SqlStore> listener) {
+    public void whenOpen(Consumer<SqlStore> listener) {
         listeners.add(listener);
     }
 
@@ -60,11 +60,11 @@ final class DatabaseFactory {
      * @param byName all operations
      * @param reconciled the operations whose attempts can be in doubt
      */
-    void serve(Map<String, Operation> byName, Map<String, Operation> reconciled, EventPublisher events) {
+    public void serve(Map<String, Operation> byName, Map<String, Operation> reconciled, EventPublisher events) {
         deployed = new Deployed(byName, reconciled, events);
     }
 
-    OpenDatabase create(SqlStore sql, Supplier<Optional<String>> tenant, Reconciler reconciler) {
+    public OpenDatabase create(SqlStore sql, Supplier<Optional<String>> tenant, Reconciler reconciler) {
         Deployed application = Objects.requireNonNull(deployed);
         EventPublisher events = application.events();
         Optional<Digest> identity = needsIdentity ? Optional.of(SqlAdmin.of(sql).identity()) : Optional.empty();

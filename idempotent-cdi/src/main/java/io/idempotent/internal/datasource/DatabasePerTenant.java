@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.internal.cdi;
+package io.idempotent.internal.datasource;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -37,7 +37,7 @@ import io.idempotent.spi.TenantDatabases;
 import io.idempotent.spi.TenantResolver;
 
 /** The databases of an application that has a {@link TenantDatabases} bean. Thread-safe. */
-final class DatabasePerTenant implements Databases {
+public final class DatabasePerTenant implements Databases {
     private final boolean hasResolver;
     private final Reconciler reconciler;
     private final ServerLookup resources;
@@ -57,7 +57,7 @@ final class DatabasePerTenant implements Databases {
      *
      * @param reconciler passes each attempt to the reconciler of its operation
      */
-    DatabasePerTenant(
+    public DatabasePerTenant(
             ServerLookup server,
             TenantContext.RequestScope requests,
             Reconciler reconciler,
@@ -123,7 +123,7 @@ final class DatabasePerTenant implements Databases {
     }
 
     /** An operation for one call, which stays in its tenant's database on whichever thread it is renewed or ends. */
-    Operation forTenant(Operation operation, Optional<String> tenant) {
+    public Operation forTenant(Operation operation, Optional<String> tenant) {
         if (!operation.store().equals(ofCurrentTenant)) {
             return operation;
         }

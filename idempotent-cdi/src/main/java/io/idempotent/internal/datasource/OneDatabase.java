@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.internal.cdi;
+package io.idempotent.internal.datasource;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * The application's only database, which is checked after the application's own migrations. That is at once if its tables are up to
  * date. Otherwise it is when the application has started or first uses it, and if that fails, as soon as it succeeds. Thread-safe.
  */
-final class OneDatabase extends LazyDatabase implements Databases {
+public final class OneDatabase extends LazyDatabase implements Databases {
     private static final System.Logger LOG = System.getLogger("io.idempotent");
 
     private final Supplier<SchemaState> state;
@@ -47,7 +47,7 @@ final class OneDatabase extends LazyDatabase implements Databases {
     private volatile boolean hasApplicationStarted;
 
     /** The check creates or validates the tables as configured, and reports why it returns no store. */
-    OneDatabase(
+    public OneDatabase(
             Supplier<SchemaState> state,
             Function<Consumer<String>, Optional<SqlStore>> check,
             Function<SqlStore, OpenDatabase> factory,

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.internal.cdi;
+package io.idempotent.internal.datasource;
 
 import java.time.Duration;
 import java.util.List;
@@ -15,7 +15,7 @@ import io.idempotent.spi.IdempotencyStore;
 import io.idempotent.spi.Monitoring;
 
 /** The application's databases. Each is a {@link LazyDatabase}; the two kinds differ in their startup policy and in how they are found. */
-sealed interface Databases extends AutoCloseable permits OneDatabase, DatabasePerTenant {
+public sealed interface Databases extends AutoCloseable permits OneDatabase, DatabasePerTenant {
     /**
      * How long a startup may take that the server does not report, as in an EJB jar on Payara. A WAR reports it unless it excludes
      * {@code ServletStartup}, but can be minutes late: Payara Micro loads all its applications before it starts the first.

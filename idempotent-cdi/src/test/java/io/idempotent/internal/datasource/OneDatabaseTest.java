@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.internal.cdi;
+package io.idempotent.internal.datasource;
 
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
