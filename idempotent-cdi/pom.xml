@@ -477,15 +477,19 @@
                 </goals>
                 <configuration>
                   <targetClasses>
-                    <param>io.idempotent.internal.call.CompletionPolicy</param>
+                    <param>io.idempotent.internal.state.CompletionPolicy</param>
                     <param>io.idempotent.internal.tiered.TieredStore</param>
                   </targetClasses>
                   <targetTests>
                     <param>io.idempotent.internal.call.*Test</param>
+                    <param>io.idempotent.internal.attempt.*Test</param>
+                    <param>io.idempotent.internal.operation.*Test</param>
+                    <param>io.idempotent.internal.state.*Test</param>
                     <param>io.idempotent.internal.tiered.TieredStoreTest*</param>
                   </targetTests>
                   <excludedTestClasses>
                     <param>io.idempotent.internal.call.*LeakTest</param>
+                    <param>io.idempotent.internal.attempt.*LeakTest</param>
                   </excludedTestClasses>
                   <reportsDirectory>${project.build.directory}/pit-decisions</reportsDirectory>
                   <mutationThreshold>90</mutationThreshold>

@@ -36,6 +36,7 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.name;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
@@ -44,8 +45,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * The arrows between the packages, each written as what a package may use, and the few habits that a compiler does not
- * enforce. The arrows only go down:
- * {@code cdi → deployment → tiered → redis, sql, memory → reconcile → call → key, result, batch → settings → spi → root}.
+ * enforce. The arrows only go down, in the order of {@link #ROOMS}.
  */
 @AnalyzeClasses(packages = "io.idempotent", importOptions = ArchitectureTest.ThisJar.class)
 class ArchitectureTest {
@@ -66,11 +66,16 @@ class ArchitectureTest {
     private static final String DIALECT = SQL + ".dialect";
     private static final String RESULT = ROOM + "result";
     private static final String CDI = ROOM + "cdi";
+    private static final String STATE = ROOM + "state";
+
+    /** The packages that make up the protocol of one call. */
+    private static final DescribedPredicate<JavaClass> PROTOCOL =
+            resideInAnyPackage(ROOM + "call", ROOM + "attempt", ROOM + "operation", STATE, ROOM + "store");
 
     /** Each may use those after it, and the API; what stands on one line does not know each other. */
     private static final List<List<String>> ROOMS = List.of(
             List.of("cdi"),
-            List.of("deployment"),
+            List.of("deployment", "datasource"),
             List.of("tenant"),
             List.of("database"),
             List.of("monitoring"),
@@ -82,6 +87,10 @@ class ArchitectureTest {
             List.of("tx"),
             List.of("reconcile"),
             List.of("call"),
+            List.of("attempt"),
+            List.of("operation"),
+            List.of("state"),
+            List.of("store"),
             List.of("key", "result"),
             List.of("background"),
             List.of("platform"),
@@ -110,10 +119,10 @@ class ArchitectureTest {
             Map.entry("io.idempotent.internal.key.DigestEncoder.length", "one thread writes one text"),
             Map.entry("io.idempotent.internal.result.Comparison.metNull", "one thread compares one result"),
             Map.entry("io.idempotent.internal.result.Comparison.metEntity", "one thread compares one result"),
-            Map.entry("io.idempotent.internal.call.Lease.confirmedUntil", "guarded by this"),
-            Map.entry("io.idempotent.internal.call.Lease.lastAsked", "guarded by this"),
-            Map.entry("io.idempotent.internal.call.Lease.firstRenewal", "guarded by this"),
-            Map.entry("io.idempotent.internal.call.Lease.lost", "guarded by this"),
+            Map.entry("io.idempotent.internal.attempt.Lease.confirmedUntil", "guarded by this"),
+            Map.entry("io.idempotent.internal.attempt.Lease.lastAsked", "guarded by this"),
+            Map.entry("io.idempotent.internal.attempt.Lease.firstRenewal", "guarded by this"),
+            Map.entry("io.idempotent.internal.attempt.Lease.lost", "guarded by this"),
             Map.entry("io.idempotent.internal.cdi.RequestState.offer", "guarded by this"),
             Map.entry("io.idempotent.internal.cdi.RequestState.serving", "guarded by this"),
             Map.entry("io.idempotent.internal.cdi.RequestState.waiting", "guarded by this"),
@@ -190,10 +199,17 @@ class ArchitectureTest {
 
     @ArchTest
     static final ArchRule the_protocol_is_plain_java = classes()
-            .that()
-            .resideInAnyPackage(ROOM + "call", ROOM + "reconcile", ROOM + "memory", ROOM + "tiered")
+            .that(PROTOCOL.or(resideInAnyPackage(ROOM + "reconcile", ROOM + "memory", ROOM + "tiered")))
             .should()
             .onlyDependOnClassesThat(PLAIN_JAVA.or(resideInAPackage("io.idempotent..")));
+
+    @ArchTest
+    static final ArchRule only_the_protocol_knows_the_state_of_an_attempt = noClasses()
+            .that(not(PROTOCOL))
+            .should()
+            .dependOnClassesThat(
+                    resideInAPackage(STATE).and(not(nameMatching(".*\\.(Transaction|RequestMode)(\\$.*)?"))))
+            .because("the states are public only so that the packages of the protocol can share them");
 
     /** Without a dependency, a server or provider can only be recognised by a string with one of its names. */
     @ArchTest
@@ -338,19 +354,20 @@ class ArchitectureTest {
     /** Beside the state only a lease changes, which follows the clock, and what an operation has learnt of its fencing tokens. */
     @ArchTest
     static void an_attempt_has_one_mutable_field(JavaClasses all) {
-        assertThat(all.that(resideInAPackage(ROOM + "call")).stream()
+        assertThat(all.that(PROTOCOL).stream()
                         .filter(type -> !List.of("Lease", "AsyncCommit").contains(type.getSimpleName()))
                         .flatMap(type -> type.getFields().stream())
                         .filter(field -> !field.getModifiers().contains(JavaModifier.FINAL))
                         .map(JavaField::getFullName))
-                .containsExactly(ROOM + "call.Attempt.state");
+                .containsExactly(ROOM + "attempt.Attempt.state");
     }
 
     /** No store, clock, thread or log: nothing but the state and what it is made of. */
     @ArchTest
     static final ArchRule the_completion_policy_is_pure = classes()
-            .that()
-            .haveNameMatching(".*\\.call\\.(CompletionPolicy|Decision|\\w+State)(\\$.*)?")
+            .that(PROTOCOL)
+            .and()
+            .haveNameMatching(".*\\.(CompletionPolicy|Decision|\\w+State)(\\$.*)?")
             .should()
             .onlyAccessClassesThat()
             .haveNameNotMatching(".*\\.(Attempt|Call|Operation|Transaction|\\w*Store|System|Thread|Clock|Instant)");

@@ -215,7 +215,7 @@ class CompletionPolicyTest {
     // The table in the policy's Javadoc.
 
     private static final Path SOURCE = Path.of(
-            System.getProperty("basedir", "."), "src/main/java/io/idempotent/internal/call/CompletionPolicy.java");
+            System.getProperty("basedir", "."), "src/main/java/io/idempotent/internal/state/CompletionPolicy.java");
     private static final Pattern ROW = Pattern.compile("(?m)^ \\* {3}(\\S.*?) {2,}(\\S.*?) {2,}([A-Z_]+) {2,}\\S");
     private static final Map<String, List<Optional<End>>> TRANSACTIONS = Map.of(
             "none", List.of(Optional.empty()),
