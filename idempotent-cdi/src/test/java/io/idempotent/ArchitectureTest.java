@@ -367,10 +367,10 @@ class ArchitectureTest {
     static final ArchRule the_completion_policy_is_pure = classes()
             .that(PROTOCOL)
             .and()
-            .haveNameMatching(".*\\.(CompletionPolicy|Decision|\\w+State)(\\$.*)?")
+            .haveNameMatching(".*\\.(CompletionPolicy|CompletionDecision|\\w+State)(\\$.*)?")
             .should()
             .onlyAccessClassesThat()
-            .haveNameNotMatching(".*\\.(Attempt|Call|Operation|Transaction|\\w*Store|System|Thread|Clock|Instant)");
+            .haveNameNotMatching(".*\\.(Attempt|Call|Operation|Transaction|\\w*Store|CompletionSteps|System|Thread|Clock|Instant)");
 
     @ArchTest
     static final ArchRule nothing_static_changes = fields().that()

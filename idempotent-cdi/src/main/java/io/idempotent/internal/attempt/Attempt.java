@@ -18,8 +18,8 @@ import io.idempotent.internal.state.AttemptState;
 import io.idempotent.internal.state.AttemptState.Ownership;
 import io.idempotent.internal.state.CallState;
 import io.idempotent.internal.state.CallState.FailureType;
+import io.idempotent.internal.state.CompletionDecision;
 import io.idempotent.internal.state.CompletionPolicy;
-import io.idempotent.internal.state.Decision;
 import io.idempotent.internal.state.ResultState;
 import io.idempotent.internal.state.TransactionState;
 import io.idempotent.internal.store.StoreClock;
@@ -41,7 +41,7 @@ public final class Attempt {
     /** Taken after the store's reply, so that no period ends early. */
     private final long acquiredAt;
 
-    private final AttemptStore steps;
+    private final CompletionSteps steps;
     private final CompletionPolicy policy;
     private final ChildKeys childKeys;
     private final InnerCalls innerCalls = new InnerCalls();
@@ -56,11 +56,11 @@ public final class Attempt {
         this.startedAt = askedAt;
         this.acquiredAt = storeTime();
         this.lease = new Lease(ticker, call.definition().lease(), askedAt);
-        this.steps = AttemptStore.of(call.operation());
+        this.steps = CompletionSteps.of(call.operation());
         this.childKeys = new ChildKeys(call, hold);
         this.policy = new CompletionPolicy(
                 call.definition().recovery(),
-                steps instanceof AttemptStore.Transactional,
+                steps instanceof CompletionSteps.Transactional,
                 call.operation().outcomes().mayListResponses(),
                 call.definition().type() == KeyType.TOKEN,
                 call.definition().onErrorStatus());
@@ -80,7 +80,7 @@ public final class Attempt {
         return call.operation().store();
     }
 
-    public AttemptStore steps() {
+    public CompletionSteps steps() {
         return steps;
     }
 
@@ -153,9 +153,9 @@ public final class Attempt {
     }
 
     /** Applies an event and decides. No other thread gets the same action. */
-    public synchronized Decision decide(UnaryOperator<AttemptState> event) {
+    public synchronized CompletionDecision decide(UnaryOperator<AttemptState> event) {
         AttemptState next = event.apply(state);
-        Decision decision = policy.decide(next);
+        CompletionDecision decision = policy.decide(next);
         state = next.performing(decision.action());
         return decision;
     }

@@ -19,8 +19,8 @@ import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.state.AttemptState;
 import io.idempotent.internal.state.AttemptState.Ownership;
 import io.idempotent.internal.state.CallState;
+import io.idempotent.internal.state.CompletionDecision.CommitStep;
 import io.idempotent.internal.state.CompletionPolicy;
-import io.idempotent.internal.state.Decision.CommitStep;
 import io.idempotent.internal.state.MethodState;
 import io.idempotent.internal.state.ResultState.StoreEntry;
 import io.idempotent.internal.state.Transaction;
@@ -141,7 +141,7 @@ public final class CommitPoint {
             transactions
                     .get()
                     .filter(Transaction::isActive)
-                    .ifPresent(found -> orRollBack(found, () -> write(attempt, Entries.release(attempt))));
+                    .ifPresent(found -> orRollBack(found, () -> write(attempt, OutcomeSerializer.release(attempt))));
         }
     }
 
@@ -211,8 +211,8 @@ public final class CommitPoint {
         orRollBack(transaction, () -> {
             switch (step) {
                 case WRITE_RESULT -> writeResult(attempt, transaction, ((CallState.Returned) exit).result());
-                case WRITE_FAILURE -> write(attempt, Entries.failure(attempt, (CallState.Threw) exit));
-                case WRITE_RELEASE -> write(attempt, Entries.release(attempt));
+                case WRITE_FAILURE -> write(attempt, OutcomeSerializer.failure(attempt, (CallState.Threw) exit));
+                case WRITE_RELEASE -> write(attempt, OutcomeSerializer.release(attempt));
                 case ROLL_BACK -> transaction.setRollbackOnly();
                 case REJECT -> throw lostAfterReturn(attempt);
                 case NOTHING -> {
@@ -231,7 +231,7 @@ public final class CommitPoint {
                                     + " written is committed, too. Let each run have a transaction of its own: set, at build"
                                     + " time if the runtime has one, mp.fault.tolerance.interceptor.priority=180");
         }
-        write(attempt, Entries.result(attempt, result));
+        write(attempt, OutcomeSerializer.result(attempt, result));
         if (attempt.outcomes().holdEntities()) {
             Object snapshot = snapshot(result);
             transaction.beforeCommit(() -> rewrite(attempt, snapshot));
@@ -249,7 +249,7 @@ public final class CommitPoint {
     /** JPA gives entities their ids, versions and timestamps when it flushes them: just before the commit. */
     private static void rewrite(Attempt attempt, @Nullable Object result) {
         try {
-            StoreEntry latest = Entries.result(attempt, result);
+            StoreEntry latest = OutcomeSerializer.result(attempt, result);
             if (!attempt.completion().equals(Optional.of(latest.completion()))) {
                 latest.completion().outcome().ifPresent(outcome -> {
                     attempt.report(state -> state.written(latest));

@@ -16,9 +16,9 @@ import io.idempotent.internal.result.FilteredOutcome;
 import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.state.AttemptState;
 import io.idempotent.internal.state.CallState;
+import io.idempotent.internal.state.CompletionDecision;
+import io.idempotent.internal.state.CompletionDecision.Action;
 import io.idempotent.internal.state.CompletionPolicy;
-import io.idempotent.internal.state.Decision;
-import io.idempotent.internal.state.Decision.Action;
 import io.idempotent.internal.state.ResponseState;
 import io.idempotent.internal.state.ResultState;
 import io.idempotent.internal.state.ResultState.StoreEntry;
@@ -72,7 +72,7 @@ public final class OutcomeRecorder {
      *
      * @return the last decision
      */
-    public Decision report(Attempt attempt, UnaryOperator<AttemptState> event) {
+    public CompletionDecision report(Attempt attempt, UnaryOperator<AttemptState> event) {
         return carryOut(attempt, attempt.decide(event));
     }
 
@@ -109,10 +109,10 @@ public final class OutcomeRecorder {
 
     /** On any thread, and while the transaction ends. If this ends the attempt, its caller has already left. */
     private void transactionEnded(Attempt attempt, Transaction transaction, End end) {
-        Decision decision = attempt.decide(state -> state.transactionEnded(transaction, end));
+        CompletionDecision decision = attempt.decide(state -> state.transactionEnded(transaction, end));
         Runnable rest = () -> {
             try {
-                if (carryOut(attempt, decision).caller() == Decision.CallerResult.LEASE_LOST
+                if (carryOut(attempt, decision).caller() == CompletionDecision.CallerResult.LEASE_LOST
                         && decision.action() == Action.COMPLETE) {
                     warnUnlessStored(attempt, Transition.NOT_OWNER);
                 }
@@ -144,8 +144,8 @@ public final class OutcomeRecorder {
         }
     }
 
-    private Decision carryOut(Attempt attempt, Decision first) {
-        Decision decision = first;
+    private CompletionDecision carryOut(Attempt attempt, CompletionDecision first) {
+        CompletionDecision decision = first;
         while (true) {
             Action action = decision.action();
             switch (action) {
@@ -175,10 +175,10 @@ public final class OutcomeRecorder {
         }
     }
 
-    private Decision serialize(Attempt attempt) {
+    private CompletionDecision serialize(Attempt attempt) {
         ResultState serialized;
         try {
-            serialized = Entries.serialized(attempt, attempt.state().call());
+            serialized = OutcomeSerializer.serialized(attempt, attempt.state().call());
         } catch (Error fatal) {
             renewals.remove(attempt);
             throw fatal;

@@ -17,7 +17,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-import io.idempotent.internal.state.Decision.Action;
+import io.idempotent.internal.state.CompletionDecision.Action;
 import io.idempotent.spi.Completion;
 import io.idempotent.spi.Digest;
 import io.idempotent.spi.Doubt;

@@ -19,9 +19,9 @@ import io.idempotent.internal.operation.Call;
 import io.idempotent.internal.operation.Operation;
 import io.idempotent.internal.operation.TransactionRules;
 import io.idempotent.internal.state.CallState;
+import io.idempotent.internal.state.CompletionDecision;
+import io.idempotent.internal.state.CompletionDecision.CallerResult;
 import io.idempotent.internal.state.CompletionPolicy;
-import io.idempotent.internal.state.Decision;
-import io.idempotent.internal.state.Decision.CallerResult;
 import io.idempotent.internal.state.ResultState;
 import io.idempotent.internal.state.Transaction;
 import io.idempotent.spi.Bytes;
@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * Drives a call from the three places that see it: outside its transaction, inside it, and at the method. A driver reports events and
  * delivers what {@link CompletionPolicy} decides. Thread-safe.
  */
-public abstract sealed class CallDriver permits SyncCall, AsyncCall {
+public abstract sealed class CallDriver permits SyncDriver, AsyncDriver {
     final Supplier<Optional<Transaction>> transactions;
     final Gate gate;
     final OutcomeRecorder recorder;
@@ -207,7 +207,7 @@ public abstract sealed class CallDriver permits SyncCall, AsyncCall {
     }
 
     /** Reports that the call threw. Its exception leaves untouched, with whatever else goes wrong suppressed under it. */
-    static CallerResult threw(Attempt attempt, Throwable failure, Supplier<Decision> report) {
+    static CallerResult threw(Attempt attempt, Throwable failure, Supplier<CompletionDecision> report) {
         try {
             CallerResult result = report.get().caller();
             if (result != CallerResult.VETO) {

@@ -20,10 +20,10 @@ import io.idempotent.internal.state.Transaction;
 public final class Drivers {
     private final Gate gate;
     private final RunningCalls running;
-    private final SyncCall sync;
-    private final AsyncCall async;
-    private final HttpCall http;
-    private final Supplier<BatchCall> batches;
+    private final SyncDriver sync;
+    private final AsyncDriver async;
+    private final HttpDriver http;
+    private final Supplier<BatchDriver> batches;
 
     /**
      * Connects them.
@@ -48,30 +48,30 @@ public final class Drivers {
         this.running = recorder.running();
         renewals.afterEachRound(running::dropAbandoned);
         this.gate = new Gate(transactions, renewals, waiting, ticker, events, recorder);
-        this.sync = new SyncCall(transactions, gate, recorder, events);
-        this.async = new AsyncCall(transactions, gate, recorder, events, background);
-        this.http = new HttpCall(transactions, gate, recorder, events, sync, async);
-        this.batches = () -> new BatchCall(transactions, gate, recorder, events, sync);
+        this.sync = new SyncDriver(transactions, gate, recorder, events);
+        this.async = new AsyncDriver(transactions, gate, recorder, events, background);
+        this.http = new HttpDriver(transactions, gate, recorder, events, sync, async);
+        this.batches = () -> new BatchDriver(transactions, gate, recorder, events, sync);
     }
 
     public RunningCalls running() {
         return running;
     }
 
-    public SyncCall sync() {
+    public SyncDriver sync() {
         return sync;
     }
 
-    public AsyncCall async() {
+    public AsyncDriver async() {
         return async;
     }
 
-    public HttpCall http() {
+    public HttpDriver http() {
         return http;
     }
 
     /** A driver for one batch. */
-    public BatchCall newBatch() {
+    public BatchDriver newBatch() {
         return batches.get();
     }
 

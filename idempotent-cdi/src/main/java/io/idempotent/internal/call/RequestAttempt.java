@@ -11,9 +11,9 @@ import io.idempotent.internal.attempt.OutcomeRecorder;
 import io.idempotent.internal.call.CallDriver.Caller;
 import io.idempotent.internal.platform.CallersLoop;
 import io.idempotent.internal.state.AttemptState;
-import io.idempotent.internal.state.Decision;
-import io.idempotent.internal.state.Decision.Action;
-import io.idempotent.internal.state.Decision.CallerResult;
+import io.idempotent.internal.state.CompletionDecision;
+import io.idempotent.internal.state.CompletionDecision.Action;
+import io.idempotent.internal.state.CompletionDecision.CallerResult;
 import io.idempotent.internal.state.RequestMode;
 import io.idempotent.internal.state.ResponseState;
 import io.idempotent.internal.state.ResponseState.Response;
@@ -108,7 +108,7 @@ public final class RequestAttempt implements PendingAnswer {
     }
 
     private void record(Response response) {
-        Decision decision = recorder.report(attempt, state -> state.responded(response));
+        CompletionDecision decision = recorder.report(attempt, state -> state.responded(response));
         if (decision.action() == Action.FINISH && decision.caller() == CallerResult.LEASE_LOST) {
             CallDriver.require(attempt, decision.caller());
         }

@@ -27,9 +27,9 @@ import io.idempotent.KeyedCall;
 import io.idempotent.OperationInProgressException;
 import io.idempotent.Refusal;
 import io.idempotent.TransactionBoundary;
-import io.idempotent.internal.call.BatchCall;
-import io.idempotent.internal.call.BatchCall.Boundary;
-import io.idempotent.internal.call.BatchCall.Item;
+import io.idempotent.internal.call.BatchDriver;
+import io.idempotent.internal.call.BatchDriver.Boundary;
+import io.idempotent.internal.call.BatchDriver.Item;
 import io.idempotent.internal.operation.Call;
 import io.idempotent.internal.operation.Operation;
 import io.idempotent.internal.platform.TransactionTimeout;
@@ -82,7 +82,7 @@ final class Batch<E> {
             return List.of();
         }
         requireOneTenant();
-        BatchCall batch = runtime.drivers().newBatch();
+        BatchDriver batch = runtime.drivers().newBatch();
         try {
             List<E> ran = new ArrayList<>();
             batch.run(items, boundary, joins, Runnable::run).forEach(index -> ran.add(values.get(index)));
@@ -128,7 +128,7 @@ final class Batch<E> {
      */
     private boolean tryTogether(Boundary boundary) throws Exception {
         Queue<Runnable> events = new ConcurrentLinkedQueue<>();
-        BatchCall batch = runtime.drivers().newBatch();
+        BatchDriver batch = runtime.drivers().newBatch();
         AtomicBoolean canRollBack = new AtomicBoolean();
         Boundary onlyInTransaction = all -> boundary.around(() -> {
             canRollBack.set(runtime.drivers().sync().isInTransaction());
@@ -159,7 +159,7 @@ final class Batch<E> {
         if (Thread.interrupted()) {
             throw new InterruptedException("Operation '" + operation.name() + "': the batch was interrupted");
         }
-        BatchCall batch = runtime.drivers().newBatch();
+        BatchDriver batch = runtime.drivers().newBatch();
         Optional<IdempotencyException> rejection = Optional.ofNullable(
                         timedOut.get(item.call().digest()))
                 .or(() -> hasMetHeldKey ? batch.rejectionIfHeld(item.call()) : Optional.empty());
@@ -179,7 +179,7 @@ final class Batch<E> {
         }
     }
 
-    private boolean noteTimeout(BatchCall batch, Exception failure) throws Exception {
+    private boolean noteTimeout(BatchDriver batch, Exception failure) throws Exception {
         Optional<Call> call = batch.timedOutCall();
         if (call.isPresent()) {
             timedOut.put(call.get().digest(), failures.ofTimedOutItem(batch, failure));

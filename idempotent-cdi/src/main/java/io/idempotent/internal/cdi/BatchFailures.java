@@ -10,8 +10,8 @@ import io.idempotent.OperationInProgressException;
 import io.idempotent.Refusal;
 import io.idempotent.StoreUnavailableException;
 import io.idempotent.TransactionLostException;
-import io.idempotent.internal.call.BatchCall;
-import io.idempotent.internal.call.BatchCall.Phase;
+import io.idempotent.internal.call.BatchDriver;
+import io.idempotent.internal.call.BatchDriver.Phase;
 import io.idempotent.internal.operation.Operation;
 import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
@@ -33,7 +33,7 @@ record BatchFailures(Operation operation) {
                     + " transaction timeout";
 
     /** Warns, and returns the item's failure. A timeout may close the connection, which then proves no outage. */
-    IdempotencyException ofTimedOutItem(BatchCall batch, Exception failure) throws Exception {
+    IdempotencyException ofTimedOutItem(BatchDriver batch, Exception failure) throws Exception {
         operation.warnings().each(Message.ITEM_TIMED_OUT, TIMED_OUT);
         requireNoInterrupt(failure);
         if (batch.isStoreUnavailable()) {
@@ -43,7 +43,7 @@ record BatchFailures(Operation operation) {
     }
 
     /** Returns if the items of a failed batch may run again. */
-    void requireRepeatable(BatchCall batch, Exception failure) throws Exception {
+    void requireRepeatable(BatchDriver batch, Exception failure) throws Exception {
         requireNoInterrupt(failure);
         if (batch.phase() == Phase.COMMITTING && mayHaveCommitted(batch, failure)) {
             throw new TransactionLostException(
@@ -51,7 +51,7 @@ record BatchFailures(Operation operation) {
         }
     }
 
-    private static boolean mayHaveCommitted(BatchCall batch, Exception failure) {
+    private static boolean mayHaveCommitted(BatchDriver batch, Exception failure) {
         if (SqlFailures.isOutage(failure)) {
             return true;
         }
@@ -62,7 +62,7 @@ record BatchFailures(Operation operation) {
                         && RedactedSqlError.databaseErrors(failure).isEmpty());
     }
 
-    Status statusOfOnlyItem(BatchCall batch, Exception failure) throws Exception {
+    Status statusOfOnlyItem(BatchDriver batch, Exception failure) throws Exception {
         requireRepeatable(batch, failure);
         requireItemsFault(failure);
         if (batch.phase() == Phase.CLAIMING) {

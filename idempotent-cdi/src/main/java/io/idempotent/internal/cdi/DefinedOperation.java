@@ -19,7 +19,7 @@ import io.idempotent.TransactionBoundary;
 import io.idempotent.internal.attempt.Attempt;
 import io.idempotent.internal.call.CallDriver.Caller;
 import io.idempotent.internal.call.CallDriver.Invocation;
-import io.idempotent.internal.call.SyncCall;
+import io.idempotent.internal.call.SyncDriver;
 import io.idempotent.internal.key.KeyTemplate;
 import io.idempotent.internal.operation.Call;
 import io.idempotent.internal.operation.Operation;
@@ -141,7 +141,7 @@ final class DefinedOperation<T> implements IdempotentOperation<T> {
 
     private @Nullable Object runOnce(Call call, Consumer<Exception> skipped, Callable<@Nullable Object> task)
             throws Exception {
-        SyncCall driver = runtime.drivers().sync();
+        SyncDriver driver = runtime.drivers().sync();
         Callable<@Nullable Object> work =
                 driver.withRollback(operation, () -> tenantCheck().around(call, task));
         TransactionBoundary boundary = operation.transaction();

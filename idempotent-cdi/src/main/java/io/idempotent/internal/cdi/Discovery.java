@@ -62,7 +62,7 @@ public class Discovery implements Extension {
                 InsideInterceptor.class,
                 MethodInterceptor.class,
                 IdempotencyRuntime.class,
-                RequestAttempts.class,
+                HttpBridge.class,
                 RequestState.class,
                 ContainerTransactions.class);
     }

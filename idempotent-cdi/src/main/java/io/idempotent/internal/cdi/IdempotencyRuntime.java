@@ -175,7 +175,7 @@ public class IdempotencyRuntime {
                         : call.call());
     }
 
-    Callers callers() {
+    CallFactory callers() {
         return started().operations().callers();
     }
 

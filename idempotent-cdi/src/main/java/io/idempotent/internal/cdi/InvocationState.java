@@ -13,7 +13,7 @@ import io.idempotent.internal.attempt.Attempt;
 import io.idempotent.internal.attempt.LateResponse;
 import io.idempotent.internal.call.CallDriver;
 import io.idempotent.internal.call.CallDriver.Caller;
-import io.idempotent.internal.call.KeylessCall;
+import io.idempotent.internal.call.KeylessRollback;
 import io.idempotent.internal.operation.Call;
 import io.idempotent.internal.operation.Operation;
 import io.idempotent.internal.platform.Mutiny;
@@ -31,7 +31,7 @@ final class InvocationState {
 
     private final IdempotencyRuntime runtime;
     private final Optional<Call> toClaim;
-    private final Optional<KeylessCall> keyless;
+    private final Optional<KeylessRollback> keyless;
     private final boolean staged;
 
     private final AtomicBoolean isInside = new AtomicBoolean();
@@ -44,7 +44,7 @@ final class InvocationState {
             IdempotencyRuntime runtime,
             Optional<Attempt> attempt,
             Optional<Call> toClaim,
-            Optional<KeylessCall> keyless,
+            Optional<KeylessRollback> keyless,
             boolean staged) {
         this.runtime = runtime;
         this.toClaim = toClaim;
@@ -94,7 +94,7 @@ final class InvocationState {
 
     /** Goes on without an attempt: {@link #inside} only applies the rollback rules. */
     static @Nullable Object proceedWithoutKey(
-            IdempotencyRuntime runtime, InvocationContext invocation, KeylessCall call) throws Exception {
+            IdempotencyRuntime runtime, InvocationContext invocation, KeylessRollback call) throws Exception {
         return new InvocationState(runtime, Optional.empty(), Optional.empty(), Optional.of(call), false)
                 .proceed(invocation);
     }

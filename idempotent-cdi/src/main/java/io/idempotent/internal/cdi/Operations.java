@@ -61,7 +61,7 @@ final class Operations {
     private final Stores stores;
     private final DeployedApplication application;
     private final ResultCodec codec;
-    private final Callers callers;
+    private final CallFactory callers;
     private final Optional<AnswerFormat> responses;
     private final DeploymentContext context;
     private final ProductionCheck production;
@@ -89,7 +89,7 @@ final class Operations {
         this.knowsAllClasses = server.bean(IdempotentClasses.class).isPresent();
         // No reference to the constructor, which would look for JSON-B even if the application needs none.
         this.codec = server.bean(ResultCodec.class).orElseGet(() -> new JsonbResultCodec());
-        this.callers = new Callers(server, settings, stores);
+        this.callers = new CallFactory(server, settings, stores);
         this.responses = application.responses();
         this.context = new DeploymentContext(
                 settings,
@@ -111,7 +111,7 @@ final class Operations {
     }
 
     /** On whose behalf calls come. */
-    Callers callers() {
+    CallFactory callers() {
         return callers;
     }
 

@@ -168,7 +168,7 @@ public class OutsideInterceptor implements Serializable {
     private @Nullable Object byArguments(
             Bootstrap library, Operation operation, InvocationContext invocation, Invocation rest) throws Exception {
         Drivers drivers = library.drivers();
-        Callers callers = library.operations().callers();
+        CallFactory callers = library.operations().callers();
         Optional<RequestState.Offer> offer = library.operations().isOffered(invocation.getMethod())
                 ? RequestState.offered(state, invocation.getMethod())
                 : Optional.empty();

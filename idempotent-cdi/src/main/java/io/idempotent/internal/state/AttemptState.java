@@ -5,7 +5,7 @@ package io.idempotent.internal.state;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-import io.idempotent.internal.state.Decision.Action;
+import io.idempotent.internal.state.CompletionDecision.Action;
 import io.idempotent.internal.state.ResponseState.Response;
 import io.idempotent.internal.state.Transaction.End;
 import io.idempotent.internal.state.TransactionState.Active;

@@ -9,9 +9,9 @@ import io.idempotent.OnErrorStatus;
 import io.idempotent.Recovery;
 import io.idempotent.internal.state.AttemptState.Ownership;
 import io.idempotent.internal.state.CallState.FailureType;
-import io.idempotent.internal.state.Decision.Action;
-import io.idempotent.internal.state.Decision.CallerResult;
-import io.idempotent.internal.state.Decision.CommitStep;
+import io.idempotent.internal.state.CompletionDecision.Action;
+import io.idempotent.internal.state.CompletionDecision.CallerResult;
+import io.idempotent.internal.state.CompletionDecision.CommitStep;
 import io.idempotent.internal.state.ResultState.StoreEntry;
 import io.idempotent.internal.state.StoreState.Replied;
 import io.idempotent.internal.state.StoreState.Reply;
@@ -54,11 +54,11 @@ public record CompletionPolicy(
         boolean isToken,
         OnErrorStatus onErrorStatus) {
 
-    public Decision decide(AttemptState state) {
+    public CompletionDecision decide(AttemptState state) {
         Action action = action(state);
         Optional<Outcome> event =
                 action == Action.FINISH ? Optional.of(event(state, (Replied) state.store())) : Optional.empty();
-        return new Decision(action, callerResult(state), event);
+        return new CompletionDecision(action, callerResult(state), event);
     }
 
     // Before the transaction ends.

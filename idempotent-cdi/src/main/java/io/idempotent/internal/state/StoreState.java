@@ -2,7 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.state;
 
-import io.idempotent.internal.state.Decision.Action;
+import io.idempotent.internal.state.CompletionDecision.Action;
 import io.idempotent.spi.Transition;
 
 /** How far the store is with ending the attempt. Only the thread that makes it {@link Busy} carries out an action. */

@@ -14,7 +14,7 @@ import io.idempotent.internal.attempt.Attempt;
 import io.idempotent.internal.operation.Call;
 import io.idempotent.internal.state.AttemptState;
 import io.idempotent.internal.state.CallState;
-import io.idempotent.internal.state.Decision;
+import io.idempotent.internal.state.CompletionDecision;
 import io.idempotent.internal.state.RequestMode;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Bytes;
@@ -89,13 +89,13 @@ class RequestAttemptTest {
     /** As a retry within the attempt: a charge times out, and the next try is told to retry later. */
     @ParameterizedTest
     @CsvSource({"1, RELEASE", "2, DOUBT"})
-    void responseThatSaysNotDone_releasesAReconciledKey_onlyAfterASingleRun(int runs, Decision.Action action) {
+    void responseThatSaysNotDone_releasesAReconciledKey_onlyAfterASingleRun(int runs, CompletionDecision.Action action) {
         Attempt attempt = joinedAndReconciled();
         for (int i = 0; i < runs; i++) {
             attempt.report(state -> state.methodStarted().methodReturned("retry", false));
         }
 
-        Decision decision = attempt.decide(state -> state.exited(new CallState.Returned("retry", Kind.NOT_DONE)));
+        CompletionDecision decision = attempt.decide(state -> state.exited(new CallState.Returned("retry", Kind.NOT_DONE)));
 
         assertThat(decision.action()).isEqualTo(action);
     }

@@ -12,7 +12,7 @@ public final class Beans {
     public static Class<?>[] classes() {
         return new Class<?>[] {
             IdempotencyRuntime.class,
-            RequestAttempts.class,
+            HttpBridge.class,
             RequestState.class,
             ContainerTransactions.class,
             OutsideInterceptor.class,

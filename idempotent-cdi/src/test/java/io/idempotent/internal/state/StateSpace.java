@@ -17,8 +17,8 @@ import io.idempotent.internal.call.StagedTransaction;
 import io.idempotent.internal.call.StagedTransactions;
 import io.idempotent.internal.state.AttemptState.Ownership;
 import io.idempotent.internal.state.CallState.FailureType;
-import io.idempotent.internal.state.Decision.Action;
-import io.idempotent.internal.state.Decision.CommitStep;
+import io.idempotent.internal.state.CompletionDecision.Action;
+import io.idempotent.internal.state.CompletionDecision.CommitStep;
 import io.idempotent.internal.state.ResponseState.Response;
 import io.idempotent.internal.state.ResultState.StoreEntry;
 import io.idempotent.internal.state.StoreState.Reply;
@@ -73,7 +73,7 @@ final class StateSpace {
      *
      * @param isCommitted whether the method's transaction has really committed, whatever was reported of it
      */
-    record Step(AttemptState state, Decision decision, boolean isCommitted) {}
+    record Step(AttemptState state, CompletionDecision decision, boolean isCommitted) {}
 
     /** A state, and what has happened outside it. */
     private record Node(AttemptState state, CallState exit, Fate fate) {
@@ -211,7 +211,7 @@ final class StateSpace {
 
     private void explore() {
         for (Node node = open.poll(); node != null; node = open.poll()) {
-            Decision decision = policy.decide(node.state());
+            CompletionDecision decision = policy.decide(node.state());
             check.accept(new Step(node.state(), decision, node.fate() == Fate.COMMITS));
             perform(node.with(node.state().performing(decision.action())), decision.action());
         }

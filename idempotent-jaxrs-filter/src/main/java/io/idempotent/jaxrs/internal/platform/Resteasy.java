@@ -27,7 +27,7 @@ public final class Resteasy {
      * The class that serves requests. RESTEasy reports an interface if that has the {@code @Path}, but {@code @Idempotent} is on
      * the bean. An EJB with {@code @LocalBean} is not a bean of that interface.
      */
-    @Workaround(product = "RESTEasy", versions = "6.2", test = "CompanyTest#annotationOfOneMethod_isForItAlone")
+    @Workaround(product = "RESTEasy", versions = "6.2", test = "FilterOrderTest#annotationOfOneMethod_isForItAlone")
     public static Class<?> resourceClass(Class<?> reported) {
         if (!reported.isInterface()) {
             return reported;

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** The idempotency filter runs between the application's own layers and its method. */
-class CompanyTest extends OnServer {
+class FilterOrderTest extends OnServer {
 
     private static HttpResponse<byte[]> sent(String path, String key, String layer) throws Exception {
         return send(post(ann("customers/" + path, key).header(Company.Layers.HEADER, layer), "text/plain", "x"));

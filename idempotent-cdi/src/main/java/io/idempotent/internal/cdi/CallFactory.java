@@ -33,7 +33,7 @@ import io.idempotent.spi.TenantResolver;
 import org.jspecify.annotations.Nullable;
 
 /** Identifies calls: by their operation and key, and by those on whose behalf they come. */
-final class Callers {
+final class CallFactory {
     private static final int LONGEST_TENANT = 100;
 
     /** The principal of all requests without authentication, if the API has none: no authenticated caller has a blank name. */
@@ -52,7 +52,7 @@ final class Callers {
     private final TenantCheck tenantCheck;
     private final CollisionWarnings collisions = new CollisionWarnings();
 
-    Callers(CdiLookup server, Settings settings, Stores stores) {
+    CallFactory(CdiLookup server, Settings settings, Stores stores) {
         this.stores = stores;
         this.tenants = server.bean(TenantResolver.class);
         this.application = server.bean(PrincipalResolver.class);
@@ -144,14 +144,14 @@ final class Callers {
     /** The caller of a method: as the application names it, else as the container does. */
     private String principal(String operation) {
         return application()
-                .or(() -> server.bean(Principal.class).flatMap(Callers::name))
+                .or(() -> server.bean(Principal.class).flatMap(CallFactory::name))
                 .orElseThrow(() -> anonymous(operation));
     }
 
     /** The sender of a request: as the application names it, else as the server has authenticated it. */
     String sender(Optional<Operation> requested, Optional<Principal> authenticated) {
         String operation = requested.map(Operation::name).orElse(TOKEN_ENDPOINT);
-        Optional<String> known = application().or(() -> authenticated.flatMap(Callers::name));
+        Optional<String> known = application().or(() -> authenticated.flatMap(CallFactory::name));
         if (known.isEmpty() && authenticated.filter(ServerNames::lacksName).isPresent()) {
             rejectNameless(requested.map(Operation::warnings).orElse(tokenWarnings), authenticated.get());
         }

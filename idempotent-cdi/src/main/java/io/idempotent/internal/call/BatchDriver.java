@@ -46,12 +46,12 @@ import org.jspecify.annotations.Nullable;
  * the one that gets the first common key gets them all. Then each new call is an ordinary attempt that joins the transaction. Used
  * once, by one thread.
  */
-public final class BatchCall {
+public final class BatchDriver {
     private final Supplier<Optional<Transaction>> transactions;
     private final Gate gate;
     private final OutcomeRecorder recorder;
     private final EventPublisher events;
-    private final SyncCall driver;
+    private final SyncDriver driver;
     private final long begin;
 
     /** The decisions on calls whose turn has not come; empty for a duplicate. */
@@ -62,12 +62,12 @@ public final class BatchCall {
     private final AtomicReference<OptionalInt> current = new AtomicReference<>(OptionalInt.empty());
     private final AtomicReference<@Nullable Call> timedOut = new AtomicReference<>();
 
-    BatchCall(
+    BatchDriver(
             Supplier<Optional<Transaction>> transactions,
             Gate gate,
             OutcomeRecorder recorder,
             EventPublisher events,
-            SyncCall driver) {
+            SyncDriver driver) {
         this.transactions = transactions;
         this.gate = gate;
         this.recorder = recorder;

@@ -31,7 +31,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** An attempt whose business logic goes on after its method returned ends with its stage. */
 @SuppressWarnings("FutureReturnValueIgnored") // the stages under test are futures
-class StagedCallTest {
+class AsyncDriverTest {
     private final StagedApplication application = new StagedApplication();
     private final StagedStore store = application.store;
     private final AtomicInteger started = new AtomicInteger();

@@ -16,8 +16,8 @@ import io.idempotent.internal.attempt.OutcomeRecorder;
 import io.idempotent.internal.operation.Operation;
 import io.idempotent.internal.state.AttemptState;
 import io.idempotent.internal.state.CallState;
-import io.idempotent.internal.state.Decision;
-import io.idempotent.internal.state.Decision.CallerResult;
+import io.idempotent.internal.state.CompletionDecision;
+import io.idempotent.internal.state.CompletionDecision.CallerResult;
 import io.idempotent.internal.state.ResultState;
 import io.idempotent.internal.state.Transaction;
 import io.idempotent.internal.state.Transaction.End;
@@ -25,10 +25,10 @@ import io.idempotent.internal.state.TransactionState;
 import org.jspecify.annotations.Nullable;
 
 /** Drives a method that has ended when it returns. Its attempt ends when both the call and its transaction have. */
-public final class SyncCall extends CallDriver {
+public final class SyncDriver extends CallDriver {
     private final CommitPoint commitPoint;
 
-    SyncCall(Supplier<Optional<Transaction>> transactions, Gate gate, OutcomeRecorder recorder, EventPublisher events) {
+    SyncDriver(Supplier<Optional<Transaction>> transactions, Gate gate, OutcomeRecorder recorder, EventPublisher events) {
         super(transactions, gate, recorder, events);
         this.commitPoint = new CommitPoint(transactions, recorder);
     }
@@ -74,7 +74,7 @@ public final class SyncCall extends CallDriver {
         return result;
     }
 
-    private Decision exit(Attempt attempt, Throwable failure) {
+    private CompletionDecision exit(Attempt attempt, Throwable failure) {
         try {
             commitPoint.withdrawIfSkipped(attempt);
         } catch (RuntimeException | Error unrecorded) {
@@ -126,7 +126,7 @@ public final class SyncCall extends CallDriver {
         last.get()
                 .ifPresent(attempt -> require(
                         attempt,
-                        recorder.report(attempt, SyncCall::withEndedTransaction).caller()));
+                        recorder.report(attempt, SyncDriver::withEndedTransaction).caller()));
         return result;
     }
 

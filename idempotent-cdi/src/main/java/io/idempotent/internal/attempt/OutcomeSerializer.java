@@ -15,8 +15,8 @@ import io.idempotent.spi.Completion;
 import org.jspecify.annotations.Nullable;
 
 /** Serializes results and exceptions into the entries that duplicates get. */
-final class Entries {
-    private Entries() {}
+final class OutcomeSerializer {
+    private OutcomeSerializer() {}
 
     /**
      * A method can return although a timeout has interrupted it, and a fallback then responds in its place. The effect is there, and

@@ -22,13 +22,13 @@ import org.jspecify.annotations.Nullable;
  * Rolls back a call under {@code OPTIONAL_HEADER} that has no key, so that what commits does not depend on the header.
  * Such a call has no attempt, and {@code IdempotencyContext} is not active in it.
  */
-public final class KeylessCall {
+public final class KeylessRollback {
     private final Supplier<Optional<Transaction>> transactions;
     private final Operation operation;
     private final Optional<Transaction> callers;
     private final boolean isRequest;
 
-    KeylessCall(Supplier<Optional<Transaction>> transactions, Operation operation, Caller caller, boolean isRequest) {
+    KeylessRollback(Supplier<Optional<Transaction>> transactions, Operation operation, Caller caller, boolean isRequest) {
         this.transactions = transactions;
         this.operation = operation;
         this.callers = caller.mayOwnTransaction(operation) ? transactions.get() : Optional.empty();
@@ -66,7 +66,7 @@ public final class KeylessCall {
                 if (failure == null) {
                     returned(transaction, value);
                 } else {
-                    threw(transaction, AsyncCall.unwrapped(failure));
+                    threw(transaction, AsyncDriver.unwrapped(failure));
                 }
             });
         }

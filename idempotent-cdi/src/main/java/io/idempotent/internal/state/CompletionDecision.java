@@ -13,7 +13,7 @@ import io.idempotent.IdempotencyEvent.Outcome;
  * @param caller what the caller gets, once the action is {@link Action#WAIT} or {@link Action#FINISH}
  * @param event present if the action is {@link Action#FINISH}
  */
-public record Decision(Action action, CallerResult caller, Optional<Outcome> event) {
+public record CompletionDecision(Action action, CallerResult caller, Optional<Outcome> event) {
 
     /** What is done with the record. */
     public enum Action {

@@ -37,14 +37,14 @@ import org.jspecify.annotations.Nullable;
 
 /** Drives the protocol for requests. */
 @ApplicationScoped
-public class RequestAttempts implements Attempts {
+public class HttpBridge implements Attempts {
     private final IdempotencyRuntime runtime;
     private final RequestState state;
     private volatile @Nullable HttpSettings settings;
     private volatile @Nullable Findings findings;
 
     /** For client proxies. */
-    protected RequestAttempts() {
+    protected HttpBridge() {
         this(new IdempotencyRuntime(), new RequestState());
     }
 
@@ -55,7 +55,7 @@ public class RequestAttempts implements Attempts {
      * @param state the present request's
      */
     @Inject
-    public RequestAttempts(IdempotencyRuntime runtime, RequestState state) {
+    public HttpBridge(IdempotencyRuntime runtime, RequestState state) {
         this.runtime = runtime;
         this.state = state;
     }

@@ -36,13 +36,13 @@ import org.jspecify.annotations.Nullable;
  * that completes a stage is in none, or in that of another call. An event loop never waits for a store: it runs only the method and
  * the caller's continuation.
  */
-public final class AsyncCall extends CallDriver {
+public final class AsyncDriver extends CallDriver {
     private static final String RETURNED_NULL =
             "An idempotent method returned null instead of a CompletionStage or Uni";
 
     private final Executor background;
 
-    AsyncCall(
+    AsyncDriver(
             Supplier<Optional<Transaction>> transactions,
             Gate gate,
             OutcomeRecorder recorder,

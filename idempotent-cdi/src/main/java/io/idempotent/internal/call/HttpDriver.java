@@ -24,21 +24,21 @@ import io.idempotent.spi.ServedRequest;
 import org.jspecify.annotations.Nullable;
 
 /** Drives a call whose key comes with a request. A filter begins its attempt, the method's interceptor joins it, the response ends it. */
-public final class HttpCall {
+public final class HttpDriver {
     private final Supplier<Optional<Transaction>> transactions;
     private final Gate gate;
     private final OutcomeRecorder recorder;
     private final EventPublisher events;
-    private final SyncCall sync;
-    private final AsyncCall async;
+    private final SyncDriver sync;
+    private final AsyncDriver async;
 
-    HttpCall(
+    HttpDriver(
             Supplier<Optional<Transaction>> transactions,
             Gate gate,
             OutcomeRecorder recorder,
             EventPublisher events,
-            SyncCall sync,
-            AsyncCall async) {
+            SyncDriver sync,
+            AsyncDriver async) {
         this.transactions = transactions;
         this.gate = gate;
         this.recorder = recorder;
@@ -134,8 +134,8 @@ public final class HttpCall {
     }
 
     /** Begins such a request, or a Java call of its method, in the outer interceptor. */
-    public KeylessCall keyless(Operation operation, Caller caller, boolean isRequest) {
-        return new KeylessCall(transactions, operation, caller, isRequest);
+    public KeylessRollback keyless(Operation operation, Caller caller, boolean isRequest) {
+        return new KeylessRollback(transactions, operation, caller, isRequest);
     }
 
     /** Runs the method that has joined the attempt of its request. */

@@ -10,11 +10,11 @@ import io.idempotent.spi.Completion;
 import io.idempotent.spi.Transition;
 
 /** The steps that differ between a store that takes part in the method's transaction and one that does not. */
-public sealed interface AttemptStore {
-    AttemptStore TRANSACTIONAL = new Transactional();
-    AttemptStore EXTERNAL = new External();
+public sealed interface CompletionSteps {
+    CompletionSteps TRANSACTIONAL = new Transactional();
+    CompletionSteps EXTERNAL = new External();
 
-    static AttemptStore of(Operation operation) {
+    static CompletionSteps of(Operation operation) {
         return operation.isTransactional() ? TRANSACTIONAL : EXTERNAL;
     }
 
@@ -39,7 +39,7 @@ public sealed interface AttemptStore {
     boolean needsTransactions();
 
     /** The application's database. */
-    record Transactional() implements AttemptStore {
+    record Transactional() implements CompletionSteps {
         @Override
         public Transition write(Attempt attempt, Completion completion) {
             return attempt.store().complete(attempt.hold(), attempt.asOfNow(completion));
@@ -75,7 +75,7 @@ public sealed interface AttemptStore {
     }
 
     /** Redis, memory, or an application's own store. */
-    record External() implements AttemptStore {
+    record External() implements CompletionSteps {
         /** It cannot stop the commit afterwards, so a key whose lease may have expired is acquired again now. */
         @Override
         public Transition write(Attempt attempt, Completion completion) {
