@@ -41,7 +41,7 @@ record RecordTables(SqlDatabase database) {
     private void update(Parameters parameters, String... statements) {
         try {
             for (String statement : statements) {
-                database.inNew(session -> session.update(Sql.of(Sql.Locks.SEVERAL, statement), parameters));
+                database.inNewTransaction(session -> session.update(Sql.of(Sql.Locks.SEVERAL, statement), parameters));
             }
         } catch (Exception failure) {
             throw new IllegalStateException(

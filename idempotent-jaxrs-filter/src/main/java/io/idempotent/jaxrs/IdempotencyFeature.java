@@ -62,7 +62,7 @@ public class IdempotencyFeature implements DynamicFeature {
         if (Binding.inRequest(resource.method(), resource.type()).isPresent()) {
             withRequestKey(resource, check, context);
         } else {
-            check.withoutRequestKey();
+            check.warnIfAnnotated();
             if (Binding.find(resource.method(), resource.type()).isPresent()) {
                 new SharedResponseCheck(resource, attempts()).atDeployment();
                 context.register(new ArgumentKeyFilter(registeredResponses(resource, context)));

@@ -187,13 +187,13 @@ public final class Attempt {
             case REPLAYED, REPLAYED_TIMEOUT ->
                 rules.rollsBackAsAnyException(failure)
                         && (TransactionRules.isChecked(failure.getClass())
-                                || call.operation().isStaged());
+                                || call.operation().isAsync());
         };
     }
 
     /** The next run of a job repeats no request, so it need not wait. But behind a stage, the job itself may go on. */
     boolean locksKeyAfterTimeout() {
-        return !call.definition().hasPeriod() || call.operation().isStaged();
+        return !call.definition().hasPeriod() || call.operation().isAsync();
     }
 
     private FailureType typeOf(Throwable failure) {

@@ -108,7 +108,7 @@ public final class ChildKeys {
                 true, call.fingerprint(), call.reservation(hold.owner()).secondFingerprint()));
         ChildKeyUse use =
                 new ChildKeyUse(first.isCertain() || areUsed.get(), first.fingerprint(), first.secondFingerprint());
-        Transition noted = store.orElseThrow().noteUse(hold, use, call.retention());
+        Transition noted = store.orElseThrow().recordUse(hold, use, call.retention());
         return noted.isUnavailable() ? noted : reply;
     }
 }

@@ -15,7 +15,7 @@ public sealed interface CompletionSteps {
     CompletionSteps EXTERNAL = new External();
 
     static CompletionSteps of(Operation operation) {
-        return operation.isTransactional() ? TRANSACTIONAL : EXTERNAL;
+        return operation.recordsInTransaction() ? TRANSACTIONAL : EXTERNAL;
     }
 
     /** At the commit point. The transaction may commit only if this is applied. */

@@ -160,7 +160,7 @@ public final class BatchDriver {
     public Optional<Acquisition> inspectRecord() {
         return attempts.stream()
                 .map(Attempt::call)
-                .filter(call -> call.operation().isTransactional()
+                .filter(call -> call.operation().recordsInTransaction()
                         && call.definition().whenSucceeded() != WhenSucceeded.RUN_AGAIN)
                 .reduce((earlier, later) -> later)
                 .map(call -> call.operation().store().inspect(call.digest(), call.fingerprint()::equals));

@@ -77,7 +77,7 @@ public final class Drivers {
 
     /** The driver that fits what an operation's method returns. */
     public CallDriver of(Operation operation) {
-        return operation.isStaged() ? async : sync;
+        return operation.isAsync() ? async : sync;
     }
 
     /** The innermost attempt that runs on the calling thread. */

@@ -241,12 +241,12 @@ final class Gate {
         if (held.isPresent() && !isReleased) {
             GuardedTransaction.requireNotUndone(transaction.orElseThrow(), held.get());
             return fromOwnTransaction(
-                    call, held.get(), joins || call.operation().isStaged());
+                    call, held.get(), joins || call.operation().isAsync());
         }
         // A key that the transaction holds and has released is its own until it ends, for a fast store, too.
         Owner owner = held.map(attempt -> attempt.hold().owner()).orElseGet(Owner::fresh);
         long askedAt = ticker.getAsLong();
-        return joins && mayClaim && call.operation().isTransactional()
+        return joins && mayClaim && call.operation().recordsInTransaction()
                 ? claim(call, transaction.get(), owner, askedAt)
                 : decide(call, ask(call, transaction.isPresent(), owner, askedAt), askedAt);
     }

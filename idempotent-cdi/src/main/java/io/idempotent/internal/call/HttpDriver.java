@@ -76,7 +76,7 @@ public final class HttpDriver {
         CallDriver driver = driver(operation);
         return driver.after(call, () -> {
             Beginning beginning = begin(
-                    call, operation.isStaged() ? RequestMode.ASYNC : RequestMode.JOINED, caller);
+                    call, operation.isAsync() ? RequestMode.ASYNC : RequestMode.JOINED, caller);
             if (beginning.pending().isEmpty()) {
                 Object replayed = driver.immediately(() -> request.replay(beginning));
                 return () -> replayed;
@@ -101,7 +101,7 @@ public final class HttpDriver {
     }
 
     private CallDriver driver(Operation operation) {
-        return operation.isStaged() ? async : sync;
+        return operation.isAsync() ? async : sync;
     }
 
     private Beginning begin(Call call, RequestMode mode, Caller caller) {

@@ -61,7 +61,7 @@ public final class KeylessRollback {
             threw(transaction, failure);
             throw failure;
         }
-        if (operation.isStaged() && result instanceof CompletionStage<?> stage) {
+        if (operation.isAsync() && result instanceof CompletionStage<?> stage) {
             return MethodRuns.after(stage, (value, failure) -> {
                 if (failure == null) {
                     returned(transaction, value);

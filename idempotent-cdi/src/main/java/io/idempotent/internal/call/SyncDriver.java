@@ -88,7 +88,7 @@ public final class SyncDriver extends CallDriver {
     public boolean missesTransaction(Operation operation) {
         return operation.definition().recovery() == Recovery.UNSPECIFIED
                 && operation.transaction().isTransactional()
-                && operation.isTransactional()
+                && operation.recordsInTransaction()
                 && transactions.get().isEmpty();
     }
 

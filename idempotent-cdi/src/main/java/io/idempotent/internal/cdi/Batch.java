@@ -146,7 +146,7 @@ final class Batch<E> {
             return canRollBack.get();
         } catch (Exception failure) {
             failures.requireRepeatable(batch, failure);
-            noteTimeout(batch, failure);
+            recordTimeout(batch, failure);
             hasMetHeldKey = failure instanceof OperationInProgressException;
             events.clear();
             return false;
@@ -173,13 +173,13 @@ final class Batch<E> {
         try {
             reportDone(List.of(item), batch.run(List.of(item), boundary, false, Runnable::run));
         } catch (Exception failure) {
-            Status status = noteTimeout(batch, failure) ? Status.FAILED : failures.statusOfOnlyItem(batch, failure);
+            Status status = recordTimeout(batch, failure) ? Status.FAILED : failures.statusOfOnlyItem(batch, failure);
             hasMetHeldKey |= status == Status.IN_PROGRESS;
             report(item.index(), status, Optional.of(failure));
         }
     }
 
-    private boolean noteTimeout(BatchDriver batch, Exception failure) throws Exception {
+    private boolean recordTimeout(BatchDriver batch, Exception failure) throws Exception {
         Optional<Call> call = batch.timedOutCall();
         if (call.isPresent()) {
             timedOut.put(call.get().digest(), failures.ofTimedOutItem(batch, failure));
@@ -227,7 +227,7 @@ final class Batch<E> {
         try {
             Call call = keyed.identified();
             items.add(
-                    new Item(index, call, () -> runtime.callers().tenantCheck().runItem(call, work, value)));
+                    new Item(index, call, () -> runtime.callFactory().tenantCheck().runItem(call, work, value)));
             return Optional.empty();
         } catch (KeyInvalidException unusable) {
             return Optional.of(unusable);
@@ -240,7 +240,7 @@ final class Batch<E> {
                     + "': the items of a batch have different tenants; run a batch for each tenant");
         }
         if (!items.isEmpty()) {
-            runtime.callers().tenantCheck().requireSame(items.get(0).call(), tenants);
+            runtime.callFactory().tenantCheck().requireSame(items.get(0).call(), tenants);
         }
     }
 

@@ -99,7 +99,7 @@ record BatchFailures(Operation operation) {
     /** A claim has no lease. Only a rollback inside the callback loses it, as after a deadlock that the callback has caught. */
     private boolean isLostClaim(IdempotencyException rejection) {
         return rejection.refusal() == Refusal.LEASE_LOST
-                && operation.isTransactional()
+                && operation.recordsInTransaction()
                 && rejection.operation().equals(operation.name());
     }
 

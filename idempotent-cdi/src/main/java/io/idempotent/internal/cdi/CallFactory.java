@@ -75,7 +75,7 @@ final class CallFactory {
 
     Call call(Operation operation, CallKey key) {
         String name = operation.name();
-        if (!operation.isStaged()) {
+        if (!operation.isAsync()) {
             CdiLookup.rejectEventLoop(name);
         }
         collisions.check(name, key, operation.warnings()::once);
@@ -132,12 +132,12 @@ final class CallFactory {
         return tenant;
     }
 
-    boolean haveTenants() {
+    boolean hasTenants() {
         return tenants.isPresent();
     }
 
     /** Whether anything names callers. */
-    boolean areNamed() {
+    boolean namesCallers() {
         return application.isPresent() || server.bean(Principal.class).isPresent();
     }
 

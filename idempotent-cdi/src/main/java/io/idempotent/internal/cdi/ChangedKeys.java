@@ -36,7 +36,7 @@ final class ChangedKeys {
     /** Its hash is stored, so the wording must not change. */
     private static String shape(Operation operation, boolean hasTenants) {
         Definition definition = operation.definition();
-        return (operation.isTransactional() ? "database" : "volatile")
+        return (operation.recordsInTransaction() ? "database" : "volatile")
                 + (hasTenants ? " tenant" : "")
                 + (definition.includePrincipal() || definition.isForRequests() ? " principal" : "")
                 + (definition.type() == KeyType.TOKEN ? " token " : " ")

@@ -117,7 +117,7 @@ final class DefinedOperation<T> implements IdempotentOperation<T> {
         }
 
         Call identified() {
-            Call call = runtime.callers()
+            Call call = runtime.callFactory()
                     .call(
                             operation,
                             KeyTemplate.ofValues(name(), operation.definition().type(), key, payload));
@@ -219,6 +219,6 @@ final class DefinedOperation<T> implements IdempotentOperation<T> {
     }
 
     private TenantCheck tenantCheck() {
-        return runtime.callers().tenantCheck();
+        return runtime.callFactory().tenantCheck();
     }
 }

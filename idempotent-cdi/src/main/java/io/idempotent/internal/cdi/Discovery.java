@@ -67,8 +67,8 @@ public class Discovery implements Extension {
                 ContainerTransactions.class);
     }
 
-    /** Other components arrive at {@link #noteComponent}. Weld logs each observer that has no such restriction. */
-    void noteType(
+    /** Other components arrive at {@link #recordComponent}. Weld logs each observer that has no such restriction. */
+    void recordType(
             @Observes @WithAnnotations({NormalScope.class, Scope.class, Stereotype.class, InterceptorBinding.class})
                     ProcessAnnotatedType<?> found) {
         discovered.add(found.getAnnotatedType().getJavaClass());
@@ -108,7 +108,7 @@ public class Discovery implements Extension {
         }
     }
 
-    void noteBean(@Observes ProcessBean<?> found) {
+    void recordBean(@Observes ProcessBean<?> found) {
         beans.add(found.getBean());
         if (found.getBean() instanceof jakarta.enterprise.inject.spi.Interceptor<?> interceptor) {
             Set<String> bindings = interceptor.getInterceptorBindings().stream()
@@ -133,7 +133,7 @@ public class Discovery implements Extension {
                 .orElse(null);
     }
 
-    void noteComponent(@Observes ProcessInjectionTarget<?> found) {
+    void recordComponent(@Observes ProcessInjectionTarget<?> found) {
         discovered.add(found.getAnnotatedType().getJavaClass());
     }
 

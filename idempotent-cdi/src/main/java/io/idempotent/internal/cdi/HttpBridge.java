@@ -108,7 +108,7 @@ public class HttpBridge implements Attempts {
         if (!isBean(resource.beanClass())) {
             return alone(resource.method(), idempotent);
         }
-        return resource.isSuspended() || resource.isStaged()
+        return resource.isSuspended() || resource.isAsync()
                 ? RequestMode.ASYNC
                 : RequestMode.JOINED;
     }
@@ -123,7 +123,7 @@ public class HttpBridge implements Attempts {
                                     + " class a scope, such as @RequestScoped")
                     .refusal(idempotent.name());
         }
-        if (idempotent.isTransactional()) {
+        if (idempotent.recordsInTransaction()) {
             throw new Problem(
                             Message.RESOURCE_NOT_A_BEAN,
                             Problem.place(method),
@@ -160,7 +160,7 @@ public class HttpBridge implements Attempts {
     @Override
     public String sender(String operation, Optional<Principal> authenticated) {
         Operation known = runtime.started().operations().byName().get(operation);
-        return runtime.callers().sender(Optional.ofNullable(known), authenticated);
+        return runtime.callFactory().sender(Optional.ofNullable(known), authenticated);
     }
 
     @Override
@@ -215,7 +215,7 @@ public class HttpBridge implements Attempts {
             Beginning beginning = runtime.drivers()
                     .http()
                     .begin(
-                            runtime.callers()
+                            runtime.callFactory()
                                     .call(idempotent.withResponseFormat(responses), request)
                                     .with(request.earlier()),
                             mode);
@@ -236,7 +236,7 @@ public class HttpBridge implements Attempts {
 
         @Override
         public void passWithoutKey() {
-            runtime.drivers().http().withoutKey(name(), runtime.callers().tenant(name()));
+            runtime.drivers().http().withoutKey(name(), runtime.callFactory().tenant(name()));
             pass();
         }
 

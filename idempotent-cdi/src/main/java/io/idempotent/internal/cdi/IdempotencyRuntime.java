@@ -175,8 +175,8 @@ public class IdempotencyRuntime {
                         : call.call());
     }
 
-    CallFactory callers() {
-        return started().operations().callers();
+    CallFactory callFactory() {
+        return started().operations().callFactory();
     }
 
     /**

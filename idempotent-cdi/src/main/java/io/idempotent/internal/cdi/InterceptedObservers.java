@@ -41,7 +41,7 @@ public class InterceptedObservers implements Extension {
         // The rest arrives with events.
     }
 
-    void note(@Observes ProcessManagedBean<IdempotencyRuntime> found) {
+    void recordRuntime(@Observes ProcessManagedBean<IdempotencyRuntime> found) {
         runtime = found.getBean();
     }
 

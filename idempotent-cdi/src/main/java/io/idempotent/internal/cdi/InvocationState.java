@@ -32,7 +32,7 @@ final class InvocationState {
     private final IdempotencyRuntime runtime;
     private final Optional<Call> toClaim;
     private final Optional<KeylessRollback> keyless;
-    private final boolean staged;
+    private final boolean isAsync;
 
     private final AtomicBoolean isInside = new AtomicBoolean();
     private final Thread outside = Thread.currentThread();
@@ -45,12 +45,12 @@ final class InvocationState {
             Optional<Attempt> attempt,
             Optional<Call> toClaim,
             Optional<KeylessRollback> keyless,
-            boolean staged) {
+            boolean isAsync) {
         this.runtime = runtime;
         this.toClaim = toClaim;
         this.keyless = keyless;
         this.attempt = attempt;
-        this.staged = staged;
+        this.isAsync = isAsync;
     }
 
     /**
@@ -67,12 +67,12 @@ final class InvocationState {
      * Goes on from the outermost interceptor.
      *
      * @param attempt the attempt; empty if the call is part of one that runs around it
-     * @param staged whether the result comes later
+     * @param isAsync whether the result comes later
      */
     static @Nullable Object proceed(
-            IdempotencyRuntime runtime, InvocationContext invocation, Optional<Attempt> attempt, boolean staged)
+            IdempotencyRuntime runtime, InvocationContext invocation, Optional<Attempt> attempt, boolean isAsync)
             throws Exception {
-        return new InvocationState(runtime, attempt, Optional.empty(), Optional.empty(), staged).proceed(invocation);
+        return new InvocationState(runtime, attempt, Optional.empty(), Optional.empty(), isAsync).proceed(invocation);
     }
 
     private @Nullable Object proceed(InvocationContext invocation) throws Exception {
@@ -160,7 +160,7 @@ final class InvocationState {
      * a plain object. A test that runs the class outside of a server is left alone.
      */
     private void requireTransaction(Operation operation) {
-        if (!staged && runtime.drivers().sync().missesTransaction(operation) && runtime.isInServer()) {
+        if (!isAsync && runtime.drivers().sync().missesTransaction(operation) && runtime.isInServer()) {
             throw IdempotencyException.of(
                     Refusal.INVALID_OPERATION,
                     operation.name(),
@@ -182,7 +182,7 @@ final class InvocationState {
             Attempt begun = attempt.get();
             return around(
                     invocation,
-                    method -> runtime.callers()
+                    method -> runtime.callFactory()
                             .tenantCheck()
                             .around(begun.call(), () -> driver().atMethod(begun, method)));
         } finally {
@@ -191,6 +191,6 @@ final class InvocationState {
     }
 
     private CallDriver driver() {
-        return staged ? runtime.drivers().async() : runtime.drivers().sync();
+        return isAsync ? runtime.drivers().async() : runtime.drivers().sync();
     }
 }

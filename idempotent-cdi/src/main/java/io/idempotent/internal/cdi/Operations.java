@@ -61,7 +61,7 @@ final class Operations {
     private final Stores stores;
     private final DeployedApplication application;
     private final ResultCodec codec;
-    private final CallFactory callers;
+    private final CallFactory callFactory;
     private final Optional<AnswerFormat> responses;
     private final DeploymentContext context;
     private final ProductionCheck production;
@@ -89,7 +89,7 @@ final class Operations {
         this.knowsAllClasses = server.bean(IdempotentClasses.class).isPresent();
         // No reference to the constructor, which would look for JSON-B even if the application needs none.
         this.codec = server.bean(ResultCodec.class).orElseGet(() -> new JsonbResultCodec());
-        this.callers = new CallFactory(server, settings, stores);
+        this.callFactory = new CallFactory(server, settings, stores);
         this.responses = application.responses();
         this.context = new DeploymentContext(
                 settings,
@@ -111,8 +111,8 @@ final class Operations {
     }
 
     /** On whose behalf calls come. */
-    CallFactory callers() {
-        return callers;
+    CallFactory callFactory() {
+        return callFactory;
     }
 
     /** The records, if they are in this process only. */
@@ -173,7 +173,7 @@ final class Operations {
             stores.whenOpen(
                     sql -> UndeployedOperations.warn(SqlAdmin.of(sql).operationNames(), ofMethods, context.findings()));
             stores.whenOpen(sql -> ChangedKeys.warn(
-                    SqlAdmin.of(sql).keyShapes(), ofMethods, callers.haveTenants(), context.findings()));
+                    SqlAdmin.of(sql).keyShapes(), ofMethods, callFactory.hasTenants(), context.findings()));
         }
         return all;
     }
@@ -206,7 +206,7 @@ final class Operations {
                 outcomes(method, definition),
                 method.transaction(),
                 MethodCheck.keys(method, definition),
-                method.isStaged(),
+                method.isAsync(),
                 method.transactionRules(settings.rollback()),
                 List.of(
                         method.beanClass().getName(),
@@ -271,7 +271,7 @@ final class Operations {
     }
 
     private Optional<Problem> callerProblem(Definition definition, String place) {
-        return definition.includePrincipal() && !callers.areNamed()
+        return definition.includePrincipal() && !callFactory.namesCallers()
                 ? Optional.of(new Problem(
                         Message.NO_PRINCIPAL_SOURCE,
                         place,
@@ -292,7 +292,7 @@ final class Operations {
             OutcomeFormat outcomes,
             TransactionBoundary transaction,
             KeyTemplate keys,
-            boolean isStaged,
+            boolean isAsync,
             TransactionRules rules,
             List<String> classes) {
         // One token runs one operation once, so all that take tokens ask the same store.
@@ -306,7 +306,7 @@ final class Operations {
                 new OutcomeCipher(settings.encryption(), warnings),
                 transaction,
                 keys,
-                isStaged,
+                isAsync,
                 AsyncCommit.of(definition, transaction, readsNoFences),
                 rules,
                 warnings);

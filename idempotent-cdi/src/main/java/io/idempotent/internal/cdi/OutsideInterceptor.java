@@ -93,7 +93,7 @@ public class OutsideInterceptor implements Serializable {
             if (Mutiny.returnsUni(method)) {
                 return Unis.failed(rejection);
             }
-            if (operation.isStaged()) {
+            if (operation.isAsync()) {
                 CompletionStage<?> rejected = CompletableFuture.failedFuture(rejection);
                 return rejected;
             }
@@ -104,14 +104,14 @@ public class OutsideInterceptor implements Serializable {
     private @Nullable Object call(Bootstrap library, Operation operation, InvocationContext invocation)
             throws Exception {
         Drivers drivers = library.drivers();
-        Invocation rest = attempt -> InvocationState.proceed(runtime, invocation, attempt, operation.isStaged());
+        Invocation rest = attempt -> InvocationState.proceed(runtime, invocation, attempt, operation.isAsync());
         if (!operation.definition().isForRequests()) {
             return byArguments(library, operation, invocation, rest);
         }
         if (RequestState.isKeylessJavaCall(state, operation, invocation.getMethod(), drivers.innermost())) {
             drivers.http()
                     .withoutKey(
-                            operation.name(), runtime.callers().tenantCheck().current());
+                            operation.name(), runtime.callFactory().tenantCheck().current());
             return withoutKey(operation, invocation, false);
         }
         Optional<RequestAttempt> request = RequestState.joined(state, operation, invocation.getMethod());
@@ -120,9 +120,9 @@ public class OutsideInterceptor implements Serializable {
                     ? withoutKey(operation, invocation, true)
                     : rest.proceed(Optional.empty());
         }
-        return request.get().respondsLater() && !operation.isStaged()
+        return request.get().respondsLater() && !operation.isAsync()
                 ? suspended(request.get(), invocation)
-                : forRequest(invocation, rest, staged -> drivers.http().run(request.get(), staged));
+                : forRequest(invocation, rest, adapted -> drivers.http().run(request.get(), adapted));
     }
 
     private @Nullable Object withoutKey(Operation operation, InvocationContext invocation, boolean isRequest)
@@ -168,7 +168,7 @@ public class OutsideInterceptor implements Serializable {
     private @Nullable Object byArguments(
             Bootstrap library, Operation operation, InvocationContext invocation, Invocation rest) throws Exception {
         Drivers drivers = library.drivers();
-        CallFactory callers = library.operations().callers();
+        CallFactory callFactory = library.operations().callFactory();
         Optional<RequestState.Offer> offer = library.operations().isOffered(invocation.getMethod())
                 ? RequestState.offered(state, invocation.getMethod())
                 : Optional.empty();
@@ -178,11 +178,11 @@ public class OutsideInterceptor implements Serializable {
                 && offer.filter(RequestState.Offer::isOpen).isPresent()
                 && operation.definition().durability() != Durability.CLAIMED) {
             ServedRequest request = offer.get().request();
-            Call call = callers.call(operation.withResponseFormat(request.format()), invocation.getParameters());
+            Call call = callFactory.call(operation.withResponseFormat(request.format()), invocation.getParameters());
             return forRequest(
                     invocation,
                     rest,
-                    staged -> drivers.http().call(call, request, offer.get().caller(), state::begun, staged));
+                    adapted -> drivers.http().call(call, request, offer.get().caller(), state::begun, adapted));
         }
         Operation rendered = offer.filter(served -> served.isOpen() || storesResponses)
                 .map(served -> served.isOpen()
@@ -190,21 +190,21 @@ public class OutsideInterceptor implements Serializable {
                         : operation.withResponseFormat(
                                 new ResponseResults(served.request().format(), Integer.MAX_VALUE)))
                 .orElse(operation);
-        Call call = scheduled(callers.call(rendered, invocation.getParameters()), invocation);
+        Call call = scheduled(callFactory.call(rendered, invocation.getParameters()), invocation);
         Caller caller = caller(operation, invocation);
         return drivers.sync().claimsInOwnTransaction(operation)
                 ? InvocationState.proceedToClaim(runtime, invocation, call)
-                : forCaller(invocation, rest, staged -> {
+                : forCaller(invocation, rest, adapted -> {
                     if (Mutiny.returnsUni(invocation.getMethod())) {
                         // A replay never reaches the method, and must not reach another tenant's subscriber.
-                        callers.tenantCheck().requireSame(call);
+                        callFactory.tenantCheck().requireSame(call);
                     }
                     warnOfReactiveTransaction(operation);
                     return drivers.of(operation).call(call, caller, attempt -> {
-                        if (operation.isStaged()) {
-                            callers.tenantCheck().requireStillSet(call);
+                        if (operation.isAsync()) {
+                            callFactory.tenantCheck().requireStillSet(call);
                         }
-                        return staged.proceed(attempt);
+                        return adapted.proceed(attempt);
                     });
                 });
     }
@@ -216,7 +216,7 @@ public class OutsideInterceptor implements Serializable {
     }
 
     private static void warnOfReactiveTransaction(Operation operation) {
-        if (operation.isStaged() && ReactiveTransactions.isOpen()) {
+        if (operation.isAsync() && ReactiveTransactions.isOpen()) {
             operation
                     .warnings()
                     .once(

@@ -134,7 +134,7 @@ public final class DatabasePerTenant implements Databases {
                 operation.cipher(),
                 operation.transaction(),
                 operation.keys(),
-                operation.isStaged(),
+                operation.isAsync(),
                 operation.asyncCommit(),
                 operation.rules(),
                 operation.warnings());

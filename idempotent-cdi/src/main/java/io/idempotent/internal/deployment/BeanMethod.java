@@ -157,7 +157,7 @@ public record BeanMethod(Method method, Class<?> beanClass) {
     }
 
     /** Whether the result comes later than the method's return. */
-    public boolean isStaged() {
+    public boolean isAsync() {
         Type declared = method.getGenericReturnType();
         return STAGES.contains(declared instanceof ParameterizedType generic ? generic.getRawType() : declared)
                 || Mutiny.returnsUni(method);
@@ -166,7 +166,7 @@ public record BeanMethod(Method method, Class<?> beanClass) {
     /** The type of what a duplicate gets, with what the bean class gives for the type variables of its superclass. */
     public Type result() {
         Type declared = DeclaredTypes.resolved(method.getGenericReturnType(), beanClass);
-        if (!isStaged()) {
+        if (!isAsync()) {
             return declared;
         }
         return declared instanceof ParameterizedType generic ? generic.getActualTypeArguments()[0] : Object.class;
@@ -289,7 +289,7 @@ public record BeanMethod(Method method, Class<?> beanClass) {
 
     /** In which transaction the business logic runs: what a stage stands for runs in none. */
     public TransactionBoundary transactionOfMethod() {
-        return isStaged() ? TransactionBoundary.NOT_SUPPORTED : transaction();
+        return isAsync() ? TransactionBoundary.NOT_SUPPORTED : transaction();
     }
 
     /** In which transaction the container runs the method. */

@@ -90,15 +90,15 @@ public class DeploymentChecks implements BuildCompatibleExtension {
     private final Set<String> reconciled = new LinkedHashSet<>();
 
     /**
-     * Notes the class of every bean.
+     * Records the class of every bean.
      *
      * @param bean a bean
      */
     @Registration(types = Object.class)
-    public void note(BeanInfo bean) {
+    public void recordBeanClass(BeanInfo bean) {
         if (bean.isClassBean() && !bean.declaringClass().hasAnnotation(Interceptor.class)) {
             beanClasses.add(bean.declaringClass().name());
-            noteSpecialized(bean.declaringClass());
+            recordSpecialized(bean.declaringClass());
         }
         Set<String> types = bean.types().stream()
                 .filter(type -> type.isClass())
@@ -119,7 +119,7 @@ public class DeploymentChecks implements BuildCompatibleExtension {
      * @param interceptor an interceptor
      */
     @Registration(types = Object.class)
-    public void noteInterceptor(InterceptorInfo interceptor) {
+    public void recordInterceptor(InterceptorInfo interceptor) {
         Set<String> bindings = interceptor.interceptorBindings().stream()
                 .map(AnnotationInfo::name)
                 .collect(Collectors.toSet());
@@ -127,13 +127,13 @@ public class DeploymentChecks implements BuildCompatibleExtension {
     }
 
     /**
-     * Notes the class of a message-driven bean, which is intercepted, and of a decorator, which is not: both are no beans to
-     * {@link #note}.
+     * Records the class of a message-driven bean, which is intercepted, and of a decorator, which is not: both are no beans to
+     * {@link #recordBeanClass}.
      *
      * @param type any class. With {@code withAnnotations}, Quarkus would warn of each annotation whose jar is absent
      */
     @Enhancement(types = Object.class, withSubtypes = true)
-    public void noteOther(ClassInfo type) {
+    public void recordOther(ClassInfo type) {
         if (type.hasAnnotation(Decorator.class) || (!Quarkus.isArc(type) && isIdempotentListener(type))) {
             beanClasses.add(type.name());
         }
@@ -160,7 +160,7 @@ public class DeploymentChecks implements BuildCompatibleExtension {
     }
 
     /** It takes the place of the bean that it extends, the names of its operations included. */
-    private void noteSpecialized(ClassInfo bean) {
+    private void recordSpecialized(ClassInfo bean) {
         // ArC has no specialization, and fails if it is asked for the name of an annotation whose jar is absent.
         if (!Quarkus.isArc(bean)
                 && bean.hasAnnotation(annotation -> annotation.name().equals(SPECIALIZES))) {

@@ -41,7 +41,7 @@ final class FaultToleranceCheck {
                         "all tries of @Retry share one transaction, so what a failed try has written commits with the try that"
                                 + " succeeds. Move @Retry" + outside)
                 .warnIf(
-                        retries && timesOutInAttempt && (isAsynchronous || method.isStaged()),
+                        retries && timesOutInAttempt && (isAsynchronous || method.isAsync()),
                         Message.RETRY_AFTER_TIMEOUT,
                         "@Retry starts the next try while one that has timed out may still run, so both can take effect. Move"
                                 + " @Retry to a method of another bean that calls this one, or set " + PRIORITY

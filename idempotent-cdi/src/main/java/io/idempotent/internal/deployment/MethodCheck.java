@@ -40,7 +40,7 @@ public final class MethodCheck {
     private static final String ADD_A_TRANSACTION_TO_AN_EJB =
             "Use container-managed transactions with @TransactionAttribute(REQUIRED)";
 
-    private static final String STAGED =
+    private static final String ASYNC =
             "the work of a CompletionStage or Uni runs outside the method's transaction, so a crash leaves its outcome"
                     + " unknown. Set " + SET_RECOVERY;
 
@@ -203,7 +203,7 @@ public final class MethodCheck {
     /** Nothing would tell the caller that the call was rejected or has failed. */
     private void asynchrony() {
         asynchronous()
-                .filter(annotation -> !method.isStaged())
+                .filter(annotation -> !method.isAsync())
                 .ifPresent(annotation ->
                         returnsBefore("@" + annotation, annotation.startsWith("jakarta.ejb.") ? MOVE : RETURN_A_STAGE));
         if (method.isCoroutine()) {
@@ -227,7 +227,7 @@ public final class MethodCheck {
 
     /** A doubt must outlive the rollback; the record of a call that joins a transaction goes with it. */
     private void joinedReconciliation() {
-        boolean alwaysJoins = !method.isStaged() && !definition.isForRequests() && method.alwaysJoins();
+        boolean alwaysJoins = !method.isAsync() && !definition.isForRequests() && method.alwaysJoins();
         check.rejectIf(
                 alwaysJoins && definition.recovery() == Recovery.RECONCILE,
                 Message.RECONCILE_IN_JOINED_TRANSACTION,
@@ -237,8 +237,8 @@ public final class MethodCheck {
     }
 
     private Optional<String> notTransactional() {
-        if (method.isStaged()) {
-            return Optional.of(STAGED);
+        if (method.isAsync()) {
+            return Optional.of(ASYNC);
         }
         if (method.transaction().isTransactional()) {
             return Optional.empty();

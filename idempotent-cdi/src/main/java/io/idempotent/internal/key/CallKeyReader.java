@@ -82,11 +82,11 @@ final class CallKeyReader {
     }
 
     private void addValue(Argument part, @Nullable Object value) {
-        ValueObjects.Typed inner = ValueObjects.unwrap(value, part.type(), this::noteVariant);
+        ValueObjects.Typed inner = ValueObjects.unwrap(value, part.type(), this::recordVariant);
         Object single = inner.value();
         int start = parts.size();
         if (single != null && ValueObjects.isComposite(single.getClass(), DeclaredTypes.raw(inner.type()))) {
-            noteVariant(inner);
+            recordVariant(inner);
             Properties properties = Properties.of(single.getClass());
             for (String name : properties.components()) {
                 text.append(parts.size() == start ? "" : "|");
@@ -97,11 +97,11 @@ final class CallKeyReader {
             values.add(read);
             append(part.options().isText() && !read.isAbsent() ? read.form().asText() : read.form());
         }
-        noteType(part, CanonicalForms.bare(value), start);
+        recordType(part, CanonicalForms.bare(value), start);
     }
 
     /** {@code Paid("7")} and {@code Refunded("7")} have one digest, so their fingerprints must differ. */
-    private void noteVariant(ValueObjects.Typed part) {
+    private void recordVariant(ValueObjects.Typed part) {
         Class<?> actual = Objects.requireNonNull(part.value()).getClass();
         if (ValueObjects.isVariant(actual, DeclaredTypes.raw(part.type()))) {
             variants.add(PayloadClasses.name(actual));
@@ -109,7 +109,7 @@ final class CallKeyReader {
     }
 
     /** The class of a value object, record or enum is not in the digest. */
-    private void noteType(Argument part, @Nullable Object value, int start) {
+    private void recordType(Argument part, @Nullable Object value, int start) {
         if (value == null || value.getClass() == part.type() || JdkClasses.contains(value.getClass())) {
             return;
         }
@@ -220,12 +220,12 @@ final class CallKeyReader {
         if (defaults > 0 && absent + defaults == values.size()) {
             risks.add(new CollisionRisk.OnlyDefaults());
         } else if (defaults > 0) {
-            noteZeros();
+            recordZeros();
         }
     }
 
     /** Of numbers without a declared type only the last one counts, since an earlier one may be a partition. */
-    private void noteZeros() {
+    private void recordZeros() {
         List<Value> numbers =
                 values.stream().filter(value -> value.form().tag() == 'N').toList();
         for (int i = 0; i < numbers.size(); i++) {

@@ -24,9 +24,9 @@ import io.idempotent.spi.ServedRequest;
  * @param store where its records live
  * @param outcomes how its outcomes are written and read
  * @param cipher encrypts them for the store
- * @param transaction in which transaction its method runs, or starts if it is staged
+ * @param transaction in which transaction its method runs, or starts if it is asynchronous
  * @param keys how its key is read from the arguments of its method; {@link KeyTemplate#none()} if each call names its key
- * @param isStaged whether its method returns before its result is there
+ * @param isAsync whether its method returns before its result is there
  * @param asyncCommit whether its reservations wait for the disk
  * @param rules when its transaction begins, and what rolls it back
  * @param warnings logs what goes wrong in its calls
@@ -38,7 +38,7 @@ public record Operation(
         OutcomeCipher cipher,
         TransactionBoundary transaction,
         KeyTemplate keys,
-        boolean isStaged,
+        boolean isAsync,
         AsyncCommit asyncCommit,
         TransactionRules rules,
         Warnings warnings) {
@@ -50,7 +50,7 @@ public record Operation(
             OutcomeFormat outcomes,
             TransactionBoundary transaction,
             KeyTemplate keys,
-            boolean isStaged,
+            boolean isAsync,
             AsyncCommit asyncCommit) {
         this(
                 definition,
@@ -59,7 +59,7 @@ public record Operation(
                 new OutcomeCipher(EncryptionKeys.NONE, new Warnings(definition.name(), List.of())),
                 transaction,
                 keys,
-                isStaged,
+                isAsync,
                 asyncCommit,
                 TransactionRules.standard(),
                 new Warnings(definition.name(), List.of()));
@@ -82,7 +82,7 @@ public record Operation(
 
     private Operation with(OutcomeFormat format) {
         return new Operation(
-                definition, store, format, cipher, transaction, keys, isStaged, asyncCommit, rules, warnings);
+                definition, store, format, cipher, transaction, keys, isAsync, asyncCommit, rules, warnings);
     }
 
     /**
@@ -98,7 +98,7 @@ public record Operation(
                 cipher,
                 TransactionBoundary.REQUIRED,
                 keys,
-                isStaged,
+                isAsync,
                 asyncCommit,
                 rules,
                 warnings);
@@ -113,7 +113,7 @@ public record Operation(
                 cipher,
                 transaction,
                 keys,
-                isStaged,
+                isAsync,
                 new AsyncCommit(false),
                 rules,
                 warnings);
@@ -121,11 +121,11 @@ public record Operation(
 
     /** Whether its method runs, to its end, in the transaction that its caller is in. */
     public boolean joins() {
-        return !isStaged && (transaction == TransactionBoundary.REQUIRED || transaction == TransactionBoundary.CALLERS);
+        return !isAsync && (transaction == TransactionBoundary.REQUIRED || transaction == TransactionBoundary.CALLERS);
     }
 
     /** Whether its records are written in the method's transaction. */
-    public boolean isTransactional() {
+    public boolean recordsInTransaction() {
         return store.completesInTransaction();
     }
 

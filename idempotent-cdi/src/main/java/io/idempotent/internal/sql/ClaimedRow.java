@@ -32,7 +32,7 @@ public final class ClaimedRow {
      *
      * @param sentAt {@link System#nanoTime} before the insert was sent
      */
-    public static void note(Session session, Claim claim, long id, long sentAt) {
+    public static void remember(Session session, Claim claim, long id, long sentAt) {
         session.putResource(claim.reservation().owner(), new ClaimedRow(id, claim, sentAt));
     }
 

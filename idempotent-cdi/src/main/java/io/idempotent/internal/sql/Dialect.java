@@ -122,7 +122,7 @@ public interface Dialect {
 
     /** Commits one statement, such as {@link #reserve}, in auto-commit mode if its timeouts work there. */
     default <T> T writeApart(SqlDatabase database, Session.SqlFunction<Session, T> work) throws Exception {
-        return database.inNew(work);
+        return database.inNewTransaction(work);
     }
 
     /**

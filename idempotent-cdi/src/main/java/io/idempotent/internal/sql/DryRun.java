@@ -20,7 +20,7 @@ public final class DryRun {
     public static <T> T rolledBack(SqlDatabase database, SqlFunction<Session, T> work) throws Exception {
         Deque<T> results = new ArrayDeque<>();
         try {
-            return database.inNew(session -> finish(results, work.apply(session)));
+            return database.inNewTransaction(session -> finish(results, work.apply(session)));
         } catch (Finished expected) {
             return results.getLast();
         }

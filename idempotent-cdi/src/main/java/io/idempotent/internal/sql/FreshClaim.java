@@ -35,7 +35,7 @@ public final class FreshClaim {
      *
      * @param sentAt {@link System#nanoTime} before the statement was sent
      */
-    public static void note(Session session, List<Claim> claims, long sentAt) throws SQLException {
+    public static void remember(Session session, List<Claim> claims, long sentAt) throws SQLException {
         Optional<AbortWatch> watch = session.watchForAbort();
         if (watch.isPresent()) {
             for (Claim claim : claims) {

@@ -37,7 +37,7 @@ public final class Session implements AutoCloseable {
     }
 
     /** In the caller's transaction, whose timeouts are not the library's to set. */
-    static Session inCallers(Connection connection, SqlDatabase database) {
+    static Session inCallersTransaction(Connection connection, SqlDatabase database) {
         return new Session(connection, database, false);
     }
 
@@ -116,7 +116,7 @@ public final class Session implements AutoCloseable {
 
     private NamedSql parsed(Sql statement) throws SQLException {
         if (!isOwn) {
-            return database.statements().inCallers(statement);
+            return database.statements().inCallersTransaction(statement);
         }
         Statements.Own own = database.statements().own(statement);
         if (own.needsTimeouts() && timeouts.isEmpty()) {

@@ -176,10 +176,10 @@ final class SqlAcquisition {
                             : row.replyTo(reservation));
         }
         if (row.fence().isLast()) {
-            database.inNew(session -> row.change(session, SqlStatement.DISCARD, Parameters.NONE));
+            database.inNewTransaction(session -> row.change(session, SqlStatement.DISCARD, Parameters.NONE));
             return Optional.empty();
         }
-        boolean won = database.inNew(session -> takeOver(session, row));
+        boolean won = database.inNewTransaction(session -> takeOver(session, row));
         return won ? Optional.of(acquired(row.fence().next(), row.state() == State.IN_PROGRESS)) : expired();
     }
 
@@ -189,7 +189,7 @@ final class SqlAcquisition {
             return Optional.of(Acquisition.Refused.MISMATCH);
         }
         boolean doubted =
-                database.inNew(session -> row.change(session, SqlStatement.MARK_EXPIRED_IN_DOUBT, Parameters.NONE));
+                database.inNewTransaction(session -> row.change(session, SqlStatement.MARK_EXPIRED_IN_DOUBT, Parameters.NONE));
         return doubted
                 ? Optional.of(new Acquisition.Refused(Refusal.IN_DOUBT, Optional.empty(), true))
                 : Optional.empty();

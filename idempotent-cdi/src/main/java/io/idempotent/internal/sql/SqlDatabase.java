@@ -194,13 +194,13 @@ public final class SqlDatabase {
     }
 
     /** In a transaction of its own, and again in another one when the database asks for it. */
-    public <T> T inNew(SqlFunction<Session, T> work) throws Exception {
+    public <T> T inNewTransaction(SqlFunction<Session, T> work) throws Exception {
         return retrying(() -> apart(() -> onConnection(work)));
     }
 
     /** Commits the one statement of a reservation. */
     <T> T reserving(SqlFunction<Session, T> statement) throws Exception {
-        return options.reservesInAutoCommit() ? dialect.writeApart(this, statement) : inNew(statement);
+        return options.reservesInAutoCommit() ? dialect.writeApart(this, statement) : inNewTransaction(statement);
     }
 
     /** Plain reads that see what is committed now, whatever the caller's transaction has written or can see. */
@@ -227,7 +227,7 @@ public final class SqlDatabase {
                 throw failure;
             }
         }
-        return result.isEmpty() ? inNew(work) : result.get(result.size() - 1);
+        return result.isEmpty() ? inNewTransaction(work) : result.get(result.size() - 1);
     }
 
     private <T> T retrying(Callable<T> work) throws Exception {
@@ -251,8 +251,8 @@ public final class SqlDatabase {
     /** Runs work in a transaction of its own that takes its connections itself. */
     public <T> T apart(Callable<T> work) throws Exception {
         return isInTransaction()
-                ? withPermit(() -> transactions.suspending(() -> transactions.inNew(work)))
-                : transactions.inNew(work);
+                ? withPermit(() -> transactions.suspending(() -> transactions.inNewTransaction(work)))
+                : transactions.inNewTransaction(work);
     }
 
     private boolean isInTransaction() {
@@ -304,7 +304,7 @@ public final class SqlDatabase {
      * timeout, a connection that commits by itself, and what is to go with a rollback would stay. A connection that is
      * there while the transaction is still active takes part in it.
      */
-    public <T> T inCallers(SqlFunction<Session, T> work) throws SQLException {
+    public <T> T inCallersTransaction(SqlFunction<Session, T> work) throws SQLException {
         return route.follow(() -> onConnectionOfCallers(work, SqlDatabase::logged));
     }
 
@@ -320,12 +320,12 @@ public final class SqlDatabase {
             SqlFunction<Session, T> work, Function<String, IllegalStateException> ifNotEnlisted) throws SQLException {
         Optional<Connection> enlisted = payaraPool.flatMap(this::enlisted);
         if (enlisted.isPresent()) {
-            return inCallers(enlisted.get(), work, ifNotEnlisted);
+            return inCallersTransaction(enlisted.get(), work, ifNotEnlisted);
         }
         try {
             return CallingComponent.joined(() -> {
                 try (Connection connection = connectionOfCallers()) {
-                    return inCallers(connection, work, ifNotEnlisted);
+                    return inCallersTransaction(connection, work, ifNotEnlisted);
                 }
             });
         } catch (SQLException | RuntimeException failure) {
@@ -339,11 +339,11 @@ public final class SqlDatabase {
         return Optional.ofNullable(registry.getTransactionKey()).flatMap(pool::connectionOf);
     }
 
-    private <T> T inCallers(
+    private <T> T inCallersTransaction(
             Connection connection, SqlFunction<Session, T> work, Function<String, IllegalStateException> ifNotEnlisted)
             throws SQLException {
         route.arrivedAt(connection);
-        try (Session session = Session.inCallers(connection, this)) {
+        try (Session session = Session.inCallersTransaction(connection, this)) {
             if (registry.getTransactionStatus() != Status.STATUS_ACTIVE) {
                 throw new IllegalStateException("This thread is in no transaction that can still commit");
             }
@@ -371,7 +371,7 @@ public final class SqlDatabase {
     /** From now on work in a caller's transaction uses the connection that the transaction has, if this server exposes it. */
     public void findPayaraPool() {
         try {
-            payaraPool = apart(() -> inCallers(session -> PayaraPool.of(registry.getTransactionKey())
+            payaraPool = apart(() -> inCallersTransaction(session -> PayaraPool.of(registry.getTransactionKey())
                     .filter(pool -> enlisted(pool).isPresent())));
         } catch (Exception other) {
             Warnings.log(
@@ -387,7 +387,7 @@ public final class SqlDatabase {
     /** From now on {@link #watchForAbort} works, if the database needs it and its driver exposes the transaction state. */
     public void findAborts() {
         try {
-            detectsAborts = apart(() -> inCallers(session -> dialect.watchForAbort(session.connection())
+            detectsAborts = apart(() -> inCallersTransaction(session -> dialect.watchForAbort(session.connection())
                     .filter(isAborted -> !isAborted.getAsBoolean())
                     .isPresent()));
         } catch (Exception other) {

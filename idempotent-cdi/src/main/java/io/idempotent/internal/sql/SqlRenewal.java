@@ -41,7 +41,7 @@ final class SqlRenewal {
 
     private static List<Renewal.Answer> batch(SqlDatabase database, List<Renewal> batch) {
         try {
-            return database.inNew(session -> renew(database.dialect(), session, batch));
+            return database.inNewTransaction(session -> renew(database.dialect(), session, batch));
         } catch (Exception failure) {
             if (isLeaseConflict(database.fault(failure)) && batch.size() > 1) {
                 return batch.stream()

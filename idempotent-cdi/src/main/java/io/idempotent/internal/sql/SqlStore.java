@@ -105,7 +105,7 @@ public final class SqlStore
                 return confirmed.get();
             }
             Claim claim = newClaim(reservation, presumed, hint);
-            return counted(database.inCallers(session -> database.dialect().claim(session, claim)));
+            return counted(database.inCallersTransaction(session -> database.dialect().claim(session, claim)));
         } catch (Exception failure) {
             return Acquisition.unavailable(database.reported(failure));
         }
@@ -126,7 +126,7 @@ public final class SqlStore
             for (Reservation reservation : reservations) {
                 claims.add(newClaim(reservation, presumed, KeyHint.UNKNOWN));
             }
-            return database.inCallers(session -> database.dialect().claimAll(session, claims)).stream()
+            return database.inCallersTransaction(session -> database.dialect().claimAll(session, claims)).stream()
                     .map(this::counted)
                     .toList();
         } catch (Exception failure) {
@@ -137,7 +137,7 @@ public final class SqlStore
     @Override
     public Optional<Completer> deferCompletions() {
         return database.options().defersBatchCompletion()
-                ? inBatch(database.dialect()::deferCompletions).map(this::inCallers)
+                ? inBatch(database.dialect()::deferCompletions).map(this::inCallersTransaction)
                 : Optional.empty();
     }
 
@@ -148,14 +148,14 @@ public final class SqlStore
 
     private <T> T inBatch(Session.SqlFunction<Session, T> check) {
         try {
-            return database.inCallers(check);
+            return database.inCallersTransaction(check);
         } catch (SQLException failure) {
             throw new IllegalStateException("The database failed a check of a batch", database.reported(failure));
         }
     }
 
-    private Completer inCallers(Dialect.Completer completer) {
-        return completions -> orUnavailable(() -> database.inCallers(
+    private Completer inCallersTransaction(Dialect.Completer completer) {
+        return completions -> orUnavailable(() -> database.inCallersTransaction(
                 session -> completer.complete(session, completions) ? Transition.APPLIED : Transition.NOT_OWNER));
     }
 
@@ -179,7 +179,7 @@ public final class SqlStore
                 .filter(row -> !row.absent())
                 .map(row -> row.replyTo(reservation))
                 .filter(Acquisition.Succeeded.class::isInstance);
-        Optional<Acquisition> inSnapshot = database.inCallers(read);
+        Optional<Acquisition> inSnapshot = database.inCallersTransaction(read);
         try {
             return inSnapshot.isPresent() ? inSnapshot : database.read(read);
         } catch (Exception noSecondConnection) {
@@ -207,9 +207,9 @@ public final class SqlStore
         Optional<FreshClaim> fresh = FreshClaim.of(hold, database.registry());
         if (fresh.isPresent()) {
             fresh.get().watch().preventSilentRollback();
-            return fresh.get().covers(completion) || database.inCallers(session -> record(session, hold, completion));
+            return fresh.get().covers(completion) || database.inCallersTransaction(session -> record(session, hold, completion));
         }
-        return database.inCallers(session -> {
+        return database.inCallersTransaction(session -> {
             session.watchForAbort().ifPresent(AbortWatch::preventSilentRollback);
             return record(session, hold, completion);
         });
@@ -223,12 +223,12 @@ public final class SqlStore
 
     @Override
     public Transition amend(Hold hold, Bytes outcome) {
-        return orUnavailable(() -> database.inCallers(session -> amended(session, hold, outcome)));
+        return orUnavailable(() -> database.inCallersTransaction(session -> amended(session, hold, outcome)));
     }
 
     @Override
     public Transition amendApart(Hold hold, Bytes outcome) {
-        return orUnavailable(() -> database.inNew(session -> amended(session, hold, outcome)));
+        return orUnavailable(() -> database.inNewTransaction(session -> amended(session, hold, outcome)));
     }
 
     private static Transition amended(Session session, Hold hold, Bytes outcome) throws SQLException {
@@ -239,7 +239,7 @@ public final class SqlStore
 
     @Override
     public Transition completeApart(Hold hold, Completion completion) {
-        return orUnavailable(() -> database.inNew(session -> record(session, hold, completion)
+        return orUnavailable(() -> database.inNewTransaction(session -> record(session, hold, completion)
                 ? Transition.APPLIED
                 : state(session, hold).filter(State::committed).isPresent()
                         ? Transition.APPLIED
@@ -286,7 +286,7 @@ public final class SqlStore
     @Override
     public boolean expire(Hold hold) {
         try {
-            database.inNew(session -> session.update(SqlStatement.END_PERIOD, Row.parameters(hold)));
+            database.inNewTransaction(session -> session.update(SqlStatement.END_PERIOD, Row.parameters(hold)));
             return true;
         } catch (Exception failure) {
             RedactedSqlError.log(System.Logger.Level.DEBUG, "The period of a job could not be ended", failure);
@@ -295,7 +295,7 @@ public final class SqlStore
     }
 
     private Transition releaseWith(Hold hold, SqlStatement statement) {
-        return orUnavailable(() -> database.inNew(session -> session.update(statement, Row.parameters(hold)) == 1
+        return orUnavailable(() -> database.inNewTransaction(session -> session.update(statement, Row.parameters(hold)) == 1
                 ? Transition.APPLIED
                 : endedBefore(state(session, hold), State::isReleased)));
     }
@@ -308,13 +308,13 @@ public final class SqlStore
     }
 
     @Override
-    public Transition noteUse(Hold hold, ChildKeyUse use, Duration retention) {
+    public Transition recordUse(Hold hold, ChildKeyUse use, Duration retention) {
         Parameters values = Row.parameters(hold)
                 .and("result", use.toBytes())
                 .and("retention", retention)
                 .and("min_expiry", 0L);
         return orUnavailable(() ->
-                database.inNew(session -> session.update(SqlStatement.NOTE_CHILD_KEY_USE, values) == 1
+                database.inNewTransaction(session -> session.update(SqlStatement.NOTE_CHILD_KEY_USE, values) == 1
                         ? Transition.APPLIED
                         : Transition.NOT_OWNER));
     }
@@ -323,7 +323,7 @@ public final class SqlStore
     @Override
     public Transition doubt(Hold hold, Doubt reason, Duration askAfter) {
         Parameters values = Row.parameters(hold).and("reason", reason).and("delay", askAfter);
-        return orUnavailable(() -> database.inNew(session -> session.update(SqlStatement.DOUBT, values) == 1
+        return orUnavailable(() -> database.inNewTransaction(session -> session.update(SqlStatement.DOUBT, values) == 1
                 ? Transition.APPLIED
                 : endedBefore(state(session, hold), State.IN_DOUBT::equals)));
     }

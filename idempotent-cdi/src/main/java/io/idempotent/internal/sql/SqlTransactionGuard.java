@@ -36,7 +36,7 @@ record SqlTransactionGuard(SqlDatabase database) implements TransactionGuard {
 
     @Override
     public void preventSilentRollback() {
-        ask(database::inCallers, Session::watchForAbort)
+        ask(database::inCallersTransaction, Session::watchForAbort)
                 .flatMap(watch -> watch)
                 .ifPresent(AbortWatch::preventSilentRollback);
     }
@@ -84,7 +84,7 @@ record SqlTransactionGuard(SqlDatabase database) implements TransactionGuard {
 
     @Override
     public boolean commitsBeforeDdl() {
-        return ask(database::inCallers, SqlTransactionGuard::commitsBeforeDdl).orElse(true);
+        return ask(database::inCallersTransaction, SqlTransactionGuard::commitsBeforeDdl).orElse(true);
     }
 
     private static boolean commitsBeforeDdl(Session session) throws SQLException {
@@ -94,7 +94,7 @@ record SqlTransactionGuard(SqlDatabase database) implements TransactionGuard {
     @Override
     public boolean hasProvisional(List<Hold> completed) {
         return ask(
-                        database::inCallers,
+                        database::inCallersTransaction,
                         session ->
                                 commitsBeforeDdl(session) && database.dialect().hasProvisional(session, completed))
                 .orElseThrow(() -> new IllegalStateException("The pool gave no connection of the transaction"));
@@ -231,7 +231,7 @@ record SqlTransactionGuard(SqlDatabase database) implements TransactionGuard {
 
     private Transition changeRow(SqlStatement statement, Parameters values) {
         try {
-            return database.inCallers(
+            return database.inCallersTransaction(
                     session -> session.update(statement, values) == 1 ? Transition.APPLIED : Transition.NOT_OWNER);
         } catch (SQLException | RuntimeException failure) {
             return Transition.unavailable(database.reported(failure));
@@ -245,7 +245,7 @@ record SqlTransactionGuard(SqlDatabase database) implements TransactionGuard {
     private void release(Hold hold) throws Exception {
         Optional<Row> row = database.read(session -> completed(session, hold));
         if (row.isPresent()) {
-            database.inNew(
+            database.inNewTransaction(
                     session -> session.update(SqlStatement.REVOKE, row.get().asRead()));
         }
     }

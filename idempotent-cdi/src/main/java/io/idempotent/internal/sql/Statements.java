@@ -23,7 +23,7 @@ public final class Statements {
     private final TableNames tables;
     private final Map<String, String> placeholders = new HashMap<>();
     private final Map<Sql, Own> own = new ConcurrentHashMap<>();
-    private final Map<Sql, NamedSql> inCallers = new ConcurrentHashMap<>();
+    private final Map<Sql, NamedSql> inCallersTransaction = new ConcurrentHashMap<>();
 
     Statements(Dialect dialect, Options options, Set<Migration> migrations) {
         this(dialect, options, migrations, TableNames.UNQUALIFIED);
@@ -68,8 +68,8 @@ public final class Statements {
         });
     }
 
-    public NamedSql inCallers(Sql statement) {
-        return inCallers.computeIfAbsent(
+    public NamedSql inCallersTransaction(Sql statement) {
+        return inCallersTransaction.computeIfAbsent(
                 statement, any -> NamedSql.parse(render(dialect.templateInCallers(statement))));
     }
 

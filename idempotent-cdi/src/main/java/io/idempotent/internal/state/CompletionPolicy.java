@@ -42,14 +42,14 @@ import io.idempotent.spi.PendingAnswer.Kind;
  * with its transaction. If the key came with a request, what is to be stored waits for the response. An asynchronous method counts as
  * one without a transaction, but its result is stored only when the transaction in which it started has committed.
  *
- * @param isTransactional whether the store writes in the method's transaction, and so knows whether that committed
+ * @param recordsInTransaction whether the store writes in the method's transaction, and so knows whether that committed
  * @param replaysStatuses whether the response to a failed call can make it a result
  * @param isToken whether the key is a one-time token
  * @param onErrorStatus whether a returned error status rolls back
  */
 public record CompletionPolicy(
         Recovery recovery,
-        boolean isTransactional,
+        boolean recordsInTransaction,
         boolean replaysStatuses,
         boolean isToken,
         OnErrorStatus onErrorStatus) {
@@ -194,7 +194,7 @@ public record CompletionPolicy(
             return withResponse(state, abandon(state));
         }
         if (state.transaction().endedAs(End.UNKNOWN)) {
-            return isTransactional || isInDoubt(state) ? release(state) : Action.LET_EXPIRE;
+            return recordsInTransaction || isInDoubt(state) ? release(state) : Action.LET_EXPIRE;
         }
         if (replaysStatuses && !state.result().reachedCommit() && !isNotDone(state)) {
             return withResponse(state, state.response().response().is(Kind.LISTED) ? Action.COMPLETE : release(state));

@@ -30,7 +30,7 @@ public record ChildKeyUse(boolean isCertain, Fingerprint fingerprint, Optional<F
         Optional<ChildKeyUse> takeEarlierUse(Hold hold);
 
         /** Notes a use in a record that this owner has released, and retains that record. */
-        Transition noteUse(Hold hold, ChildKeyUse use, Duration retention);
+        Transition recordUse(Hold hold, ChildKeyUse use, Duration retention);
     }
 
     public Bytes toBytes() {

@@ -54,7 +54,7 @@ final class TenantDatabase extends LazyDatabase {
         return tookLong && health() == Health.DOWN;
     }
 
-    void noteCall() {
+    void recordCall() {
         if (!wasCalled.get()) {
             wasCalled.set(true);
         }

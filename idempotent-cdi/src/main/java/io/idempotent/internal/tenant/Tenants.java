@@ -67,7 +67,7 @@ public final class Tenants implements AutoCloseable {
     /** A call does not wait for its tenant to be listed. */
     private TenantDatabase called(Optional<String> tenant) {
         TenantDatabase database = known.computeIfAbsent(tenant, this::create);
-        database.noteCall();
+        database.recordCall();
         return database;
     }
 

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /** The library's entrance to {@link ContainerTransactions}. It separates them from the {@link CallingComponent}. */
 public record OwnTransactions(ContainerTransactions container) {
     /** Runs a step of the store in {@code REQUIRES_NEW}. */
-    public <T> T inNew(Callable<T> work) throws Exception {
+    public <T> T inNewTransaction(Callable<T> work) throws Exception {
         return CallingComponent.apart(() -> container.call(() -> CallingComponent.joined(work)));
     }
 

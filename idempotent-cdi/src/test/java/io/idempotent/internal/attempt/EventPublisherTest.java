@@ -165,7 +165,7 @@ class EventPublisherTest {
 
     @Test
     void stageThatWasGivenUp() throws Exception {
-        application.staged(application.call(1), () -> CompletableFuture.failedFuture(new CancellationException()));
+        application.async(application.call(1), () -> CompletableFuture.failedFuture(new CancellationException()));
         application.runBackground();
         assertPublished(Outcome.UNKNOWN);
     }

@@ -38,7 +38,7 @@ class AsyncDriverTest {
 
     private CompletableFuture<?> call(CompletionStage<?> business) throws Exception {
         return application
-                .staged(application.call(1), () -> {
+                .async(application.call(1), () -> {
                     started.incrementAndGet();
                     return business;
                 })
@@ -356,7 +356,7 @@ class AsyncDriverTest {
     @Test
     void methodThatDoesNotStart_releasesTheKey() throws Exception {
         IllegalStateException failure = new IllegalStateException();
-        assertThatThrownBy(() -> application.staged(application.call(1), () -> {
+        assertThatThrownBy(() -> application.async(application.call(1), () -> {
                     throw failure;
                 }))
                 .isSameAs(failure);
@@ -386,7 +386,7 @@ class AsyncDriverTest {
     @Test
     void sameCallWithinItself_isAPartOfIt() throws Exception {
         CompletionStage<?> outer =
-                application.staged(application.call(1), () -> call(CompletableFuture.completedFuture("inner")));
+                application.async(application.call(1), () -> call(CompletableFuture.completedFuture("inner")));
         application.runBackground();
         assertThat(outer.toCompletableFuture().join()).isEqualTo("inner");
         assertThat(store.reservations).hasSize(1);

@@ -136,7 +136,7 @@ class DoubtfulEndingTest {
     void stageThatFails_leavesItInDoubt() throws Exception {
         CompletableFuture<Object> business = new CompletableFuture<>();
         CompletableFuture<?> answer =
-                application.staged(application.call(1), () -> business).toCompletableFuture();
+                application.async(application.call(1), () -> business).toCompletableFuture();
         business.completeExceptionally(new IllegalStateException());
         application.runBackground();
 
@@ -147,7 +147,7 @@ class DoubtfulEndingTest {
     @Test
     void stageThatIsCancelled_leavesItInDoubt_andNobodyIsAskedWhileItMayBeRunning() throws Exception {
         CompletableFuture<Object> business = new CompletableFuture<>();
-        application.staged(application.call(1), () -> business);
+        application.async(application.call(1), () -> business);
         business.cancel(true);
         application.runBackground();
 
@@ -199,7 +199,7 @@ class DoubtfulEndingTest {
     void stagedMethodThatFailsItself_leavesItInDoubt() {
         IllegalStateException failure = new IllegalStateException();
 
-        assertThatThrownBy(() -> application.staged(application.call(1), () -> {
+        assertThatThrownBy(() -> application.async(application.call(1), () -> {
                     throw failure;
                 }))
                 .isSameAs(failure);

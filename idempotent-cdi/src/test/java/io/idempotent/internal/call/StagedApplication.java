@@ -148,7 +148,7 @@ public final class StagedApplication {
                 call.origin());
     }
 
-    private static Call staged(Call call) {
+    private static Call async(Call call) {
         Operation operation = call.operation();
         return new Call(
                 new Operation(
@@ -203,13 +203,13 @@ public final class StagedApplication {
     }
 
     /** A method whose result comes later. */
-    public CompletionStage<?> staged(Call call, Callable<CompletionStage<?>> business) throws Exception {
-        return (CompletionStage<?>) outside(staged(call), attempt -> beginning(attempt, business));
+    public CompletionStage<?> async(Call call, Callable<CompletionStage<?>> business) throws Exception {
+        return (CompletionStage<?>) outside(async(call), attempt -> beginning(attempt, business));
     }
 
     /** The same with something between the two interceptors, which need not let the method run. */
     CompletionStage<?> stagedBehind(Call call, CallDriver.Invocation between) throws Exception {
-        return (CompletionStage<?>) outside(staged(call), between);
+        return (CompletionStage<?>) outside(async(call), between);
     }
 
     /** The method itself. */

@@ -101,7 +101,7 @@ class DerbyTest extends OnDatabase {
                 }),
                 SqlFixture.LONG_TIMEOUTS);
         for (int i = 0; i < 3; i++) {
-            node.inNew(session -> true);
+            node.inNewTransaction(session -> true);
         }
         return asked.get();
     }

@@ -55,7 +55,7 @@ class DialectTest {
             assertThat(dialect.template(statement) + dialect.templateInCallers(statement))
                     .doesNotContain("idempotency_", "?");
             assertThat(statements.own(statement).sql().text()
-                            + statements.inCallers(statement).text())
+                            + statements.inCallersTransaction(statement).text())
                     .doesNotContain("{", "<<");
         });
     }

@@ -72,7 +72,7 @@ class IdleTransactionTest extends OnDatabase {
     private Future<Integer> fallsSilent(OtherThread process, Options options, Hold hold) throws Exception {
         CountDownLatch silent = new CountDownLatch(1);
         SqlDatabase database = fixture.database(options);
-        Future<Integer> renewal = process.begins(() -> database.inNew(session -> {
+        Future<Integer> renewal = process.begins(() -> database.inNewTransaction(session -> {
             int renewed = session.update(
                     Sql.of(Locks.SEVERAL, "UPDATE {lease} SET lease_until = 1 WHERE reservation_id = :id"),
                     Row.parameters(hold));

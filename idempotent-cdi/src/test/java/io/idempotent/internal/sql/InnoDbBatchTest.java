@@ -130,7 +130,7 @@ class InnoDbBatchTest extends OnDatabase {
                 Digest later = anyDigest();
                 other.runs(() -> acquired(later));
                 Optional<Row> seen = node.database()
-                        .inCallers(session -> node.database().dialect().read(session, later));
+                        .inCallersTransaction(session -> node.database().dialect().read(session, later));
                 assertThat(seen).isPresent();
             });
         }
@@ -226,7 +226,7 @@ class InnoDbBatchTest extends OnDatabase {
                     Sql.Locks.SEVERAL,
                     "SELECT CONCAT_WS(' ', @@innodb_lock_wait_timeout, @@wait_timeout, @idempotent_wait_timeout)");
             server().inTransaction(() -> assertThat(node.database()
-                            .<List<String>>inCallers(
+                            .<List<String>>inCallersTransaction(
                                     session -> session.find(settings, row -> row.getString(1), Parameters.NONE)))
                     .containsExactly("77 888"));
         }

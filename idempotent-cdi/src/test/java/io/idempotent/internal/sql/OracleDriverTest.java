@@ -38,7 +38,7 @@ class OracleDriverTest extends Samples {
     @Test
     void driver_findsTheKindAndTheParametersOfEachStatement() throws Exception {
         for (Sql statement : oracle.statements()) {
-            NamedSql sql = statements.inCallers(statement);
+            NamedSql sql = statements.inCallersTransaction(statement);
             OracleSql parser = new OracleSql(null);
             call(parser, "initialize", sql.text());
 
@@ -54,7 +54,7 @@ class OracleDriverTest extends Samples {
     void driver_takesTheSchemaForTheTable_ifAskedForGeneratedKeys() throws Exception {
         Object request = ReflectionSupport.newInstance(
                 Class.forName("oracle.jdbc.driver.AutoKeyInfo"),
-                statements.inCallers(SqlStatement.RESERVE).text(),
+                statements.inCallersTransaction(SqlStatement.RESERVE).text(),
                 new String[] {"ID"});
         call(request, "parseSql");
 

@@ -81,7 +81,7 @@ class SqlClaimTest extends OnDatabase {
                         () -> store.complete(hold(store.claim(reservation(job), Completion.FREE)), Completion.FREE));
 
         Row row = fixture.database(SqlFixture.SHORT_TIMEOUTS)
-                .inNew(session -> session.first(SqlStatement.READ, Row::read, Parameters.of("digest", job))
+                .inNewTransaction(session -> session.first(SqlStatement.READ, Row::read, Parameters.of("digest", job))
                         .orElseThrow());
         assertThat(row.retentionLeft()).isPositive();
     }

@@ -58,7 +58,7 @@ class StatementConditionsTest extends OnDatabase {
     }
 
     private int update(Sql step, Parameters values) throws Exception {
-        return fixture.database(SqlFixture.SHORT_TIMEOUTS).inNew(session -> session.update(step, values));
+        return fixture.database(SqlFixture.SHORT_TIMEOUTS).inNewTransaction(session -> session.update(step, values));
     }
 
     private int updateRow(Sql step, Hold hold) throws Exception {

@@ -126,8 +126,8 @@ class UnresponsiveDatabaseTest extends Samples {
             connection.setNetworkTimeout(Runnable::run, own);
             SqlDatabase shared = fixture.database(SqlFixture.always(connection), SHORT);
 
-            int found = shared.inNew(session -> session.connection().getNetworkTimeout());
-            assertThatThrownBy(() -> shared.inNew(
+            int found = shared.inNewTransaction(session -> session.connection().getNetworkTimeout());
+            assertThatThrownBy(() -> shared.inNewTransaction(
                             session -> session.update(Sql.of(Locks.NONE, "no statement"), Parameters.NONE)))
                     .isInstanceOf(SQLException.class);
 

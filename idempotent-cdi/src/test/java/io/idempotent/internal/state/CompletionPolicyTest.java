@@ -48,13 +48,13 @@ class CompletionPolicyTest {
         Set<Action> actions = EnumSet.noneOf(Action.class);
         Set<CallerResult> results = EnumSet.noneOf(CallerResult.class);
         for (Recovery recovery : Recovery.values()) {
-            for (boolean isTransactional : new boolean[] {true, false}) {
+            for (boolean recordsInTransaction : new boolean[] {true, false}) {
                 Consumer<Step> check = step -> {
                     actions.add(step.decision().action());
                     results.add(step.decision().caller());
                     noSuccessWithoutCommit(step);
                     noReleaseWhileTheMethodMayRun(step);
-                    noReleaseAfterACommit(step, isTransactional);
+                    noReleaseAfterACommit(step, recordsInTransaction);
                     notDoneIsNeverStoredOrAcknowledged(step);
                     everyAttemptEndsWithOneEvent(step);
                     if (recovery == Recovery.RECONCILE) {
@@ -62,16 +62,16 @@ class CompletionPolicyTest {
                     }
                 };
                 StateSpace.ofMethods(
-                        new CompletionPolicy(recovery, isTransactional, false, false, OnErrorStatus.DEFAULT), check);
+                        new CompletionPolicy(recovery, recordsInTransaction, false, false, OnErrorStatus.DEFAULT), check);
                 // Tokens and replayStatuses go with one kind of store, their absence with the other: no rule reads
                 // both.
                 StateSpace.ofRequests(
                         new CompletionPolicy(
                                 recovery,
-                                isTransactional,
-                                isTransactional,
-                                isTransactional,
-                                isTransactional ? OnErrorStatus.DEFAULT : OnErrorStatus.ROLL_BACK),
+                                recordsInTransaction,
+                                recordsInTransaction,
+                                recordsInTransaction,
+                                recordsInTransaction ? OnErrorStatus.DEFAULT : OnErrorStatus.ROLL_BACK),
                         check);
             }
         }
@@ -125,12 +125,12 @@ class CompletionPolicyTest {
     }
 
     /** A database is asked after a rollback, since it knows. Another store must not guess. */
-    private static void noReleaseAfterACommit(Step step, boolean isTransactional) {
+    private static void noReleaseAfterACommit(Step step, boolean recordsInTransaction) {
         TransactionState transaction = step.state().transaction();
         if (step.decision().action() == Action.RELEASE) {
             require(!transaction.endedAs(End.COMMITTED), "a committed call is released", step);
             require(
-                    isTransactional
+                    recordsInTransaction
                             || !transaction.endedAs(End.UNKNOWN)
                             || step.state().result() instanceof ResultState.Unstorable,
                     "a call that may have committed is released",

@@ -97,7 +97,7 @@ final class StateSpace {
     static void ofMethods(CompletionPolicy policy, Consumer<Step> check) {
         StateSpace space = new StateSpace(policy, check);
         space.invoke(AttemptState.RESERVED, EXITS);
-        if (policy.isTransactional() && policy.recovery() != Recovery.RECONCILE) {
+        if (policy.recordsInTransaction() && policy.recovery() != Recovery.RECONCILE) {
             space.invoke(AttemptState.RESERVED.claimed(), EXITS);
         }
         space.explore();
@@ -237,7 +237,7 @@ final class StateSpace {
 
     /** A store that took part in the transaction knows that it has committed. */
     private List<Reply> replies(Node node, Action action) {
-        boolean hasEntry = policy.isTransactional()
+        boolean hasEntry = policy.recordsInTransaction()
                 && node.fate() == Fate.COMMITS
                 && node.state().result().latest().isPresent();
         return switch (action) {

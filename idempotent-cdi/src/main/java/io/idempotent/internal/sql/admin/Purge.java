@@ -111,12 +111,12 @@ public final class Purge {
     }
 
     private List<Long> orphanedLeases() throws Exception {
-        return database.inNew(session ->
+        return database.inNewTransaction(session ->
                 session.find(AdminStatement.ORPHANED_LEASES, row -> row.getLong(1), Parameters.of("limit", batch)));
     }
 
     private KeysetPage<Long> expired(String state, KeysetPage<Long> after) throws Exception {
-        return database.inNew(session -> after.next(
+        return database.inNewTransaction(session -> after.next(
                 session,
                 AdminStatement.EXPIRED,
                 "expires_at",
@@ -139,7 +139,7 @@ public final class Purge {
         int removed = 0;
         for (List<Long> part : database.dialect().purgeTransactions(rows)) {
             try {
-                removed += database.inNew(session -> removal.of(session, part));
+                removed += database.inNewTransaction(session -> removal.of(session, part));
             } catch (Exception failure) {
                 if (part.size() > 1 || !database.fault(failure).isLockTimeout()) {
                     throw failure;

@@ -74,7 +74,7 @@ public record SqlAdmin(SqlDatabase database) {
     }
 
     private Optional<String> storedId() throws Exception {
-        return database.inNew(session ->
+        return database.inNewTransaction(session ->
                 session.first(AdminStatement.SERIES_NAME, row -> row.getString(1), Parameters.of("digest", digest())));
     }
 

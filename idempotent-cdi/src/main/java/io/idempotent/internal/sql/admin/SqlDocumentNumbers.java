@@ -99,12 +99,12 @@ public final class SqlDocumentNumbers implements DocumentNumbers {
     }
 
     private long last(Digest digest, Optional<String> owner, String series) throws Exception {
-        OptionalLong last = database.inNew(session -> advanced(session, digest));
+        OptionalLong last = database.inNewTransaction(session -> advanced(session, digest));
         if (last.isPresent()) {
             return last.getAsLong();
         }
         seed(database, digest, owner, series);
-        return database.inNew(session -> advanced(session, digest)).orElseThrow();
+        return database.inNewTransaction(session -> advanced(session, digest)).orElseThrow();
     }
 
     private OptionalLong advanced(Session session, Digest digest) throws SQLException {
@@ -119,7 +119,7 @@ public final class SqlDocumentNumbers implements DocumentNumbers {
     /** Begins a series, unless another node was faster. */
     static void seed(SqlDatabase database, Digest digest, Optional<String> tenant, String series) throws Exception {
         try {
-            database.inNew(session -> session.update(
+            database.inNewTransaction(session -> session.update(
                     AdminStatement.SEED_SERIES,
                     Parameters.of("digest", digest)
                             .and("tenant", Row.tenant(tenant))

@@ -108,7 +108,7 @@ final class SqlInDoubtRecords implements InDoubtRecords {
             Row.reconciles(row.getString("recovery"));
             return doubtful(row);
         };
-        return database.inNew(session -> after.next(
+        return database.inNewTransaction(session -> after.next(
                 session, AdminStatement.EXPIRED_LEASES, "lease_until", batch, ifReadable(reader), Parameters.NONE));
     }
 
@@ -120,7 +120,7 @@ final class SqlInDoubtRecords implements InDoubtRecords {
         Set<Long> renewed = new HashSet<>();
         Set<Long> unlocked = rows.isEmpty()
                 ? Set.of()
-                : Set.copyOf(database.inNew(session -> {
+                : Set.copyOf(database.inNewTransaction(session -> {
                     session.find(
                             SqlStatement.LEASES,
                             row -> row.getBytes("lease_owner") != null && renewed.add(row.getLong("id")),
@@ -132,7 +132,7 @@ final class SqlInDoubtRecords implements InDoubtRecords {
             boolean isRenewed = renewed.contains(fence.row());
             try {
                 if (unlocked.contains(fence.row())
-                        && database.unlessLocked(() -> database.inNew(session -> Row.change(
+                        && database.unlessLocked(() -> database.inNewTransaction(session -> Row.change(
                                 session, SqlStatement.MARK_EXPIRED_IN_DOUBT, Row.parameters(one.hold()), isRenewed)))) {
                     ended.accept(one);
                 }
@@ -164,7 +164,7 @@ final class SqlInDoubtRecords implements InDoubtRecords {
 
     private KeysetPage<Optional<InDoubtRecord>> due(
             String operation, KeysetPage<Optional<InDoubtRecord>> after, int most) throws Exception {
-        return RedactedSqlError.redacting(() -> database.inNew(session -> after.next(
+        return RedactedSqlError.redacting(() -> database.inNewTransaction(session -> after.next(
                 session,
                 AdminStatement.DUE_FOR_RECONCILIATION,
                 "ask_at",
@@ -219,6 +219,6 @@ final class SqlInDoubtRecords implements InDoubtRecords {
 
     boolean changed(Sql update, InDoubtRecord seen, Parameters values) throws Exception {
         Parameters all = values.and(Row.parameters(seen.hold())).and("asked", seen.timesAsked());
-        return database.inNew(session -> session.update(update, all) == 1);
+        return database.inNewTransaction(session -> session.update(update, all) == 1);
     }
 }

@@ -54,7 +54,7 @@ public final class SqlJobs {
             Parameters filter = Parameters.of("operation", database.spellings(operation.name()))
                     .and("limit", most);
             List<RecordRow> rows = database
-                    .inNew(session -> session.find(
+                    .inNewTransaction(session -> session.find(
                             OF_OPERATION, new SqlInDoubtRecords(database).ifReadable(RecordRow::read), filter))
                     .stream()
                     .flatMap(Optional::stream)
@@ -104,7 +104,7 @@ public final class SqlJobs {
             return expired;
         }
         return database
-                .inNew(session -> session.find(
+                .inNewTransaction(session -> session.find(
                         AdminStatement.EXPIRIES,
                         row -> isRetained(Row.string(row, "operation"), Duration.ofMillis(row.getLong("expired_for")))
                                 ? Optional.<Long>empty()

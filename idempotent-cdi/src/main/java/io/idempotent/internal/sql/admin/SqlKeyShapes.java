@@ -36,7 +36,7 @@ public final class SqlKeyShapes {
      */
     public List<String> replace(SortedMap<String, String> shapes) {
         try {
-            return database.inNew(session -> {
+            return database.inNewTransaction(session -> {
                 List<String> changed = new ArrayList<>();
                 for (Map.Entry<String, String> shape : shapes.entrySet()) {
                     if (replace(session, shape.getKey(), shape.getValue().hashCode())) {

@@ -43,7 +43,7 @@ public final class SqlOperationNames {
                 .flatMap(name -> database.spellings(name).stream())
                 .collect(Collectors.toSet());
         try {
-            return database.inNew(session -> {
+            return database.inNewTransaction(session -> {
                 long last = session.first(AdminStatement.LAST_ID, row -> row.getLong(1), Parameters.NONE)
                         .orElse(0L);
                 return session

@@ -89,13 +89,13 @@ final class SqlRecords implements IdempotencyRecords {
     }
 
     private Optional<RecordRow> find(Digest digest) {
-        return orUnavailable(() -> database.inNew(session ->
+        return orUnavailable(() -> database.inNewTransaction(session ->
                         session.first(SqlStatement.READ, row -> row.getLong("id"), Parameters.of("digest", digest))))
                 .flatMap(this::read);
     }
 
     private Optional<RecordRow> read(long row) {
-        return orUnavailable(() -> database.inNew(
+        return orUnavailable(() -> database.inNewTransaction(
                         session -> session.first(AdminStatement.RECORD, RecordRow::read, Parameters.of("id", row))))
                 .filter(found -> !found.attempt().operation().equals(SECRETS));
     }
@@ -168,7 +168,7 @@ final class SqlRecords implements IdempotencyRecords {
     }
 
     private List<Optional<RecordRow>> rows(Sql query, Parameters filter, int most) {
-        return orUnavailable(() -> database.inNew(
+        return orUnavailable(() -> database.inNewTransaction(
                 session -> session.find(query, doubts.ifReadable(RecordRow::read), filter.and("limit", most))));
     }
 
@@ -263,7 +263,7 @@ final class SqlRecords implements IdempotencyRecords {
     private boolean compareAndSet(Sql update, RecordRow seen, Parameters newValues) {
         Parameters values = newValues.and(Row.parameters(seen.attempt().hold())).and("state", seen.state());
         return orUnavailable(() ->
-                database.unlessLocked(() -> database.inNew(session -> session.update(update, values) == 1)));
+                database.unlessLocked(() -> database.inNewTransaction(session -> session.update(update, values) == 1)));
     }
 
     @Override

@@ -136,7 +136,7 @@ abstract class InnoDbBatch {
     private Acquisition reply(Claim claim) throws SQLException {
         Status status = known.get(digest(claim));
         if (status instanceof Status.Inserted row) {
-            ClaimedRow.note(session, claim, row.id(), begin);
+            ClaimedRow.remember(session, claim, row.id(), begin);
             return new Acquisition.Acquired(claim.reservation().hold(), false);
         }
         StandardClaim single = dialect.newClaim(session, claim);

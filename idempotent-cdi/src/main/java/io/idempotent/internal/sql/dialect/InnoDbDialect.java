@@ -234,7 +234,7 @@ abstract class InnoDbDialect extends StandardDialect {
         boolean insertRow() throws SQLException {
             long sentAt = System.nanoTime();
             OptionalLong row = session.insert(SqlStatement.CLAIM, ClaimedRow.parameters(claim));
-            row.ifPresent(id -> ClaimedRow.note(session, claim, id, sentAt));
+            row.ifPresent(id -> ClaimedRow.remember(session, claim, id, sentAt));
             return row.isPresent();
         }
 

@@ -66,7 +66,7 @@ final class MySqlClaim extends InnoDbDialect.InnoDbClaim {
             }
             throw failure;
         }
-        ClaimedRow.note(session, claim, id, sentAt);
+        ClaimedRow.remember(session, claim, id, sentAt);
         return true;
     }
 

@@ -123,7 +123,7 @@ final class PostgresBatch {
         Parameters columns =
                 Parameters.arrays(claims.stream().map(PostgresClaim::parameters).toList());
         Set<Digest> inserted = Set.copyOf(session.find(CLAIM, PostgresBatch::digest, columns));
-        FreshClaim.note(
+        FreshClaim.remember(
                 session,
                 claims.stream()
                         .filter(claim -> inserted.contains(claim.reservation().digest()))

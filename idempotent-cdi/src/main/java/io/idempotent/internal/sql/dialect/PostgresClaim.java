@@ -82,7 +82,7 @@ final class PostgresClaim extends StandardClaim {
         if (session.update(INSERT, parameters(claim)) == 0) {
             return Insert.SKIPPED;
         }
-        FreshClaim.note(session, List.of(claim), sentAt);
+        FreshClaim.remember(session, List.of(claim), sentAt);
         return Insert.DONE;
     }
 

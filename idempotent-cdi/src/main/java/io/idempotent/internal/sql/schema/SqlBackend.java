@@ -239,8 +239,8 @@ public final class SqlBackend {
     /** Some pools report it for enlisted connections, too: for the first one of a transaction, or for a later one. */
     private static boolean reportsAutoCommit(SqlDatabase database) throws Exception {
         return database.apart(() -> {
-            boolean first = database.inCallers(Session::isAutoCommit);
-            return first || database.inCallers(Session::isAutoCommit);
+            boolean first = database.inCallersTransaction(Session::isAutoCommit);
+            return first || database.inCallersTransaction(Session::isAutoCommit);
         });
     }
 
@@ -253,8 +253,8 @@ public final class SqlBackend {
     private static boolean isSeenByALaterConnection(SqlDatabase database) throws Exception {
         Reservation probe = Probe.reservation();
         return DryRun.rolledBack(database, () -> {
-            database.inCallers(first -> insert(first, probe));
-            return database.inCallers(
+            database.inCallersTransaction(first -> insert(first, probe));
+            return database.inCallersTransaction(
                     later -> later.first(SqlStatement.READ, Row::read, Parameters.of("digest", probe.digest()))
                             .isPresent());
         });
@@ -262,7 +262,7 @@ public final class SqlBackend {
 
     private static boolean survivesCommit(SqlDatabase database) throws Exception {
         Reservation probe = Probe.reservation();
-        database.inNew(session -> insert(session, probe));
+        database.inNewTransaction(session -> insert(session, probe));
         return remove(database, probe.digest());
     }
 
@@ -273,9 +273,9 @@ public final class SqlBackend {
     /** Whether there was something to remove. */
     private static boolean remove(SqlDatabase database, Digest digest) throws Exception {
         Optional<Row> row =
-                database.inNew(session -> session.first(SqlStatement.READ, Row::read, Parameters.of("digest", digest)));
+                database.inNewTransaction(session -> session.first(SqlStatement.READ, Row::read, Parameters.of("digest", digest)));
         if (row.isPresent()) {
-            database.inNew(
+            database.inNewTransaction(
                     session -> session.update(AdminStatement.REMOVE, row.get().asRead()));
         }
         return row.isPresent();

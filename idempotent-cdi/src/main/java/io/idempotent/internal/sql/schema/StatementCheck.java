@@ -74,7 +74,7 @@ public final class StatementCheck {
         });
         DryRun.rolledBack(
                 database,
-                any -> database.inCallers(session -> {
+                any -> database.inCallersTransaction(session -> {
                     step("claim", () -> claim(session));
                     return true;
                 }));

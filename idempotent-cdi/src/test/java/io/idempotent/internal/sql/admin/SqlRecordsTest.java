@@ -143,7 +143,7 @@ class SqlRecordsTest extends OnDatabase {
 
     private int frees(String text, Hold hold, int attempt) throws Exception {
         return fixture.wording(AdminStatement.RELEASE_BY_OPERATOR, text)
-                .inNew(session -> session.update(
+                .inNewTransaction(session -> session.update(
                         AdminStatement.RELEASE_BY_OPERATOR,
                         Row.parameters(hold)
                                 .and("note", "note")
@@ -232,7 +232,7 @@ class SqlRecordsTest extends OnDatabase {
     void keyOfATokenOperation_isNeverShown() throws Exception {
         long id = FencingToken.of(hold(store.acquire(reconciled(anyDigest())))).row();
         RecordRow row = fixture.database(server().newTransaction())
-                .inNew(session -> session.first(AdminStatement.RECORD, RecordRow::read, Parameters.of("id", id)))
+                .inNewTransaction(session -> session.first(AdminStatement.RECORD, RecordRow::read, Parameters.of("id", id)))
                 .orElseThrow();
 
         assertThat(row.shown(operationOf(KeyType.HEADER), true).key()).hasValue("key");

@@ -88,7 +88,7 @@ public class EarRoot implements Extension {
         return target.getClass().getMethod(method).invoke(target);
     }
 
-    void note(@Observes @WithAnnotations({NormalScope.class, Scope.class}) ProcessAnnotatedType<?> found) {
+    void recordDiscovered(@Observes @WithAnnotations({NormalScope.class, Scope.class}) ProcessAnnotatedType<?> found) {
         Class<?> type = found.getAnnotatedType().getJavaClass();
         if (BEANS.contains(type.getName())) {
             discovered.add(type);

@@ -40,7 +40,7 @@ public final class ComparisonCheck {
     }
 
     /** For a method whose key does not come with the request. */
-    public void withoutRequestKey() {
+    public void warnIfAnnotated() {
         if (resource.declarations().anyMatch(method -> method.isAnnotationPresent(RequestComparison.class))) {
             warnings.accept(
                     "179",

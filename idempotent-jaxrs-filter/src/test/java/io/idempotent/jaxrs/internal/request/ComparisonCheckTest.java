@@ -147,8 +147,8 @@ class ComparisonCheckTest {
     @Test
     void annotationWithoutARequestKey_isWarnedOf() {
         List<String> ids = new ArrayList<>();
-        new ComparisonCheck(resource(Methods.class, "plain"), (id, text) -> ids.add("plain")).withoutRequestKey();
-        new ComparisonCheck(resource(Methods.class, "declared"), (id, text) -> ids.add(id)).withoutRequestKey();
+        new ComparisonCheck(resource(Methods.class, "plain"), (id, text) -> ids.add("plain")).warnIfAnnotated();
+        new ComparisonCheck(resource(Methods.class, "declared"), (id, text) -> ids.add(id)).warnIfAnnotated();
 
         assertThat(ids).containsExactly("179");
     }
