@@ -11,7 +11,6 @@ import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.EarlierFingerprints;
 import io.idempotent.spi.EarlierFingerprints.Match;
 import io.idempotent.spi.IdempotencyStore;
-import io.idempotent.spi.Owner;
 
 /**
  * Recognizes the retry of a request whose record has one of its {@link EarlierFingerprints}. The second look at the record is
@@ -20,9 +19,8 @@ import io.idempotent.spi.Owner;
 final class EarlierRecords {
     private EarlierRecords() {}
 
-    /** Acquires the call's key. After a mismatch, compares the record with the call's earlier fingerprints. */
-    static Acquisition acquire(IdempotencyStore store, Call call, Owner owner) {
-        Acquisition reply = store.acquire(call.reservation(owner));
+    /** Compares the record with the call's earlier fingerprints if the store has replied "mismatch". Returns other replies unchanged. */
+    static Acquisition recheckMismatch(IdempotencyStore store, Call call, Acquisition reply) {
         if (!reply.equals(Acquisition.Refused.MISMATCH) || call.earlier().equals(EarlierFingerprints.NONE)) {
             return reply;
         }

@@ -257,12 +257,15 @@ final class Gate {
         if (operation.reconciles()) {
             throw IdempotencyException.of(Refusal.INVALID_OPERATION, operation.name(), JOINED_RECONCILIATION, null);
         }
-        if (call.definition().whenInProgress() == WhenInProgress.SKIP) {
+        Acquisition reply;
+        if (SkipCheck.appliesTo(call)) {
             // A provisional claim that is about to be released has no holder. Other calls retry, and need not block
             // their connection.
             recorder.awaitEnd(call);
+            reply = SkipCheck.ask(call, recorder.unreleased(), store -> claimIn(store, call, owner));
+        } else {
+            reply = claimIn(operation.store(), call, owner);
         }
-        Acquisition reply = SkipCheck.ask(call, recorder.unreleased(), store -> claimIn(store, call, owner));
         return claimed(call, transaction, reply, askedAt);
     }
 
@@ -296,8 +299,9 @@ final class Gate {
 
     private Acquisition ask(Call call, boolean inTransaction, Owner owner, long askedAt) {
         recorder.awaitEnd(call);
-        Acquisition first =
-                SkipCheck.ask(call, recorder.unreleased(), store -> EarlierRecords.acquire(store, call, owner));
+        Acquisition first = SkipCheck.appliesTo(call)
+                ? SkipCheck.ask(call, recorder.unreleased(), store -> acquire(store, call, owner))
+                : acquire(call.operation().store(), call, owner);
         if (inTransaction) {
             // A transaction that waits for another attempt may hold what that attempt needs.
             return first;
@@ -306,6 +310,12 @@ final class Gate {
                 .map(limit ->
                         waiting.until(limit, untilSent(call, first), () -> untilSent(call, askAgain(call, askedAt))))
                 .orElse(first);
+    }
+
+    /** Reserves the call's key, or finds the record that another call has left under that key. */
+    private static Acquisition acquire(IdempotencyStore store, Call call, Owner owner) {
+        Acquisition reply = store.acquire(call.reservation(owner));
+        return EarlierRecords.recheckMismatch(store, call, reply);
     }
 
     /** A duplicate that is replayed whether or not the awaited response comes need not be rejected meanwhile. */
@@ -342,7 +352,7 @@ final class Gate {
     /** Every try is a new attempt, whose lease counts from then: a waiter must not be taken for its own earlier try. */
     private Acquisition askAgain(Call call, long askedAt) {
         Duration waited = Duration.ofNanos(ticker.getAsLong() - askedAt);
-        Acquisition reply = EarlierRecords.acquire(call.operation().store(), call, Owner.fresh());
+        Acquisition reply = acquire(call.operation().store(), call, Owner.fresh());
         return reply instanceof Acquisition.Acquired acquired
                 ? new Acquisition.Acquired(acquired.hold(), acquired.tookOver(), waited.plus(acquired.waited()))
                 : reply;

@@ -26,12 +26,14 @@ final class SkipCheck {
 
     private SkipCheck() {}
 
-    /** Asks the call's store. Under {@code SKIP}, the reply is "in progress" only if the authoritative store confirms a holder. */
+    /** Returns whether the call is skipped if its key is in progress. */
+    static boolean appliesTo(Call call) {
+        return call.definition().whenInProgress() == WhenInProgress.SKIP;
+    }
+
+    /** Asks the store of a call under {@code SKIP}. The reply is "in progress" only if the authoritative store confirms a holder. */
     static Acquisition ask(Call call, UnreleasedKeys unreleased, Function<IdempotencyStore, Acquisition> step) {
         IdempotencyStore store = call.operation().store();
-        if (call.definition().whenInProgress() != WhenInProgress.SKIP) {
-            return step.apply(store);
-        }
         // First, since the first read of a claim can fix its transaction's snapshot.
         boolean isUnlocked = unreleased.unlock(call.digest());
         Acquisition first = step.apply(store);
