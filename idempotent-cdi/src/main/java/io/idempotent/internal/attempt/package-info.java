@@ -1,0 +1,21 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+
+/**
+ * Holds a key from its acquisition until the end of the attempt is recorded.
+ *
+ * <p>An {@code Attempt} is one try to run a call. It has an {@code AttemptState} and a {@code Lease}, which {@code Renewals} extends
+ * while the method runs. {@code MethodRuns} runs the method and reports how it ends. {@code CommitPoint} then writes the outcome,
+ * which {@code OutcomeSerializer} has serialized, as the last statement of the method's transaction. When the call and its
+ * transaction have ended, {@code OutcomeRecorder} carries out what {@code CompletionPolicy} decides, and {@code EventPublisher}
+ * notifies the application. {@code CompletionSteps} has the steps that differ between the application's database and other stores.
+ * {@code PendingEnds} records an end in the background if it cannot be recorded at once, and {@code UnreleasedKeys} retries a
+ * release that has failed. {@code GuardedTransaction} and {@code StageGuard} detect rollbacks that the transaction manager does not
+ * report.
+ *
+ * <p>Internal: may change any day.
+ */
+@NullMarked
+package io.idempotent.internal.attempt;
+
+import org.jspecify.annotations.NullMarked;
