@@ -370,7 +370,8 @@ class ArchitectureTest {
             .haveNameMatching(".*\\.(CompletionPolicy|CompletionDecision|\\w+State)(\\$.*)?")
             .should()
             .onlyAccessClassesThat()
-            .haveNameNotMatching(".*\\.(Attempt|Call|Operation|Transaction|\\w*Store|CompletionSteps|System|Thread|Clock|Instant)");
+            .haveNameNotMatching(
+                    ".*\\.(Attempt|Call|Operation|Transaction|\\w*Store|CompletionSteps|System|Thread|Clock|Instant)");
 
     @ArchTest
     static final ArchRule nothing_static_changes = fields().that()

@@ -40,7 +40,8 @@ public final class MethodRuns {
     }
 
     /** Starts a run, unless an interceptor has held it back until its caller left or another attempt may have the key. */
-    public static @Nullable Object start(Attempt attempt, Callable<? extends @Nullable Object> method) throws Exception {
+    public static @Nullable Object start(Attempt attempt, Callable<? extends @Nullable Object> method)
+            throws Exception {
         if (attempt.state().mayStartMethod() && !attempt.isOwner()) {
             throw IdempotencyException.of(Refusal.LEASE_LOST, attempt.operationName());
         }

@@ -75,8 +75,7 @@ public final class HttpDriver {
         Operation operation = call.operation();
         CallDriver driver = driver(operation);
         return driver.after(call, () -> {
-            Beginning beginning = begin(
-                    call, operation.isAsync() ? RequestMode.ASYNC : RequestMode.JOINED, caller);
+            Beginning beginning = begin(call, operation.isAsync() ? RequestMode.ASYNC : RequestMode.JOINED, caller);
             if (beginning.pending().isEmpty()) {
                 Object replayed = driver.immediately(() -> request.replay(beginning));
                 return () -> replayed;

@@ -28,7 +28,8 @@ public final class KeylessRollback {
     private final Optional<Transaction> callers;
     private final boolean isRequest;
 
-    KeylessRollback(Supplier<Optional<Transaction>> transactions, Operation operation, Caller caller, boolean isRequest) {
+    KeylessRollback(
+            Supplier<Optional<Transaction>> transactions, Operation operation, Caller caller, boolean isRequest) {
         this.transactions = transactions;
         this.operation = operation;
         this.callers = caller.mayOwnTransaction(operation) ? transactions.get() : Optional.empty();

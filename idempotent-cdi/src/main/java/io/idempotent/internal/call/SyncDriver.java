@@ -28,7 +28,8 @@ import org.jspecify.annotations.Nullable;
 public final class SyncDriver extends CallDriver {
     private final CommitPoint commitPoint;
 
-    SyncDriver(Supplier<Optional<Transaction>> transactions, Gate gate, OutcomeRecorder recorder, EventPublisher events) {
+    SyncDriver(
+            Supplier<Optional<Transaction>> transactions, Gate gate, OutcomeRecorder recorder, EventPublisher events) {
         super(transactions, gate, recorder, events);
         this.commitPoint = new CommitPoint(transactions, recorder);
     }
@@ -126,7 +127,8 @@ public final class SyncDriver extends CallDriver {
         last.get()
                 .ifPresent(attempt -> require(
                         attempt,
-                        recorder.report(attempt, SyncDriver::withEndedTransaction).caller()));
+                        recorder.report(attempt, SyncDriver::withEndedTransaction)
+                                .caller()));
         return result;
     }
 

@@ -226,8 +226,8 @@ final class Batch<E> {
         keyed.namedAs().ifPresent(tenants::add);
         try {
             Call call = keyed.identified();
-            items.add(
-                    new Item(index, call, () -> runtime.callFactory().tenantCheck().runItem(call, work, value)));
+            items.add(new Item(
+                    index, call, () -> runtime.callFactory().tenantCheck().runItem(call, work, value)));
             return Optional.empty();
         } catch (KeyInvalidException unusable) {
             return Optional.of(unusable);

@@ -75,8 +75,7 @@ public class HttpBridge implements Attempts {
                 .filter(this::isBean)
                 .map(type -> runtime.started().operations().of(method, type))
                 .filter(idempotent -> idempotent.outcomes().responseFormat().isEmpty())
-                .map(idempotent ->
-                        new KeyedMethod(new BeanMethod(method, beanClass), idempotent, RequestMode.JOINED));
+                .map(idempotent -> new KeyedMethod(new BeanMethod(method, beanClass), idempotent, RequestMode.JOINED));
     }
 
     @Override
@@ -108,9 +107,7 @@ public class HttpBridge implements Attempts {
         if (!isBean(resource.beanClass())) {
             return alone(resource.method(), idempotent);
         }
-        return resource.isSuspended() || resource.isAsync()
-                ? RequestMode.ASYNC
-                : RequestMode.JOINED;
+        return resource.isSuspended() || resource.isAsync() ? RequestMode.ASYNC : RequestMode.JOINED;
     }
 
     /** Without interceptors there is no commit point. */

@@ -111,7 +111,8 @@ public class OutsideInterceptor implements Serializable {
         if (RequestState.isKeylessJavaCall(state, operation, invocation.getMethod(), drivers.innermost())) {
             drivers.http()
                     .withoutKey(
-                            operation.name(), runtime.callFactory().tenantCheck().current());
+                            operation.name(),
+                            runtime.callFactory().tenantCheck().current());
             return withoutKey(operation, invocation, false);
         }
         Optional<RequestAttempt> request = RequestState.joined(state, operation, invocation.getMethod());

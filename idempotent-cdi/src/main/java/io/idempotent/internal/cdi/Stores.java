@@ -70,7 +70,10 @@ final class Stores {
         boolean isPerTenant = server.has(TenantDatabases.class);
         factory = new DatabaseFactory(settings, backend.map(any -> this::tiered), isPerTenant);
         databases = usableDatasource()
-                .map(name -> isPerTenant ? new DatabasePerTenant(server, server::inRequestContext, server::reconcile, name, settings, factory) : oneDatabase(name));
+                .map(name -> isPerTenant
+                        ? new DatabasePerTenant(
+                                server, server::inRequestContext, server::reconcile, name, settings, factory)
+                        : oneDatabase(name));
         databases.ifPresent(all -> problems.addAll(all.problems()));
         durable = databases.map(Databases::store);
         volatileStore = memory.map(IdempotencyStore.class::cast)

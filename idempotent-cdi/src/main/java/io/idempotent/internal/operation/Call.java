@@ -210,7 +210,9 @@ public record Call(
     }
 
     public boolean claimsProvisionally() {
-        return TransactionGuard.of(operation.store()).filter(TransactionGuard::mayRestart).isPresent();
+        return TransactionGuard.of(operation.store())
+                .filter(TransactionGuard::mayRestart)
+                .isPresent();
     }
 
     /** It has ended with an error response that duplicates do not get. */

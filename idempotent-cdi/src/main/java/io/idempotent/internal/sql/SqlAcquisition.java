@@ -188,8 +188,8 @@ final class SqlAcquisition {
         if (!row.matches(reservation)) {
             return Optional.of(Acquisition.Refused.MISMATCH);
         }
-        boolean doubted =
-                database.inNewTransaction(session -> row.change(session, SqlStatement.MARK_EXPIRED_IN_DOUBT, Parameters.NONE));
+        boolean doubted = database.inNewTransaction(
+                session -> row.change(session, SqlStatement.MARK_EXPIRED_IN_DOUBT, Parameters.NONE));
         return doubted
                 ? Optional.of(new Acquisition.Refused(Refusal.IN_DOUBT, Optional.empty(), true))
                 : Optional.empty();

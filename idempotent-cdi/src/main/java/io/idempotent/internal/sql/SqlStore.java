@@ -105,7 +105,8 @@ public final class SqlStore
                 return confirmed.get();
             }
             Claim claim = newClaim(reservation, presumed, hint);
-            return counted(database.inCallersTransaction(session -> database.dialect().claim(session, claim)));
+            return counted(
+                    database.inCallersTransaction(session -> database.dialect().claim(session, claim)));
         } catch (Exception failure) {
             return Acquisition.unavailable(database.reported(failure));
         }
@@ -207,7 +208,8 @@ public final class SqlStore
         Optional<FreshClaim> fresh = FreshClaim.of(hold, database.registry());
         if (fresh.isPresent()) {
             fresh.get().watch().preventSilentRollback();
-            return fresh.get().covers(completion) || database.inCallersTransaction(session -> record(session, hold, completion));
+            return fresh.get().covers(completion)
+                    || database.inCallersTransaction(session -> record(session, hold, completion));
         }
         return database.inCallersTransaction(session -> {
             session.watchForAbort().ifPresent(AbortWatch::preventSilentRollback);
@@ -295,9 +297,10 @@ public final class SqlStore
     }
 
     private Transition releaseWith(Hold hold, SqlStatement statement) {
-        return orUnavailable(() -> database.inNewTransaction(session -> session.update(statement, Row.parameters(hold)) == 1
-                ? Transition.APPLIED
-                : endedBefore(state(session, hold), State::isReleased)));
+        return orUnavailable(() ->
+                database.inNewTransaction(session -> session.update(statement, Row.parameters(hold)) == 1
+                        ? Transition.APPLIED
+                        : endedBefore(state(session, hold), State::isReleased)));
     }
 
     @Override

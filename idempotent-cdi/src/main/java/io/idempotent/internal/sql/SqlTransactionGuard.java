@@ -84,7 +84,8 @@ record SqlTransactionGuard(SqlDatabase database) implements TransactionGuard {
 
     @Override
     public boolean commitsBeforeDdl() {
-        return ask(database::inCallersTransaction, SqlTransactionGuard::commitsBeforeDdl).orElse(true);
+        return ask(database::inCallersTransaction, SqlTransactionGuard::commitsBeforeDdl)
+                .orElse(true);
     }
 
     private static boolean commitsBeforeDdl(Session session) throws SQLException {

@@ -89,13 +89,15 @@ class RequestAttemptTest {
     /** As a retry within the attempt: a charge times out, and the next try is told to retry later. */
     @ParameterizedTest
     @CsvSource({"1, RELEASE", "2, DOUBT"})
-    void responseThatSaysNotDone_releasesAReconciledKey_onlyAfterASingleRun(int runs, CompletionDecision.Action action) {
+    void responseThatSaysNotDone_releasesAReconciledKey_onlyAfterASingleRun(
+            int runs, CompletionDecision.Action action) {
         Attempt attempt = joinedAndReconciled();
         for (int i = 0; i < runs; i++) {
             attempt.report(state -> state.methodStarted().methodReturned("retry", false));
         }
 
-        CompletionDecision decision = attempt.decide(state -> state.exited(new CallState.Returned("retry", Kind.NOT_DONE)));
+        CompletionDecision decision =
+                attempt.decide(state -> state.exited(new CallState.Returned("retry", Kind.NOT_DONE)));
 
         assertThat(decision.action()).isEqualTo(action);
     }

@@ -130,7 +130,8 @@ class InnoDbBatchTest extends OnDatabase {
                 Digest later = anyDigest();
                 other.runs(() -> acquired(later));
                 Optional<Row> seen = node.database()
-                        .inCallersTransaction(session -> node.database().dialect().read(session, later));
+                        .inCallersTransaction(
+                                session -> node.database().dialect().read(session, later));
                 assertThat(seen).isPresent();
             });
         }

@@ -62,7 +62,8 @@ class CompletionPolicyTest {
                     }
                 };
                 StateSpace.ofMethods(
-                        new CompletionPolicy(recovery, recordsInTransaction, false, false, OnErrorStatus.DEFAULT), check);
+                        new CompletionPolicy(recovery, recordsInTransaction, false, false, OnErrorStatus.DEFAULT),
+                        check);
                 // Tokens and replayStatuses go with one kind of store, their absence with the other: no rule reads
                 // both.
                 StateSpace.ofRequests(

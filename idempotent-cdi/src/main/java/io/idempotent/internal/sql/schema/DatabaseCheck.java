@@ -178,7 +178,8 @@ final class DatabaseCheck {
 
     private void parse(Session session, Sql statement) throws SQLException {
         Statements statements = database.statements();
-        for (NamedSql sql : Set.copyOf(List.of(statements.own(statement).sql(), statements.inCallersTransaction(statement)))) {
+        for (NamedSql sql :
+                Set.copyOf(List.of(statements.own(statement).sql(), statements.inCallersTransaction(statement)))) {
             dialect.parse(session.connection(), sql.text());
         }
     }

@@ -272,8 +272,8 @@ public final class SqlBackend {
 
     /** Whether there was something to remove. */
     private static boolean remove(SqlDatabase database, Digest digest) throws Exception {
-        Optional<Row> row =
-                database.inNewTransaction(session -> session.first(SqlStatement.READ, Row::read, Parameters.of("digest", digest)));
+        Optional<Row> row = database.inNewTransaction(
+                session -> session.first(SqlStatement.READ, Row::read, Parameters.of("digest", digest)));
         if (row.isPresent()) {
             database.inNewTransaction(
                     session -> session.update(AdminStatement.REMOVE, row.get().asRead()));

@@ -232,7 +232,8 @@ class SqlRecordsTest extends OnDatabase {
     void keyOfATokenOperation_isNeverShown() throws Exception {
         long id = FencingToken.of(hold(store.acquire(reconciled(anyDigest())))).row();
         RecordRow row = fixture.database(server().newTransaction())
-                .inNewTransaction(session -> session.first(AdminStatement.RECORD, RecordRow::read, Parameters.of("id", id)))
+                .inNewTransaction(
+                        session -> session.first(AdminStatement.RECORD, RecordRow::read, Parameters.of("id", id)))
                 .orElseThrow();
 
         assertThat(row.shown(operationOf(KeyType.HEADER), true).key()).hasValue("key");

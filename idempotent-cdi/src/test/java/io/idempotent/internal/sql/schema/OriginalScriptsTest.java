@@ -42,10 +42,12 @@ class OriginalScriptsTest {
     void scripts_keepTheirNamesAndChecksums() throws IOException, NoSuchAlgorithmException {
         List<String> found = new ArrayList<>();
         try (Stream<Path> files = Files.walk(FOLDER)) {
-            for (Path script : files.filter(file -> file.toString().endsWith(".sql")).toList()) {
+            for (Path script :
+                    files.filter(file -> file.toString().endsWith(".sql")).toList()) {
                 // Git may check the scripts out with the line ends of Windows.
                 byte[] text = Files.readString(script).replace("\r\n", "\n").getBytes(UTF_8);
-                String checksum = HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(text));
+                String checksum = HexFormat.of()
+                        .formatHex(MessageDigest.getInstance("SHA-256").digest(text));
                 found.add(checksum + " " + FOLDER.relativize(script).toString().replace('\\', '/'));
             }
         }
