@@ -11,8 +11,8 @@ import jakarta.ws.rs.container.ContainerRequestFilter;
 import jakarta.ws.rs.core.Response;
 
 import io.idempotent.jaxrs.internal.replay.Resource;
+import io.idempotent.jaxrs.internal.replay.ResponsePipeline;
 import io.idempotent.jaxrs.internal.replay.ResponseStatus;
-import io.idempotent.jaxrs.internal.replay.Responses;
 import io.idempotent.spi.Attempts;
 import io.idempotent.spi.KeyedOperation;
 import io.idempotent.spi.PendingAnswer;
@@ -22,16 +22,16 @@ import org.jspecify.annotations.Nullable;
  * For a resource method that takes its key from its arguments. No filter sees the arguments, so this one hands the request to the
  * method's interceptor. A {@link Response} is then stored and replayed like that to a key in a header.
  */
-@Priority(Responses.INNERMOST)
+@Priority(ResponsePipeline.INNERMOST)
 final class ArgumentKeyFilter implements ContainerRequestFilter {
     /** Nothing of such a request is compared but its payload, and all callers usually share its keys. */
     private static final ResponseStatus STATUSES = ResponseStatus.OF_UNVERIFIED_REQUEST;
 
-    private final Responses responses;
+    private final ResponsePipeline pipeline;
     private volatile @Nullable Beans beans;
 
-    ArgumentKeyFilter(Responses responses) {
-        this.responses = responses;
+    ArgumentKeyFilter(ResponsePipeline pipeline) {
+        this.pipeline = pipeline;
     }
 
     /** What the first request of the method has looked up. Its operation stores either results or responses. */
@@ -41,7 +41,7 @@ final class ArgumentKeyFilter implements ContainerRequestFilter {
     private Beans beans() {
         Beans known = beans;
         if (known == null) {
-            Resource resource = responses.resource();
+            Resource resource = pipeline.resource();
             Attempts attempts = CDI.current().select(Attempts.class).get();
             known = new Beans(
                     attempts.findStoringResults(resource.method(), resource.type()),
@@ -58,14 +58,14 @@ final class ArgumentKeyFilter implements ContainerRequestFilter {
         known.ofResults()
                 .or(known::operation)
                 .ifPresent(operation -> operation.offer(
-                        responses.open(request, operation, STATUSES, pending -> begun(pending, known), () -> {})));
+                        pipeline.open(request, operation, STATUSES, pending -> begun(pending, known), () -> {})));
     }
 
     private void begun(PendingAnswer pending, Beans known) {
         if (known.operation().isPresent()) {
             known.present().begins();
         }
-        if (!responses.resource().isAsynchronous()) {
+        if (!pipeline.resource().isAsynchronous()) {
             known.present().endsWith(pending::endedWithoutResponse);
         }
     }

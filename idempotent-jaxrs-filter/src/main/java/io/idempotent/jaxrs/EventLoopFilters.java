@@ -13,7 +13,7 @@ import io.idempotent.jaxrs.internal.platform.EventLoopRequest;
 import io.idempotent.jaxrs.internal.provider.LeavesEntity;
 import io.idempotent.jaxrs.internal.replay.Exchange;
 import io.idempotent.jaxrs.internal.replay.Resource;
-import io.idempotent.jaxrs.internal.replay.Responses;
+import io.idempotent.jaxrs.internal.replay.ResponsePipeline;
 import io.idempotent.spi.Binding;
 
 /**
@@ -34,7 +34,7 @@ final class EventLoopFilters {
     }
 
     /** Right before {@link IdempotentRequestFilter}, which returns to the event loop. An interceptor leaves it by itself. */
-    @Priority(Responses.INNERMOST - 1)
+    @Priority(ResponsePipeline.INNERMOST - 1)
     private static final class BeforeMethod implements ContainerRequestFilter {
         private final boolean hasKeyInRequest;
 
@@ -60,7 +60,8 @@ final class EventLoopFilters {
     private static final class BeforeStoring implements ContainerResponseFilter {
         @Override
         public void filter(ContainerRequestContext request, ContainerResponseContext response) {
-            if (request.getProperty(Responses.PROPERTY) instanceof Exchange exchange && exchange.storesResponse()) {
+            if (request.getProperty(ResponsePipeline.PROPERTY) instanceof Exchange exchange
+                    && exchange.storesResponse()) {
                 EventLoopRequest.leaveEventLoop(request);
             }
         }

@@ -18,7 +18,7 @@ import io.idempotent.jaxrs.internal.platform.Resteasy;
 import io.idempotent.jaxrs.internal.provider.Classifier;
 import io.idempotent.jaxrs.internal.provider.LeavesEntity;
 import io.idempotent.jaxrs.internal.replay.Resource;
-import io.idempotent.jaxrs.internal.replay.Responses;
+import io.idempotent.jaxrs.internal.replay.ResponsePipeline;
 import io.idempotent.jaxrs.internal.replay.SharedResponseCheck;
 import io.idempotent.jaxrs.internal.request.ComparisonCheck;
 import io.idempotent.jaxrs.internal.request.ComparisonRules;
@@ -65,7 +65,7 @@ public class IdempotencyFeature implements DynamicFeature {
             check.warnIfAnnotated();
             if (Binding.find(resource.method(), resource.type()).isPresent()) {
                 new SharedResponseCheck(resource, attempts()).atDeployment();
-                context.register(new ArgumentKeyFilter(registeredResponses(resource, context)));
+                context.register(new ArgumentKeyFilter(registeredPipeline(resource, context)));
             }
         }
     }
@@ -77,19 +77,19 @@ public class IdempotencyFeature implements DynamicFeature {
         check.withRequestKey(rules, source.header());
         context.register(new RequestBody.Multipart(resource, source.header(), settings.maxRequestBody()));
         context.register(new IdempotentRequestFilter(
-                registeredResponses(resource, context),
+                registeredPipeline(resource, context),
                 source,
                 rules,
                 check.readsUncomparedHeader(rules, source.header())));
     }
 
-    private Responses registeredResponses(Resource resource, FeatureContext context) {
+    private ResponsePipeline registeredPipeline(Resource resource, FeatureContext context) {
         Classifier shared = Objects.requireNonNullElseGet(classifier, () -> new Classifier(attempts()));
         classifier = shared;
-        Responses responses = new Responses(
+        ResponsePipeline pipeline = new ResponsePipeline(
                 resource, attempts(), shared, Resteasy.providers(context, providers), context.getConfiguration());
-        responses.register(context, configuration);
-        return responses;
+        pipeline.register(context, configuration);
+        return pipeline;
     }
 
     private static Attempts attempts() {

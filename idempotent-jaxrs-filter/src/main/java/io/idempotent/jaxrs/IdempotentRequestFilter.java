@@ -16,8 +16,8 @@ import io.idempotent.jaxrs.internal.platform.EventLoopRequest;
 import io.idempotent.jaxrs.internal.problem.Rejections;
 import io.idempotent.jaxrs.internal.replay.Exchange;
 import io.idempotent.jaxrs.internal.replay.Resource;
+import io.idempotent.jaxrs.internal.replay.ResponsePipeline;
 import io.idempotent.jaxrs.internal.replay.ResponseStatus;
-import io.idempotent.jaxrs.internal.replay.Responses;
 import io.idempotent.jaxrs.internal.request.ComparisonRules;
 import io.idempotent.jaxrs.internal.request.KeySource;
 import io.idempotent.jaxrs.internal.request.MalformedBodyException;
@@ -33,19 +33,19 @@ import org.jspecify.annotations.Nullable;
  * or rejects them. It does so after all filters of the application, which see a duplicate like any other request.
  * {@link IdempotencyFeature} makes it; so it is no CDI bean and looks its beans up, which is right on every server.
  */
-@Priority(Responses.INNERMOST)
+@Priority(ResponsePipeline.INNERMOST)
 final class IdempotentRequestFilter implements ContainerRequestFilter {
-    private final Responses responses;
+    private final ResponsePipeline pipeline;
     private final KeySource source;
     private final ComparisonRules rules;
     private final boolean readsUncomparedHeader;
     private volatile @Nullable Beans beans;
 
     IdempotentRequestFilter(
-            Responses responses, KeySource source, ComparisonRules rules, boolean readsUncomparedHeader) {
+            ResponsePipeline pipeline, KeySource source, ComparisonRules rules, boolean readsUncomparedHeader) {
         this.source = source;
         this.readsUncomparedHeader = readsUncomparedHeader;
-        this.responses = responses;
+        this.pipeline = pipeline;
         this.rules = rules;
     }
 
@@ -64,7 +64,7 @@ final class IdempotentRequestFilter implements ContainerRequestFilter {
     private Beans beans() {
         Beans known = beans;
         if (known == null) {
-            known = Beans.of(responses.resource());
+            known = Beans.of(pipeline.resource());
             beans = known;
         }
         return known;
@@ -89,7 +89,7 @@ final class IdempotentRequestFilter implements ContainerRequestFilter {
         operation.checkThread();
         Optional<RequestReader.Read> read;
         try {
-            read = known.requests().read(request, responses.resource(), source, rules, operation);
+            read = known.requests().read(request, pipeline.resource(), source, rules, operation);
         } catch (MalformedBodyException malformed) {
             request.abortWith(Rejections.malformed(operation.name(), malformed.detail()));
             return;
@@ -107,7 +107,7 @@ final class IdempotentRequestFilter implements ContainerRequestFilter {
         ResponseStatus statuses = statuses(operation, read);
         boolean begun = false;
         try {
-            Exchange exchange = responses.open(
+            Exchange exchange = pipeline.open(
                     request, operation, statuses, pending -> remember(known.present(), body), body::close);
             Beginning beginning = operation.begin(read.request(), exchange.format());
             if (beginning.pending().isPresent()) {
@@ -136,7 +136,7 @@ final class IdempotentRequestFilter implements ContainerRequestFilter {
 
     private void remember(CurrentRequest present, SpooledBody body) {
         present.begins();
-        if (!responses.resource().isAsynchronous()) {
+        if (!pipeline.resource().isAsynchronous()) {
             present.endsWith(body::close);
         }
     }

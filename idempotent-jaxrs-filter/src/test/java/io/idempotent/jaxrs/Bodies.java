@@ -27,7 +27,7 @@ import jakarta.ws.rs.core.StreamingOutput;
 import io.idempotent.Durability;
 import io.idempotent.Idempotent;
 import io.idempotent.KeyType;
-import io.idempotent.jaxrs.internal.replay.Responses;
+import io.idempotent.jaxrs.internal.replay.ResponsePipeline;
 
 /** Resources that get long bodies and end in all ways. */
 @Path("bodies")
@@ -129,7 +129,7 @@ public class Bodies {
         @Override
         public void filter(ContainerRequestContext request, ContainerResponseContext response) {
             if (request.getHeaderString(HEADER) != null) {
-                request.removeProperty(Responses.PROPERTY);
+                request.removeProperty(ResponsePipeline.PROPERTY);
             }
         }
     }

@@ -35,8 +35,8 @@ import org.jspecify.annotations.Nullable;
 public final class Exchange implements ServedRequest {
     private final ContainerRequestContext request;
     private final KeyedOperation operation;
-    private final Responses responses;
-    private final Responses.Endpoint endpoint;
+    private final ResponsePipeline pipeline;
+    private final ResponsePipeline.Endpoint endpoint;
     private final ReplayPolicy policy;
     private final ResponseStatus statuses;
     private final Consumer<PendingAnswer> onBegin;
@@ -54,37 +54,37 @@ public final class Exchange implements ServedRequest {
     /** This runs for the first response that the runtime shows. A second one reports an error of the first. */
     private volatile Consumer<ContainerResponseContext> onResponse = response -> {};
 
-    private volatile Optional<Passage> passage = Optional.empty();
+    private volatile Optional<ResponseHooks> hooks = Optional.empty();
 
     Exchange(
             ContainerRequestContext request,
             KeyedOperation operation,
-            Responses responses,
+            ResponsePipeline pipeline,
             ResponseStatus statuses,
             Consumer<PendingAnswer> onBegin,
             Runnable onEnd) {
         this.request = request;
         this.operation = operation;
-        this.responses = responses;
+        this.pipeline = pipeline;
         this.statuses = statuses;
         this.onBegin = onBegin;
         this.onEnd = onEnd;
-        this.endpoint = responses.endpoint(request, operation);
+        this.endpoint = pipeline.endpoint(request, operation);
         this.policy = endpoint.policy();
-        this.path = new ResponsePath(request, responses, endpoint);
+        this.path = new ResponsePath(request, pipeline, endpoint);
         this.direct = DirectWriters.of(request);
         this.acceptable = request.getAcceptableMediaTypes();
-        this.renderer = responses.renderer(request, operation, statuses, direct);
-        if (policy.sharesKeys() && responses.resource().isAsynchronous() && direct.isEmpty()) {
+        this.renderer = pipeline.renderer(request, operation, statuses, direct);
+        if (policy.sharesKeys() && pipeline.resource().isAsynchronous() && direct.isEmpty()) {
             // The thread that responds may not know the caller.
-            this.recipient = Recipient.of(request, path.headers(), operation.name(), responses.attempts());
+            this.recipient = Recipient.of(request, path.headers(), operation.name(), pipeline.attempts());
         }
     }
 
     private Recipient recipient() {
         Recipient known = recipient;
         if (known == null) {
-            known = Recipient.of(request, path.headers(), operation.name(), responses.attempts());
+            known = Recipient.of(request, path.headers(), operation.name(), pipeline.attempts());
             recipient = known;
         }
         return known;
@@ -136,11 +136,11 @@ public final class Exchange implements ServedRequest {
         Optional<String> tag = audience == Audience.EVERYONE
                 ? Optional.empty()
                 : Optional.of(recipient().tag(audience));
-        passage = Optional.of(new FirstResponse(
+        hooks = Optional.of(new FirstResponse(
                 new FirstResponse.Expected(
-                        responses.resource(),
+                        pipeline.resource(),
                         acceptable,
-                        responses.maxBody(),
+                        pipeline.maxBody(),
                         decided != Storage.OUTCOME && path.mayWrapStream(),
                         policy.storesResults()),
                 direct,
@@ -187,16 +187,15 @@ public final class Exchange implements ServedRequest {
         StoredOutcome outcome = StoredOutcome.of(stored);
         Found found = response.map(this::found)
                 .orElseGet(() -> path.isOpaqueFor(outcome.value()) ? Found.OPAQUE_OUTCOME : Found.REPEATABLE_OUTCOME);
-        Reply reply = policy.reply(endpoint.rights().allows(request, responses.resource()), found);
+        Reply reply = policy.reply(endpoint.rights().allows(request, pipeline.resource()), found);
         if (reply == Reply.FORBIDDEN) {
             throw IdempotencyException.of(Refusal.NOT_ALLOWED, operation.name());
         }
         if (reply == Reply.GONE || (found == Found.FOREIGN_RESPONSE && outcome.isMissing())) {
-            responses
-                    .attempts()
+            pipeline.attempts()
                     .warn(
                             "481",
-                            responses.resource().method(),
+                            pipeline.resource().method(),
                             "a duplicate gets answer-gone, because no response was sent to its caller, and an opaque provider"
                                     + " could hide a part of the stored one. Declare the providers that warning 480 names"
                                     + " repeatable, if they do not depend on the method");
@@ -212,7 +211,7 @@ public final class Exchange implements ServedRequest {
             return reply == Reply.STORED_RESPONSE ? inPlaceOf(outcome, response.orElseThrow()) : outcome.get();
         }
         Replay replay = replayOf(response, response.isPresent() ? null : outcome.get());
-        onResponse = made -> passage = Optional.of(replay);
+        onResponse = made -> hooks = Optional.of(replay);
         return policy.sharesKeys() ? renderer.as(replay.response(), operation.resultType()) : replay.response();
     }
 
@@ -232,13 +231,13 @@ public final class Exchange implements ServedRequest {
         Replay replay = replayOf(Optional.of(sent), null);
         onResponse = made -> {
             replay.replace(made, !outcome.isMissing());
-            passage = Optional.of(replay);
+            hooks = Optional.of(replay);
         };
         return outcome.isMissing() ? null : outcome.get();
     }
 
     private Replay replayOf(Optional<StoredResponse> response, @Nullable Object result) {
-        return new Replay(operation, response, result, responses.resource(), acceptable, renderer.writing(), direct);
+        return new Replay(operation, response, result, pipeline.resource(), acceptable, renderer.writing(), direct);
     }
 
     private IdempotencyException gone() {
@@ -247,19 +246,19 @@ public final class Exchange implements ServedRequest {
 
     // The response.
 
-    void made(ContainerResponseContext response) {
+    void beforeFilters(ContainerResponseContext response) {
         Consumer<ContainerResponseContext> first = onResponse;
         onResponse = later -> {};
         first.accept(response);
-        passage.ifPresent(found -> found.made(response));
+        hooks.ifPresent(found -> found.beforeFilters(response));
     }
 
-    Optional<Passage> passage() {
-        return passage;
+    Optional<ResponseHooks> hooks() {
+        return hooks;
     }
 
     /** Whether sending the response will wait for a store. */
     public boolean storesResponse() {
-        return passage.filter(FirstResponse.class::isInstance).isPresent();
+        return hooks.filter(FirstResponse.class::isInstance).isPresent();
     }
 }

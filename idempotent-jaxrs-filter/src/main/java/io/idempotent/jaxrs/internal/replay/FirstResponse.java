@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * The response to a request whose method runs, from the method to the last byte. A runtime can show a second response to a
  * request: it reports an error on the way to the client, and does not count.
  */
-final class FirstResponse implements Passage {
+final class FirstResponse implements ResponseHooks {
     private final Expected expected;
     private final Optional<DirectWriters> direct;
     private final BiConsumer<Integer, Sent> listener;
@@ -84,7 +84,7 @@ final class FirstResponse implements Passage {
 
     /** As the method, or an exception mapper, made it; before all filters. */
     @Override
-    public void made(ContainerResponseContext response) {
+    public void beforeFilters(ContainerResponseContext response) {
         if (responses.incrementAndGet() == 1) {
             ownHeaders = response.getHeaders().keySet().stream()
                     .map(name -> name.toLowerCase(Locale.ROOT))
@@ -100,7 +100,7 @@ final class FirstResponse implements Passage {
 
     /** As the application's filters have left it. A runtime's string headers can be a copy from before a filter removed one. */
     @Override
-    public void filtered(ContainerResponseContext response) {
+    public void afterFilters(ContainerResponseContext response) {
 
         StoredResponse stored = StoredResponse.withoutBody(
                 response.getStatus(),
@@ -131,7 +131,7 @@ final class FirstResponse implements Passage {
     }
 
     @Override
-    public void send(WriterInterceptorContext context) throws IOException {
+    public void aroundInterceptors(WriterInterceptorContext context) throws IOException {
         WireCopy copy = wire;
         StoredResponse head = unwritten.get();
         if (copy == null || head == null) {
@@ -153,7 +153,7 @@ final class FirstResponse implements Passage {
 
     /** Lets the runtime write the body and copies it, as it is before gzip and the like. */
     @Override
-    public void write(WriterInterceptorContext context) throws IOException {
+    public void aroundWriter(WriterInterceptorContext context) throws IOException {
         StoredResponse head = unwritten.getAndSet(null);
         try {
             if (head == null) {

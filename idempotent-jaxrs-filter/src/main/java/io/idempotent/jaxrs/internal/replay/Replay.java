@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  * The response to a duplicate, made from what was stored of the first one. The application's response filters and writer
  * interceptors see it like any other response; what they have changed the first time is put back behind them.
  */
-final class Replay implements Passage {
+final class Replay implements ResponseHooks {
     static final String HEADER = "Idempotent-Replayed";
 
     /** Looked up once: that takes longer than to read a response. */
@@ -209,7 +209,7 @@ final class Replay implements Passage {
 
     /** Before the application's filters: some runtimes have labelled the response by now. */
     @Override
-    public void made(ContainerResponseContext given) {
+    public void beforeFilters(ContainerResponseContext given) {
         label = Optional.ofNullable(given.getMediaType());
         headers = ResponseHeaders.copied(given.getHeaders());
         unfiltered = given.getEntity();
@@ -227,7 +227,7 @@ final class Replay implements Passage {
     }
 
     @Override
-    public void filtered(ContainerResponseContext response) {
+    public void afterFilters(ContainerResponseContext response) {
         if (client != null) {
             response.setEntityStream(client);
             response.getHeaders().remove(HttpHeaders.CONTENT_ENCODING);
@@ -266,7 +266,7 @@ final class Replay implements Passage {
      * the entity now. Another one is written as it was stored if they change nothing, so that no value is spelled anew.
      */
     @Override
-    public void write(WriterInterceptorContext context) throws IOException {
+    public void aroundWriter(WriterInterceptorContext context) throws IOException {
         if (stored.filter(recorded -> recorded.isFinished() || isUnchanged(recorded, context.getEntity()))
                 .isPresent()) {
             Quarkus.replaceEntity(context, stored.orElseThrow().body().toArray());
@@ -280,7 +280,7 @@ final class Replay implements Passage {
     }
 
     @Override
-    public void send(WriterInterceptorContext context) throws IOException {
+    public void aroundInterceptors(WriterInterceptorContext context) throws IOException {
         if (isVerbatim() && direct.isEmpty()) {
             writing.ifPresent(runtime -> runtime.writer().views().restore(Map.of()));
             context.getOutputStream().write(stored.orElseThrow().body().toArray());

@@ -32,20 +32,20 @@ import org.jspecify.annotations.Nullable;
 /** Finds out what lies between the outcome of one request and its client. It is created before the method runs. */
 final class ResponsePath {
     private final ContainerRequestContext request;
-    private final Responses responses;
-    private final Responses.Endpoint endpoint;
+    private final ResponsePipeline pipeline;
+    private final ResponsePipeline.Endpoint endpoint;
     private final ProviderChain chain;
     private final Map<String, List<String>> headers;
     private final Map<Class<?>, Object> viewsOfFilters;
     private final BooleanSupplier dependsOnMethod;
 
-    ResponsePath(ContainerRequestContext request, Responses responses, Responses.Endpoint endpoint) {
+    ResponsePath(ContainerRequestContext request, ResponsePipeline pipeline, ResponsePipeline.Endpoint endpoint) {
         this.request = request;
-        this.responses = responses;
+        this.pipeline = pipeline;
         this.endpoint = endpoint;
         this.chain = endpoint.chain();
         this.headers = headersOf(request);
-        this.viewsOfFilters = responses.views().current();
+        this.viewsOfFilters = pipeline.views().current();
         this.dependsOnMethod = endpoint.analysis().map(MethodAnalysis::watch).orElse(() -> false);
     }
 
@@ -69,12 +69,12 @@ final class ResponsePath {
         boolean hasBody = !(outcome instanceof Throwable)
                 && entity(outcome) != null
                 && !(endpoint.policy().storesResults()
-                        && responses.resource().method().getReturnType().isPrimitive());
+                        && pipeline.resource().method().getReturnType().isPrimitive());
         if (hasBody
                 && endpoint.policy().storesResults()
                 && !viewsOfFilters
                         .entrySet()
-                        .containsAll(responses.views().current().entrySet())) {
+                        .containsAll(pipeline.views().current().entrySet())) {
             return Filtering.DEPENDS_ON_METHOD;
         }
         List<ClassifiedProvider> writing = writing(outcome);
@@ -103,7 +103,7 @@ final class ResponsePath {
         Object entity = entity(outcome);
         return (entity instanceof StreamingOutput || entity instanceof InputStream)
                 && !endpoint.policy().storesResults()
-                && !responses.resource().isAsynchronous();
+                && !pipeline.resource().isAsynchronous();
     }
 
     boolean mayWrapStream() {
@@ -129,8 +129,7 @@ final class ResponsePath {
 
     private List<ClassifiedProvider> writing(Object outcome) {
         if (outcome instanceof Throwable thrown) {
-            return responses
-                    .mapper(thrown)
+            return pipeline.mapper(thrown)
                     .map(chain::mapping)
                     .orElseGet(() -> chain.writers().toList());
         }
@@ -139,14 +138,14 @@ final class ResponsePath {
                 Quarkus.standardResponse(outcome) instanceof Response response ? response.getMediaType() : null;
         return entity == null
                 ? List.of()
-                : chain.writing(entity, named == null ? responses.resource().producedTypes() : List.of(named));
+                : chain.writing(entity, named == null ? pipeline.resource().producedTypes() : List.of(named));
     }
 
     /** Returns a task for another thread, which runs with this thread's views and known thread-locals. */
     Runnable movedTo(Runnable task) {
         Set<ThreadLocal<?>> locals = chain.threadLocals().collect(Collectors.toCollection(HashSet::new));
         endpoint.analysis().ifPresent(analysis -> locals.addAll(analysis.threadLocals()));
-        Runnable wrapped = responses.views().movedTo(task);
+        Runnable wrapped = pipeline.views().movedTo(task);
         for (ThreadLocal<?> local : locals) {
             wrapped = with(local, wrapped);
         }

@@ -8,16 +8,16 @@ import jakarta.ws.rs.container.ContainerResponseContext;
 import jakarta.ws.rs.ext.WriterInterceptorContext;
 
 /** Follows one response through the application's providers. Its methods are called in the order in which they stand. */
-sealed interface Passage permits FirstResponse, Replay {
+sealed interface ResponseHooks permits FirstResponse, Replay {
     /** Runs before all response filters. */
-    void made(ContainerResponseContext response);
+    void beforeFilters(ContainerResponseContext response);
 
     /** Runs after them. */
-    void filtered(ContainerResponseContext response);
+    void afterFilters(ContainerResponseContext response);
 
     /** Runs around all writer interceptors. */
-    void send(WriterInterceptorContext context) throws IOException;
+    void aroundInterceptors(WriterInterceptorContext context) throws IOException;
 
     /** Runs inside them. */
-    void write(WriterInterceptorContext context) throws IOException;
+    void aroundWriter(WriterInterceptorContext context) throws IOException;
 }

@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  * outside and inside its writer interceptors. Their {@link Exchange} travels in a property of the request, since the
  * request scope is gone if another thread responds. Thread-safe.
  */
-public final class Responses {
+public final class ResponsePipeline {
     /** Holds the {@link Exchange}. */
     public static final String PROPERTY = "io.idempotent.jaxrs.answer";
 
@@ -72,7 +72,7 @@ public final class Responses {
      * @param providers finds the runtime's writers
      * @param configuration has the method's providers
      */
-    public Responses(
+    public ResponsePipeline(
             Resource resource,
             Attempts attempts,
             Classifier classifier,
@@ -106,13 +106,13 @@ public final class Responses {
 
     /** Lets the responses pass by here, and logs the opaque providers that are known so far. */
     public void register(FeatureContext context, @Nullable Configuration global) {
-        context.register(new Made());
-        context.register(new Filtered());
+        context.register(new BeforeFilters());
+        context.register(new AfterFilters());
         if (DirectWriters.areUsedBy(context)) {
             DirectWriters.checkVersion();
         } else {
-            context.register(new Sending());
-            context.register(new Written());
+            context.register(new AroundInterceptors());
+            context.register(new AroundWriter());
         }
         new ProviderChain(
                         classifier,
@@ -202,30 +202,31 @@ public final class Responses {
                 .map(Object::getClass);
     }
 
-    private static Optional<Passage> passage(@Nullable Object property) {
-        return property instanceof Exchange exchange ? exchange.passage() : Optional.empty();
+    private static Optional<ResponseHooks> hooks(@Nullable Object property) {
+        return property instanceof Exchange exchange ? exchange.hooks() : Optional.empty();
     }
 
     @Priority(INNERMOST)
     @LeavesEntity
-    private static final class Made implements ContainerResponseFilter {
+    private static final class BeforeFilters implements ContainerResponseFilter {
         @Override
         public void filter(ContainerRequestContext request, ContainerResponseContext response) {
             if (request.getProperty(PROPERTY) instanceof Exchange exchange) {
-                exchange.made(response);
+                exchange.beforeFilters(response);
             }
         }
     }
 
     @Priority(OUTERMOST)
     @LeavesEntity
-    private static final class Filtered implements ContainerResponseFilter {
+    private static final class AfterFilters implements ContainerResponseFilter {
         @Override
         public void filter(ContainerRequestContext request, ContainerResponseContext response) {
-            passage(request.getProperty(PROPERTY)).ifPresent(passage -> {
-                passage.filtered(response);
+            hooks(request.getProperty(PROPERTY)).ifPresent(hooks -> {
+                hooks.afterFilters(response);
                 if (response.hasEntity()) {
-                    DirectWriters.of(request).ifPresent(runtime -> runtime.intercept(passage::send, passage::write));
+                    DirectWriters.of(request)
+                            .ifPresent(runtime -> runtime.intercept(hooks::aroundInterceptors, hooks::aroundWriter));
                 }
             });
         }
@@ -233,12 +234,12 @@ public final class Responses {
 
     @Priority(OUTERMOST)
     @LeavesEntity
-    private static final class Sending implements WriterInterceptor {
+    private static final class AroundInterceptors implements WriterInterceptor {
         @Override
         public void aroundWriteTo(WriterInterceptorContext context) throws IOException {
-            Optional<Passage> passage = passage(context.getProperty(PROPERTY));
-            if (passage.isPresent()) {
-                passage.get().send(context);
+            Optional<ResponseHooks> hooks = hooks(context.getProperty(PROPERTY));
+            if (hooks.isPresent()) {
+                hooks.get().aroundInterceptors(context);
             } else {
                 context.proceed();
             }
@@ -247,12 +248,12 @@ public final class Responses {
 
     @Priority(INNERMOST)
     @LeavesEntity
-    private static final class Written implements WriterInterceptor {
+    private static final class AroundWriter implements WriterInterceptor {
         @Override
         public void aroundWriteTo(WriterInterceptorContext context) throws IOException {
-            Optional<Passage> passage = passage(context.getProperty(PROPERTY));
-            if (passage.isPresent()) {
-                passage.get().write(context);
+            Optional<ResponseHooks> hooks = hooks(context.getProperty(PROPERTY));
+            if (hooks.isPresent()) {
+                hooks.get().aroundWriter(context);
             } else {
                 context.proceed();
             }
