@@ -25,7 +25,10 @@ class GoldenChecksumsTest {
             "41bac4d0", "a634a9747a8e1ea49a59479a85573ea46b9458cb203e90bb5f90221ded78bf62",
             "d084b77d", "51726052d623929af5ecb067a63d3e2980dded0250e110fa692ede1b111b3111",
             "a220f44c", "c5e1a1fe33bf37804143c6fd5cd8eecdb38ba7adeaac9a11f0e387a3fbc2b4d0",
-            "91ca291f", "4cc006abb2e899ac5dd86ac92947988ac07db77051cc0629ab58888f4a99b6da");
+            "91ca291f", "4cc006abb2e899ac5dd86ac92947988ac07db77051cc0629ab58888f4a99b6da",
+            "application-1.1", "2d0abe42163c389cb998392eff6dd44945b7a9879502fdd7a09deec6308aa493",
+            "8082cc0e", "2cdf2d14839553b5794e5dca4aac6ee6e5ab413a202b9f1ab353bfc380001a41",
+            "8082cc0e-encrypted", "44faffd0d237ff764b01b314eacadf4f20f6f597815033dfbf9bb00360a58bf9");
 
     @Test
     void noFile_isChangedOrRemoved() throws Exception {

@@ -48,6 +48,12 @@ final class GoldenFiles {
         return settings;
     }
 
+    /** Returns the directories of sources that this release's application has beside {@code application}. */
+    static List<String> additions(String release) throws IOException {
+        String names = settings(release).get("shop.additions");
+        return names == null ? List.of() : List.of(names.split(",", -1));
+    }
+
     static List<JsonObject> read(Path file) throws IOException {
         return Files.readAllLines(file).stream().map(GoldenFiles::parse).toList();
     }

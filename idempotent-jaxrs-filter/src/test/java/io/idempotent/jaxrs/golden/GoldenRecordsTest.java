@@ -3,10 +3,7 @@
 package io.idempotent.jaxrs.golden;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 import jakarta.enterprise.inject.spi.CDI;
@@ -50,19 +47,11 @@ class GoldenRecordsTest {
     @ParameterizedTest(name = "{0} on {1}")
     @MethodSource("installations")
     void recordsOfARelease_areReplayed(String release, Store store) throws Exception {
-        Path directory = store.directory(release);
-        Optional<String> database = store.newDatabase();
-        if (database.isPresent()) {
-            Rows.createTables(database.get(), Files.readString(directory.resolve("schema.sql")));
-            Rows.restore(database.get(), GoldenFiles.read(directory.resolve("rows.jsonl")));
-        }
-        try (RedisProcess redis = RedisProcess.started()) {
-            RedisValues.restore(redis, GoldenFiles.read(directory.resolve("redis.jsonl")));
-            try (GoldenServer server = store.start(release, database, redis)) {
-                assertSameResponses(GoldenFiles.read(directory.resolve("later-requests.jsonl")), server);
-                if (database.isPresent()) {
-                    assertRecordInDoubtCanBeSettled(server);
-                }
+        try (RedisProcess redis = RedisProcess.started();
+                GoldenServer server = store.startOnRecords(release, redis)) {
+            assertSameResponses(GoldenFiles.read(store.directory(release).resolve("later-requests.jsonl")), server);
+            if (store != Store.REDIS) {
+                assertRecordInDoubtCanBeSettled(server);
             }
         }
     }

@@ -28,6 +28,9 @@ import io.idempotent.testing.RedisProcess;
 
 /** Writes the golden records of the release that is on the class path. The script {@code src/test/golden/write} starts it. */
 public final class GoldenWriter {
+    /** For five seconds after a commit, a duplicate still expects the first response. */
+    private static final Duration UNTIL_A_RESPONSE_IS_LOST = Duration.ofSeconds(5);
+
     private GoldenWriter() {}
 
     /** The argument is the name of the release's directory. */
@@ -45,15 +48,31 @@ public final class GoldenWriter {
         System.exit(0);
     }
 
+    /** The later requests go to a new installation with the dumped records, as they do in the test. */
     private static void write(String release, Store store) throws Exception {
         Files.createDirectories(store.directory(release).getParent());
         Path directory = Files.createDirectory(store.directory(release));
+        Scenario scenario = writeRecords(release, store, directory);
+        if (!scenario.heldRequests.isEmpty()) {
+            Thread.sleep(UNTIL_A_RESPONSE_IS_LOST.toMillis());
+        }
+        try (RedisProcess redis = RedisProcess.started();
+                GoldenServer server = store.startOnRecords(release, redis)) {
+            GoldenFiles.write(directory.resolve("later-requests.jsonl"), exchanges(scenario.laterRequests, server));
+        }
+    }
+
+    private static Scenario writeRecords(String release, Store store, Path directory) throws Exception {
         Optional<String> database = store.newDatabase();
         try (RedisProcess redis = RedisProcess.started();
                 GoldenServer server = store.start(release, database, redis)) {
-            Scenario scenario = withLastingTokens(store, server);
+            Scenario scenario = withLastingTokens(release, store, server);
             GoldenFiles.write(directory.resolve("first-requests.jsonl"), exchanges(scenario.firstRequests, server));
-            FutureTask<JsonObject> running = begin(server);
+            List<FutureTask<JsonObject>> running = new ArrayList<>(List.of(begin(Scenario.RUNNING, 1, server)));
+            for (Request held : scenario.heldRequests) {
+                // The method counts as one run, and the filter that holds the response as another.
+                running.add(begin(held, 2, server));
+            }
 
             if (database.isPresent()) {
                 Files.writeString(directory.resolve("schema.sql"), schema(store));
@@ -61,14 +80,19 @@ public final class GoldenWriter {
             }
             GoldenFiles.write(directory.resolve("redis.jsonl"), RedisValues.dump(redis));
 
-            GoldenFiles.write(directory.resolve("later-requests.jsonl"), exchanges(scenario.laterRequests, server));
             Scenario.FINISH.sendTo(server);
-            running.get();
+            if (!scenario.heldRequests.isEmpty()) {
+                Scenario.SEND_HELD_RESPONSES.sendTo(server);
+            }
+            for (FutureTask<JsonObject> request : running) {
+                request.get();
+            }
+            return scenario;
         }
     }
 
     /** No setting lets a token last longer than 30 days, so the release issues these by a clock that is a century ahead. */
-    private static Scenario withLastingTokens(Store store, GoldenServer server) throws Exception {
+    private static Scenario withLastingTokens(String release, Store store, GoldenServer server) throws Exception {
         token(server, "");
         BeanManager beans = CDI.current().getBeanManager();
         Bean<?> bean = beans.getBeans(Object.class, Any.Literal.INSTANCE).stream()
@@ -79,7 +103,12 @@ public final class GoldenWriter {
         Field clock = bean.getBeanClass().getDeclaredField("clock");
         clock.setAccessible(true);
         clock.set(tokens, Clock.offset(Clock.systemUTC(), Duration.ofDays(36_500)));
-        return new Scenario(store, token(server, ""), token(server, "?operation=checkout"), token(server, ""));
+        return new Scenario(
+                store,
+                GoldenFiles.additions(release),
+                token(server, ""),
+                token(server, "?operation=checkout"),
+                token(server, ""));
     }
 
     static String token(GoldenServer server, String query) throws Exception {
@@ -87,13 +116,13 @@ public final class GoldenWriter {
         return GoldenFiles.parse(response.getString("body")).getString("token");
     }
 
-    private static FutureTask<JsonObject> begin(GoldenServer server) throws Exception {
+    private static FutureTask<JsonObject> begin(Request request, int runs, GoldenServer server) throws Exception {
         int before = server.runs();
-        FutureTask<JsonObject> running = new FutureTask<>(() -> Scenario.RUNNING.sendTo(server));
+        FutureTask<JsonObject> running = new FutureTask<>(() -> request.sendTo(server));
         new Thread(running).start();
         Eventually.holds(Duration.ofMinutes(1), () -> {
             try {
-                return server.runs() > before;
+                return server.runs() >= before + runs;
             } catch (Exception failure) {
                 throw new IllegalStateException(failure);
             }

@@ -17,6 +17,7 @@ final class Scenario {
     static final Request RUNNING = post("call/running");
 
     static final Request FINISH = post("call/finish");
+    static final Request SEND_HELD_RESPONSES = post("accounts/finish");
     private static final String JSON = "application/json";
     private static final String LINE = "{ \"quantity\": 2, \"article\": \"th\\u00e9\" }";
     private static final String OTHER_LINE = "{ \"quantity\": 3, \"article\": \"th\\u00e9\" }";
@@ -24,8 +25,12 @@ final class Scenario {
     final List<Request> firstRequests = new ArrayList<>();
     final List<Request> laterRequests = new ArrayList<>();
 
+    /** These requests have committed when the records are dumped, but a filter holds their responses back. */
+    final List<Request> heldRequests = new ArrayList<>();
+
     /** The tokens are one for any operation, one for the checkout, and one that stays unused until after the dump. */
-    Scenario(Store store, String anyToken, String checkoutToken, String unusedToken) throws IOException {
+    Scenario(Store store, List<String> additions, String anyToken, String checkoutToken, String unusedToken)
+            throws IOException {
         parameterKeys();
         headerKeys();
         retried(keyed("orders/checkout", anyToken).withBody(JSON, LINE));
@@ -38,6 +43,52 @@ final class Scenario {
             }
             retried(post("ledger/number").withHeader("X-Tenant", "north"));
         }
+        if (additions.contains("application-1.1")) {
+            filteredResponses(store);
+            laterResultsAndPayloads();
+        }
+    }
+
+    private void filteredResponses(Store store) {
+        for (String method : List.of("entity", "response", "declined", "hidden", "wrapped", "repeatable")) {
+            Request request = post("accounts/" + method + "?key=sent");
+            attemptedTwice(request);
+            laterRequests.add(attempt(request, "3").withHeader("X-User", "bob"));
+        }
+        Request withoutName = post("accounts/entity?key=anonymous").withHeader("X-User", "");
+        attemptedTwice(withoutName);
+        laterRequests.add(attempt(withoutName, "3").withHeader("X-Device", "other"));
+        attemptedTwice(keyed("accounts/header", "sent"));
+        attemptedTwice(keyed("accounts/header-declined", "sent"));
+        // Each held request occupies a thread of the server, which may have only four.
+        // With Redis alone, a held Response leaves only a lease, which could expire during a test.
+        for (String method : store == Store.REDIS ? List.of("entity") : List.of("entity", "repeatable")) {
+            Request request = post("accounts/" + method + "?key=unsent");
+            heldRequests.add(attempt(request, "held"));
+            laterRequests.add(attempt(request, "2"));
+        }
+    }
+
+    private void laterResultsAndPayloads() {
+        for (String method : List.of("tree", "graph", "transient")) {
+            retried(post("office/" + method));
+            laterRequests.add(post("office/" + method + "?amount=500"));
+        }
+        laterRequests.add(post("office/other-transient"));
+        retried(post("office/clock"));
+        retried(post("office/job"));
+        firstRequests.add(post("office/child-fails"));
+        laterRequests.add(post("office/child?amount=500"));
+        laterRequests.add(post("office/child"));
+    }
+
+    private void attemptedTwice(Request request) {
+        firstRequests.add(attempt(request, "1"));
+        laterRequests.add(attempt(request, "2"));
+    }
+
+    private static Request attempt(Request request, String name) {
+        return request.withHeader("X-Attempt", name);
     }
 
     private void parameterKeys() {

@@ -5,7 +5,8 @@ package io.idempotent.jaxrs.golden;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.EnumMap;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -22,7 +23,7 @@ enum Store {
     MARIADB,
     REDIS;
 
-    private static final Map<Store, Path> COMPILED = new EnumMap<>(Store.class);
+    private static final Map<List<Path>, Path> COMPILED = new HashMap<>();
 
     String directoryName() {
         return name().toLowerCase(Locale.ROOT);
@@ -39,6 +40,18 @@ enum Store {
                 : Optional.of(TestDatabase.valueOf(name()).newUrl());
     }
 
+    /** Restores the golden records of a release into a new database and into Redis, and starts on them. */
+    GoldenServer startOnRecords(String release, RedisProcess redis) throws Exception {
+        Path directory = directory(release);
+        Optional<String> database = newDatabase();
+        if (database.isPresent()) {
+            Rows.createTables(database.get(), Files.readString(directory.resolve("schema.sql")));
+            Rows.restore(database.get(), GoldenFiles.read(directory.resolve("rows.jsonl")));
+        }
+        RedisValues.restore(redis, GoldenFiles.read(directory.resolve("redis.jsonl")));
+        return start(release, database, redis);
+    }
+
     GoldenServer start(String release, Optional<String> database, RedisProcess redis) throws Exception {
         Map<String, String> settings = GoldenFiles.settings(release);
         settings.put("idempotent.store", "auto");
@@ -50,18 +63,25 @@ enum Store {
         settings.put("org.jboss.weld.bootstrap.concurrentDeployment", "false");
         settings.put("org.jboss.weld.bootstrap.preloaderThreadPoolSize", "0");
         database.ifPresent(url -> settings.putAll(Map.of("idempotent.datasource", "default", "shop.url", url)));
-        return new GoldenServer((this == REDIS ? REDIS : H2).compiled(), settings);
+        return new GoldenServer(compiled(sources(release)), settings);
     }
 
-    private Path compiled() throws IOException {
-        if (!COMPILED.containsKey(this)) {
+    private List<Path> sources(String release) throws IOException {
+        List<Path> sources = new ArrayList<>(List.of(GoldenFiles.ROOT.resolve("application")));
+        if (this != REDIS) {
+            sources.add(GoldenFiles.ROOT.resolve("application/durable"));
+        }
+        GoldenFiles.additions(release).forEach(name -> sources.add(GoldenFiles.ROOT.resolve(name)));
+        return sources;
+    }
+
+    private static Path compiled(List<Path> sources) throws IOException {
+        if (!COMPILED.containsKey(sources)) {
             Path target = Files.createDirectories(Path.of(System.getProperty("basedir", "."), "target"));
             Path classes = Files.createTempDirectory(target, "golden-").toAbsolutePath();
-            Path sources = GoldenFiles.ROOT.resolve("application");
-            GoldenServer.compile(
-                    this == REDIS ? List.of(sources) : List.of(sources, sources.resolve("durable")), classes);
-            COMPILED.put(this, classes);
+            GoldenServer.compile(sources, classes);
+            COMPILED.put(sources, classes);
         }
-        return COMPILED.get(this);
+        return COMPILED.get(sources);
     }
 }

@@ -36,6 +36,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** A node of each earlier release and a current node serve the same keys, on one PostgreSQL and one Redis. */
 class RollingUpgradeIT {
     private static final String OLDEST = "d084b77d";
+    private static final Set<String> WITHOUT_FILTERED_OUTCOMES = Set.of(OLDEST, "a220f44c", "1.0.0");
     private static final int ORDERS_OF_EACH_KIND = 20;
     private static final String COLUMNS = "SELECT table_name || '.' || column_name FROM information_schema.columns"
             + " WHERE table_name LIKE 'idempotency%'";
@@ -116,7 +117,12 @@ class RollingUpgradeIT {
         assertThat(shoppers.sendAudited(ofOld, current).body()).isEqualTo(receipt);
 
         receipt = shoppers.sendAudited(ofCurrent, current).body();
-        assertThat(shoppers.sendAudited(ofCurrent, old).body()).contains("answer-gone");
+        String atOld = shoppers.sendAudited(ofCurrent, old).body();
+        if (WITHOUT_FILTERED_OUTCOMES.contains(old.name())) {
+            assertThat(atOld).contains("answer-gone");
+        } else {
+            assertThat(atOld).isEqualTo(receipt);
+        }
         assertThat(shoppers.sendAudited(ofCurrent, current).body()).isEqualTo(receipt);
         assertThat(strings("SELECT payment FROM booking")).containsOnlyOnce(ofOld, ofCurrent);
     }
