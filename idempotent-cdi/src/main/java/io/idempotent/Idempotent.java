@@ -13,22 +13,7 @@ import jakarta.enterprise.util.Nonbinding;
 import jakarta.interceptor.InterceptorBinding;
 
 /**
- * Makes a call of the annotated method happen once for each key.
- *
- * <p>The first call with a key runs the method. While it runs, a duplicate is rejected with
- * {@link OperationInProgressException} or waits ({@link #whenInProgress()}); after it succeeded, a duplicate gets the
- * first call's result, is rejected, or runs again ({@link #whenSucceeded()}). A call whose failure is proven to have
- * left no effect releases its key.
- *
- * <p>With {@code idempotent.defaults=1.1}, any exception rolls back the method's own transaction, unless
- * {@code dontRollbackOn} or an EJB's {@code @ApplicationException} lets it commit. Without that setting, or in a
- * caller's transaction, a checked exception needs {@code rollbackOn}: if it commits, the call's duplicates are
- * rejected. A method whose result asks for a retry calls
- * {@link IdempotencyContext#markNotDone()}.
- *
- * <p>The key comes from the arguments: from the parameters marked {@link IdempotencyKey}, or from {@link #key()}. A
- * null, blank or unresolved key part rejects the call with {@link KeyInvalidException} before the method runs.
- * {@link KeyType#OPTIONAL_PARAM} runs a call without a key instead.
+ * Makes a method safe to retry: calls with the same key take effect once.
  *
  * <pre>{@code
  * @Transactional
@@ -38,28 +23,45 @@ import jakarta.interceptor.InterceptorBinding;
  * public Receipt book(String channel, Notification notification) { ... }
  * }</pre>
  *
- * <p>A JAX-RS resource method with such a key may return a {@code Response}, for example to receive a webhook. With
- * {@code idempotent-jaxrs-filter} it is stored and replayed as for {@link KeyType#HEADER}.
+ * <p>The first call with a key runs the method, and the library stores the result in the key's <em>record</em>. Any
+ * further call with that key is a <em>duplicate</em>. By default, a duplicate gets the stored result, and the method
+ * does not run again ({@link #whenSucceeded()}). While the first call is still running, a duplicate waits or is
+ * rejected with {@link OperationInProgressException} ({@link #whenInProgress()}).
  *
- * <p>The annotated method must be public, protected or package-private, neither static nor final, and called through
- * the bean's contextual reference: only ArC intercepts self-invocation. A method that cannot be intercepted fails
- * deployment. Durations are written as {@code 500ms}, {@code 30s}, {@code 5m}, {@code 12h}, {@code 7d}, or in
- * ISO-8601; an empty string takes the default from the
- * settings. Durations and enums can be overridden by MicroProfile Config under
- * {@code <class>/<method>/Idempotent/<attribute>}, for a class-level annotation also under
- * {@code <class>/Idempotent/<attribute>}.
+ * <p><b>Keys.</b> By default the key comes from the arguments: set {@link #key()}, or mark parameters with
+ * {@link IdempotencyKey}. If a part of the key is null, blank or unreadable, the call is rejected with
+ * {@link KeyInvalidException} before the method runs. Set {@link #type()} to read the key from an HTTP header, or to
+ * make the key optional.
  *
- * <p>A method that returns a {@code CompletionStage} or {@code CompletableFuture} is done when its stage is: a normal
- * completion is recorded with its value, an exceptional one releases the key or is a result of {@link #replayOn()}, and
- * a cancelled or timed-out one keeps the key locked until the lease expires, because it may still be running.
- * Duplicates get a completed stage, and every rejection is a failed stage. No transaction takes part, so a durable
- * method must name {@link #recovery()}. Cancelling the returned stage does not cancel the method. The same holds for
- * Mutiny's {@code Uni}, where each subscription is a call. Such methods may be called on an event loop of Vert.x.
+ * <p><b>Failures.</b> If the method fails and its transaction rolls back, the library releases the key, so that a retry
+ * runs the method again. {@link #replayOn()} and {@link #recovery()} can change that. If the transaction commits
+ * despite the exception, retries get {@link Refusal#FAILED}. With {@code idempotent.defaults} set to 1.1 or later,
+ * every exception rolls back a transaction that the method began, unless {@code dontRollbackOn} or an EJB's
+ * {@code @ApplicationException} lets it commit. Without that setting, or if the method joins its caller's transaction,
+ * list checked exceptions in the {@code rollbackOn} of {@code @Transactional}. If the method reports a failure through
+ * its return value, call {@link IdempotencyContext#markNotDone()}, so that the failure is not stored as the result.
  *
- * <p>Interceptors run at {@code PLATFORM_BEFORE + 160}, outside {@code @Transactional} and MicroProfile Fault
- * Tolerance, at {@code PLATFORM_BEFORE + 210}, inside the transaction, and last of all, around the method itself. A
- * result that another interceptor returns in the method's place, such as a {@code @Fallback}, reaches the caller and is
- * no success: the key is released for the next call.
+ * <p><b>Which methods.</b> Annotate a method of a CDI bean or an EJB, or its class. Deployment fails if the annotated
+ * method is private, static or final, because the container cannot intercept it. Call the method through an injected
+ * reference: only Quarkus intercepts calls on {@code this}. A JAX-RS resource method may return a {@code Response},
+ * which the module {@code idempotent-jaxrs-filter} stores and replays.
+ *
+ * <p><b>Asynchronous methods.</b> If the method returns a {@code CompletionStage}, a {@code CompletableFuture} or
+ * Mutiny's {@code Uni}, the library stores the value when that completes. A rejected duplicate gets a failed stage
+ * instead of a thrown exception. The record does not commit together with your data, so set {@link #recovery()} if
+ * records are stored in a database.
+ *
+ * <p><b>Other interceptors.</b> The library checks the key at priority {@code PLATFORM_BEFORE + 160}, which is before
+ * {@code @Transactional} and MicroProfile Fault Tolerance. If another interceptor, such as {@code @Fallback}, returns a
+ * result in place of the method, the caller gets that result. The library normally does not store it, and releases the
+ * key for the next call.
+ *
+ * <p><b>Configuration.</b> Write durations as {@code 500ms}, {@code 30s}, {@code 5m}, {@code 12h}, {@code 7d}, or in
+ * ISO-8601. MicroProfile Config can override each duration and each enum except {@link #type()}, with the property
+ * {@code <class>/<method>/Idempotent/<attribute>}. For an annotation on a class, {@code <class>/Idempotent/<attribute>}
+ * works, too.
+ *
+ * <p>The manual has the special cases, in {@code docs/annotation.md} and {@code docs/transactions.md}.
  */
 @Documented
 @Inherited
@@ -69,231 +71,286 @@ import jakarta.interceptor.InterceptorBinding;
 public @interface Idempotent {
 
     /**
-     * The stable name of the operation, part of the stored key. Default: class and method name; for an inherited
-     * method, the class that has the annotation. Two methods with one name fail deployment; a renamed operation loses
-     * its records.
+     * Names the operation. The name is part of every stored key, so two operations can use the same key without
+     * blocking each other. Two methods with the same name fail deployment.
      *
-     * @return the operation's name, at most 200 characters; empty for the default
+     * <p>Always set a name, and never change it. Under a new name the existing records are not found, so retries of
+     * earlier calls run again. With the default name, that happens if you rename the class or the method.
+     *
+     * @return a name of at most 200 characters. The default is the class and the method, such as
+     *     {@code com.example.Desk#book}
      */
     @Nonbinding
     String name() default "";
 
     /**
-     * Where the key comes from. {@link KeyType#HEADER} and {@link KeyType#TOKEN} are for JAX-RS resource methods; they
-     * take neither {@link #key()} nor {@link #payload()}, since the whole request is compared.
+     * Selects whether the key comes from the method's arguments or from the HTTP request.
      *
-     * @return {@link KeyType#PARAM} by default
+     * <p>{@link KeyType#HEADER}, {@link KeyType#OPTIONAL_HEADER} and {@link KeyType#TOKEN} are for JAX-RS resource
+     * methods. They detect a reused key by comparing the whole request, so do not set {@link #key()} or
+     * {@link #payload()} with them.
+     *
+     * @return the source of the key. The default is {@link KeyType#PARAM}, the arguments
      */
     @Nonbinding
     KeyType type() default KeyType.PARAM;
 
     /**
-     * For keys that come with the request: the header that carries this operation's key, such as {@code webhook-id}. Its value
-     * needs no quotes.
+     * Names the HTTP header that carries the key. Set it if a sender uses its own header, such as {@code webhook-id},
+     * so that its requests are not rejected for a missing key. The sender need not put the header's value in quotes.
+     * This attribute applies only if {@link #type()} takes the key from the request.
      *
-     * @return the header's name; empty for {@code idempotent.http.key-header}
+     * @return the name of the header. The default is {@code Idempotency-Key}, unless {@code idempotent.http.key-header}
+     *     names another header
      */
     @Nonbinding
     String keyHeader() default "";
 
     /**
-     * For keys that come with the request: whether this operation accepts requests without authentication.
+     * Sets whether the operation accepts HTTP requests without authentication. All anonymous clients share their keys,
+     * so a client that guesses another client's key could get that client's response. Rejecting anonymous requests
+     * prevents this. This attribute applies only if {@link #type()} takes the key from the request.
      *
-     * @return {@link AnonymousAccess#DEFAULT} by default
+     * @return the rule for anonymous requests. The default is {@link AnonymousAccess#DEFAULT}, which rejects them
+     *     unless {@code idempotent.http.allow-anonymous} is true
      */
     @Nonbinding
     AnonymousAccess anonymous() default AnonymousAccess.DEFAULT;
 
     /**
-     * The parts of the key, in order: strings with expressions over the method's parameters, as in
-     * <code>"#{order.number}"</code>. An expression names a parameter and, joined by dots, record components, getters,
-     * public fields and entries of maps; {@code [0]} reads a list or an array, {@code ['order-id']} a name of any
-     * letters. Parameters are named as in the source when it is compiled with {@code -parameters}.
+     * Lists the expressions that build the key from the method's arguments, for example <code>"#{order.number}"</code>.
+     * Choose values that are equal in every retry and differ between distinct calls, such as the id of an event. A key
+     * that changes lets a retry run again, and a key that two distinct calls share suppresses the second call.
      *
-     * <p>Expressions read one value each; they neither calculate nor call methods. Every value is framed by its length,
-     * so that no two different tuples of values make one key. Numbers and times are normalised: 99.9 and 99.90 are one
-     * key. Plain text may stand around expressions, as in <code>"order-#{order.number}"</code>. Text that may have been
-     * meant as an expression, such as {@code "#order"} or {@code "order"}, fails deployment; <code>"#{'#order'}"</code>
-     * is that text.
+     * <p>An expression starts with the name of a parameter, which needs the compiler option {@code -parameters}. A dot
+     * reads a record component, getter, public field or map entry. {@code [0]} reads an element of a list or an array,
+     * and {@code ['order-id']} reads a map entry or a JMS property with any name. Expressions allow no operators or
+     * method calls.
      *
-     * <p>Options around a path change how it counts, and nest. With <code>"#{text(event.id)}"</code>, 5550001 and
-     * "5550001" are one key; <code>"#{optional(scan.truck)}"</code> may be null or blank;
-     * <code>"#{anyLength(body)}"</code> may have more than 255 characters. {@link KeyPart} has the details. A record or
-     * class with exactly one field counts as the value of that field. A record with several components is a composite
-     * key. <code>"#{message['orderId']}"</code> reads a property of a JMS message.
+     * <p>Several expressions form a composite key. Literal text may surround an expression, as in
+     * <code>"order-#{order.number}"</code>.
      *
-     * <p>A key without an expression is one for all calls. It deploys on methods without parameters, with
-     * {@link WhenSucceeded#RUN_AGAIN}, as for a job that must not run twice at once, with a {@link #period()}, and with
-     * {@link #includePrincipal()}.
+     * <p>Three options change how a value is treated. <code>"#{text(event.id)}"</code> makes the number 42 and the
+     * string "42" the same key. <code>"#{optional(scan.truck)}"</code> allows a null or blank value.
+     * <code>"#{anyLength(body)}"</code> allows more than 255 characters. {@link KeyPart} has the details.
      *
-     * @return the key's texts; empty when parameters are marked {@link IdempotencyKey}
+     * @return the parts of the key, in order. The default is none, for a method whose parameters are marked with
+     *     {@link IdempotencyKey}
      */
     @Nonbinding
     String[] key() default {};
 
     /**
-     * What must not change under one key, in the syntax of {@link #key()}. A call with a known key and another payload
-     * is rejected with {@link KeyReusedException}. After a failure it runs, unless the failed attempt has used a child
-     * key and {@code idempotent.reject-reused-child-keys} is on. Default: nothing is compared.
+     * Lists the values that must be equal in all calls with the same key, in the syntax of {@link #key()}. A call that
+     * reuses a key with other values is rejected with {@link KeyReusedException}. Without a payload, a second payment
+     * that reuses a key by mistake would get the first payment's result, and would never be booked.
      *
-     * @return the payload's texts, each with an expression
+     * <p>After a failed call has released its key, a retry may normally have another payload.
+     *
+     * @return the expressions whose values are compared. The default is none, so only the key is compared
      */
     @Nonbinding
     String[] payload() default {};
 
     /**
-     * Whether keys are scoped to the caller: two callers with one key are two calls, and neither can read or block the
-     * other's. The caller is named by the application's {@code PrincipalResolver} bean, else by the container's
-     * {@code java.security.Principal}. An anonymous caller is rejected with {@link Refusal#ANONYMOUS}.
+     * Gives each authenticated caller separate keys. Set it if callers choose their own keys, so that one caller cannot
+     * get another caller's result or block another caller's key.
      *
-     * @return false by default: a key is the same for all callers, like the event id of a webhook
+     * <p>The caller's name comes from the application's {@code PrincipalResolver} bean, or else from the container's
+     * {@code java.security.Principal}. An anonymous caller is rejected with {@link Refusal#ANONYMOUS}. Keys from an
+     * HTTP header are always separate for each authenticated caller.
+     *
+     * @return true for separate keys. The default is false: all callers share their keys, which suits the event id of a
+     *     webhook
      */
     @Nonbinding
     boolean includePrincipal() default false;
 
     /**
-     * What a duplicate gets while the first call runs. With {@code idempotent.defaults=1.1}, a request with a header
-     * key waits even under {@code REJECT}; {@code waitLimit = "0s"} rejects it at once.
+     * Selects whether a duplicate is rejected, waits or is skipped while the first call is still running. Each choice
+     * prevents the duplicate from running at the same time as the first call.
      *
-     * @return {@link WhenInProgress#REJECT} by default
+     * <p>With {@code idempotent.defaults} set to 1.1 or later, a request whose key comes from a header waits even under
+     * {@code REJECT}. Set {@code waitLimit = "0s"} to reject such a request at once.
+     *
+     * @return the rule for a concurrent duplicate. The default is {@link WhenInProgress#REJECT}
      */
     @Nonbinding
     WhenInProgress whenInProgress() default WhenInProgress.REJECT;
 
     /**
-     * How long a duplicate waits for the first call; from zero to the lease.
+     * Limits how long a duplicate waits for the first call to finish. After this time the duplicate is rejected with
+     * {@link OperationInProgressException}, so that a slow call does not tie up the threads of its duplicates.
      *
-     * @return a duration; empty for the default in {@code docs/settings.md}
+     * @return a duration from zero to the {@link #lease()}. The default is 2 seconds. With {@code idempotent.defaults}
+     *     set to 1.1 or later, the default for a key from a header is 10 seconds ({@code idempotent.http.wait-limit}).
+     *     A shorter lease lowers either default
      */
     @Nonbinding
     String waitLimit() default "";
 
     /**
-     * How long a rejected caller should wait before it retries. Capped at the remaining lease.
+     * Sets the delay that the library recommends to a caller who is rejected because the first call is still running or
+     * the store is unavailable. The delay keeps clients from retrying in a tight loop. An HTTP client gets it in the
+     * {@code Retry-After} header, and a Java caller gets it in the exception. If the lease of the running call expires
+     * sooner, the library recommends that shorter time.
      *
-     * @return a duration of at least one second; empty for the default in {@code docs/settings.md}
+     * @return a duration from 1 second to 1 day. The default is 1 second
      */
     @Nonbinding
     String retryAfter() default "";
 
     /**
-     * What a duplicate gets after the first call succeeded.
+     * Selects whether a duplicate gets the stored result, is rejected or runs again after the first call has succeeded.
+     * Replaying the result lets a caller who lost the first response get it without a second effect.
      *
-     * @return {@link WhenSucceeded#REPLAY} by default
+     * @return the rule for a later duplicate. The default is {@link WhenSucceeded#REPLAY}
      */
     @Nonbinding
     WhenSucceeded whenSucceeded() default WhenSucceeded.REPLAY;
 
     /**
-     * Exceptions that are replayed like results: such an exception is stored by its type's name and message, and thrown
-     * again to duplicates as the listed type, which needs a public constructor with the message as its only parameter,
-     * or none if the message is always the same. If that constructor drops state of the first exception, such as an
-     * error code, duplicates are rejected. Subclasses of a listed type count as that type. An exception that a timeout
-     * or a cancellation has caused is no result: the effect may still happen. A call that joins a transaction, as that
-     * of an EJB does by default, or that is {@link Durability#CLAIMED}, stores the exception only if that transaction
-     * commits.
+     * Lists business exceptions that the library stores and replays like results. A duplicate then gets the exception,
+     * and the method does not run. Use it for a final rejection such as "out of stock", so that a retry cannot succeed
+     * after the caller was told that the call had failed.
      *
-     * @return the exception types; none by default
+     * <p>Only the exception's type and message are stored. A listed type therefore needs a public constructor that
+     * takes only the message, or no parameters if the message never changes. A subclass of a listed type is replayed as
+     * the listed type.
+     *
+     * <p>If the method joins its caller's transaction, as an EJB does by default, the exception is stored only if that
+     * transaction commits. Combining this attribute with {@link Durability#CLAIMED} fails deployment.
+     *
+     * @return the exception types to replay. The default is none
      */
     @Nonbinding
     Class<? extends Exception>[] replayOn() default {};
 
     /**
-     * For keys that come with the request, and for resource methods that return a {@code Response}: error responses with
-     * one of these statuses are stored and replayed. Never 401, 403, 408, 409, 425 or 429.
+     * Lists HTTP error statuses whose responses the library stores and replays, even if the method threw an exception
+     * and its transaction rolled back. Use it for a final rejection such as 402, so that a retry cannot succeed after
+     * the client was told that the request had failed.
      *
-     * @return HTTP statuses from 400 to 499; none by default
+     * <p>This attribute applies if {@link #type()} takes the key from the request, or if a resource method returns a
+     * {@code Response}. The statuses 401, 403, 408, 409, 425 and 429 are not allowed, because they are not final.
+     *
+     * @return statuses from 400 to 499. The default is none
      */
     @Nonbinding
     int[] replayStatuses() default {};
 
     /**
-     * Whether a returned 5xx, or a returned status that releases the key, rolls the transaction back.
+     * Selects whether the transaction rolls back if the method returns an HTTP response with a 5xx status, or with a
+     * status that releases the key, such as 429. Without a rollback the method's writes commit, and a retry either
+     * writes again or gets the stored error.
      *
-     * @return {@link OnErrorStatus#DEFAULT} by default, which follows {@code idempotent.rollback-on-error-status}
+     * @return the rule for such responses. The default is {@link OnErrorStatus#DEFAULT}, which rolls back with
+     *     {@code idempotent.defaults} set to 1.1 or later, and otherwise commits. The setting
+     *     {@code idempotent.rollback-on-error-status} changes that default
      */
     @Nonbinding
     OnErrorStatus onErrorStatus() default OnErrorStatus.DEFAULT;
 
     /**
-     * Where the record of the call is stored, which determines the guarantee.
+     * Selects whether records are stored in the application's database or only in Redis. A record in the database
+     * commits together with the writes of a transactional method, so a crash cannot make those writes happen twice.
+     * With Redis alone, the method can run again after a crash, or after Redis has lost its data.
      *
-     * @return {@link Durability#AUTO} by default
+     * @return the store for the records. The default is {@link Durability#AUTO}: the database if
+     *     {@code idempotent.datasource} is set, otherwise Redis
      */
     @Nonbinding
     Durability durability() default Durability.AUTO;
 
     /**
-     * What happens to an attempt whose outcome is unknown. A {@link Durability#DURABLE} method that is not itself
-     * transactional must name it.
+     * Selects what happens if nobody knows whether a call took effect, for example because its server crashed.
+     * {@link Recovery#RETRY} lets the next call run the method again. {@link Recovery#RECONCILE} marks the call as
+     * <em>in doubt</em>, and rejects duplicates until the application's {@code Reconciler} has found out what happened.
+     * That prevents a second charge at a payment provider, which no rollback could undo.
      *
-     * @return {@link Recovery#UNSPECIFIED} by default
+     * <p>You must set this attribute if records are stored in the database and the method is not transactional.
+     *
+     * @return the rule for an unknown outcome. The default is {@link Recovery#UNSPECIFIED}, which lets the next call
+     *     run a transactional method again
      */
     @Nonbinding
     Recovery recovery() default Recovery.UNSPECIFIED;
 
     /**
-     * The success status, without a body, that a duplicate gets while its first call is in doubt. For senders that must
-     * stop retrying, such as a payment provider's webhook. It means "received", not "done", so set it only together
-     * with {@link Recovery#RECONCILE}, and only if an operator settles what stays in doubt. Callers other than HTTP
-     * clients still get {@link InDoubtException}.
+     * Sets a success status that an HTTP duplicate gets, without a body, while the first call is in doubt. Use it for a
+     * sender that would otherwise keep retrying, such as a payment provider's webhook. It requires
+     * {@link Recovery#RECONCILE}.
      *
-     * @return a status from 200 to 299; 0, the default, rejects such a duplicate
+     * <p>The status means "received", not "done". The sender will not deliver the event again, so an operator must
+     * resolve every call that stays in doubt. Callers other than HTTP clients still get {@link InDoubtException}.
+     *
+     * @return a status from 200 to 299. The default is 0, which rejects the duplicate with 409
      */
     @Nonbinding
     int acknowledgeInDoubt() default 0;
 
     /**
-     * The names that the method passes to {@link IdempotencyContext#childKey(String)}. Operators see these child keys beside each
-     * record, also after a crash, and can look the call up on the remote side. A name that is not listed works all the same, but
-     * an operator must type it.
+     * Lists the names that the method passes to {@link IdempotencyContext#childKey(String)}, which derives idempotency
+     * keys for calls to remote systems. The operator console shows the listed child keys beside each record, so that an
+     * operator can find a call in the remote system after a crash.
      *
-     * @return the names; none by default
+     * <p>The method may also use names that are not listed. The console shows those child keys only on request.
+     *
+     * @return the names of the child keys. The default is none
      */
     @Nonbinding
     String[] childKeys() default {};
 
     /**
-     * How long the key stays locked without renewal, for example after a crash. Renewed at a third of it, or a little
-     * earlier together with others, while the method runs.
+     * Sets how long the key stays locked without renewal, for example after a crash. When the lease expires, a retry
+     * can take the key over, so a crashed server does not block the key forever.
      *
-     * @return a duration between 1 second and 1 day; empty for {@code idempotent.lease}
+     * <p>The method may run longer than its lease. While the method runs, the library renews the lease after about a
+     * third of this time.
+     *
+     * @return a duration from 1 second to 1 day. The default is 30 seconds, unless {@code idempotent.lease} is set
      */
     @Nonbinding
     String lease() default "";
 
     /**
-     * How long the lease of a running method is renewed at most; afterwards it expires, and another call may take over.
+     * Limits how long the library keeps renewing the {@link #lease()} of a running method, so that a method that hangs
+     * does not block its key forever. After this time the lease expires, and another call may take the key over. Set it
+     * above the longest time that the method can take.
      *
-     * @return a duration, at least the lease; empty for the default in {@code docs/settings.md}
+     * @return a duration that is at least the lease. The default is 10 minutes, or 1 day with a {@link #period()}, or
+     *     the lease if that is longer
      */
     @Nonbinding
     String maximumHold() default "";
 
     /**
-     * How long the record of a finished call is retained. A later duplicate runs again.
+     * Sets how long the library retains the record of a finished call. A duplicate that arrives after this time runs
+     * the method again, so choose a time that is longer than any sender keeps retrying.
      *
-     * @return a duration, at least the lease; empty for {@code idempotent.sql.retention} if the
-     *     operation is durable, {@code idempotent.redis.retention} otherwise
+     * @return a duration that is at least the {@link #lease()}. The default is 7 days in a database
+     *     ({@code idempotent.sql.retention}), and otherwise 1 day ({@code idempotent.redis.retention})
      */
     @Nonbinding
     String retention() default "";
 
     /**
-     * Runs a scheduled method at most once per period across all nodes, whenever their timers fire. Other calls are
-     * duplicates, and do not run it. By the store's clock, runs are due at least the period less a tolerance apart, and
-     * do not overlap within {@link #maximumHold()}. A late run of an EJB timer or of Quarkus's scheduler counts from
-     * its tick, unless the timer fires more often than the period. Any other run counts from its start.
+     * Runs a scheduled method at most once per period across all nodes. Without it, every node of a cluster would run
+     * the job when its own timer fires. Set the period to the timer's interval. By default, the other calls within a
+     * period return without running the method.
      *
-     * <p>The tolerance, for timers that fire early, is a tenth of the period and
-     * at most 15 seconds. A failed run does not count: a checked exception, too, rolls back the method's own
-     * transaction, unless {@code dontRollbackOn} or {@link #replayOn()} lists it.
+     * <p>A timer may fire early by a tenth of the period, but by at most 15 seconds. If an EJB timer or Quarkus's
+     * scheduler fires late, the period starts at the scheduled time. Two runs never overlap, unless the first run
+     * exceeds {@link #maximumHold()}.
      *
-     * <p>The method needs no key, unless it has parameters that are not its scheduler's. With a key, each key has its
-     * own period. {@link WhenInProgress#SKIP} replaces {@link WhenInProgress#REJECT}, except with
-     * {@link WhenSucceeded#REJECT}. No {@link #recovery()} is needed: the next call repeats a run that crashed.
+     * <p>If a run fails or its node crashes, the next call runs the job, so no {@link #recovery()} is needed. A checked
+     * exception also rolls back a transaction that the method began, unless {@code dontRollbackOn} or
+     * {@link #replayOn()} lists the exception.
      *
-     * @return a duration of at least one second, in place of {@link #retention()}; empty for no period
+     * <p>The method needs a {@link #key()} only if it has parameters other than those that the scheduler passes. Each
+     * key has its own period. Do not set {@link #retention()}, because the record expires when the next run is due.
+     *
+     * @return a duration of at least 1 second. The default is no period
      */
     @Nonbinding
     String period() default "";
