@@ -11,19 +11,20 @@ import io.idempotent.Refusal;
 public sealed interface Acquisition {
 
     /**
-     * The record was absent, or its owner's lease had expired: run the method, then complete or release.
+     * The attempt now owns the key, because there was no record or the previous owner's lease had expired. The library
+     * runs the method, and then completes or releases the record.
      *
-     * @param hold what is held from now on
-     * @param tookOver whether another attempt had left the record unfinished. A store that drops a record with its
-     *     lease, as Redis does, returns false
-     * @param waited how long the store waited for its cache before it began to reserve: the lease counts from then.
-     *     Zero for a store without a cache
+     * @param hold identifies the record and its new owner in later calls to the store
+     * @param tookOver whether another attempt had left the record unfinished. A store that deletes a record when its
+     *     lease expires, as Redis does, returns false
+     * @param waited how long the store waited for its cache before it began the reservation. The lease starts after
+     *     this wait. Zero for a store without a cache
      */
     record Acquired(Hold hold, boolean tookOver, Duration waited) implements Acquisition {
         /**
-         * The reply of a store without a cache.
+         * Creates the reply of a store without a cache.
          *
-         * @param hold what is held from now on
+         * @param hold identifies the record and its new owner in later calls to the store
          * @param tookOver whether another attempt had left the record unfinished
          */
         public Acquired(Hold hold, boolean tookOver) {
@@ -32,7 +33,8 @@ public sealed interface Acquisition {
     }
 
     /**
-     * Another attempt is running: reject the call, or try again later with a fresh owner.
+     * Another attempt with this key is running. The library rejects the call, or tries again later with a new
+     * {@link Owner}.
      *
      * @param remainingLease how long the key stays locked without a renewal; not negative. Zero if the store could not
      *     take the key, but has not seen an attempt that holds it
@@ -40,39 +42,39 @@ public sealed interface Acquisition {
     record InProgress(Duration remainingLease) implements Acquisition {}
 
     /**
-     * The call was done: replay the outcome, never run.
+     * An earlier call with this key has finished. The library replays the stored outcome, and does not run the method.
      *
-     * @param outcome what was stored
+     * @param outcome the stored result or exception
      * @param remainingRetention how long the record will be retained; positive
      */
     record Succeeded(Bytes outcome, Duration remainingRetention) implements Acquisition {}
 
     /**
-     * The call may not run.
+     * The store rejects the call, so the method must not run.
      *
-     * @param why {@link Refusal#KEY_REUSED}: the record, whatever its state, has another fingerprint.
-     *     {@link Refusal#TOKEN_EXPIRED}: there is no record, and by the store's clock the key may no longer be used for
-     *     a first time. {@link Refusal#IN_DOUBT}: an attempt began, and it is not known what became of it; a reconciler
-     *     will decide. {@link Refusal#UNAVAILABLE}: there is no clear reply. The record may or may not be held by this
-     *     attempt; the store has done what it can to release it
-     * @param cause why there is no clear reply; else empty
-     * @param lapsedNow whether this call put an attempt in doubt whose lease had expired
+     * @param why the reason. {@link Refusal#KEY_REUSED} means that the record, in any state, has another fingerprint.
+     *     {@link Refusal#TOKEN_EXPIRED} means that there is no record, and that the key has expired by the store's
+     *     clock. {@link Refusal#IN_DOUBT} means that the outcome of an earlier attempt is unknown, and a reconciler
+     *     will decide. {@link Refusal#UNAVAILABLE} means that the store gave no clear reply. In that case this attempt
+     *     may own the record, although the store has tried to release it
+     * @param cause the failure that made the store unavailable; empty for the other reasons
+     * @param lapsedNow whether this call found an attempt with an expired lease, and marked that attempt as in doubt
      */
     record Refused(Refusal why, Optional<Throwable> cause, boolean lapsedNow) implements Acquisition {
-        /** The key belongs to a different call. */
+        /** The reply if the key was already used with another fingerprint. */
         public static final Acquisition MISMATCH = new Refused(Refusal.KEY_REUSED, Optional.empty(), false);
 
-        /** The token has expired. */
+        /** The reply if the key is a one-time token that has expired. */
         public static final Acquisition EXPIRED = new Refused(Refusal.TOKEN_EXPIRED, Optional.empty(), false);
 
-        /** It is not known whether the call had its effect. */
+        /** The reply if it is unknown whether an earlier call with this key took effect. */
         public static final Acquisition IN_DOUBT = new Refused(Refusal.IN_DOUBT, Optional.empty(), false);
     }
 
     /**
-     * There is no clear reply.
+     * Creates the reply for a store that has failed, so that it is unknown whether the key was reserved.
      *
-     * @param cause what happened
+     * @param cause the failure of the store
      * @return the reply
      */
     static Acquisition unavailable(Throwable cause) {
@@ -80,9 +82,9 @@ public sealed interface Acquisition {
     }
 
     /**
-     * Whether there is no clear reply.
+     * Returns whether the store was unavailable.
      *
-     * @return true for what {@link #unavailable} made
+     * @return true for a reply that {@link #unavailable} has created
      */
     default boolean isUnavailable() {
         return this instanceof Refused rejected && rejected.why() == Refusal.UNAVAILABLE;

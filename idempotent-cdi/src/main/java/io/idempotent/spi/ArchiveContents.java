@@ -5,21 +5,22 @@ package io.idempotent.spi;
 import java.util.List;
 
 /**
- * What the application of the context class loader declares, before CDI has started. Found by the service loader.
+ * Gives the HTTP module the idempotent classes and the settings of an application before CDI has started. The context
+ * class loader identifies the application. The implementation is loaded with {@code ServiceLoader}.
  *
  * @deprecated not for applications: this type connects the library's two jars
  */
 @Deprecated(since = "1.1.0")
 public interface ArchiveContents {
     /**
-     * Searches the archive.
+     * Searches the application's archive for classes with idempotent methods.
      *
      * @return the classes with idempotent methods; none if the application is not a WAR or an EAR
      */
     List<Class<?>> idempotentClasses();
 
     /**
-     * Reads the configuration of a module.
+     * Reads the HTTP settings of the application module that contains a class.
      *
      * @param type a class of that module
      * @return the settings for requests

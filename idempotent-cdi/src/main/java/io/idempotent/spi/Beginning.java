@@ -8,14 +8,14 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What happens to a request that was not rejected. Either its method runs, and the response must then be reported on
- * every path, or the stored response is replayed.
+ * Tells the HTTP module how to serve a request that was not rejected. Either the method runs, and the module must
+ * report its response on every code path, or the module replays the first call's outcome.
  *
  * @param pending receives the method's response; empty if the method does not run
- * @param content the stored response, as the module gave it to {@link PendingAnswer} or {@link AnswerFormat} wrote it;
- *     empty if none was stored
- * @param method otherwise gives the method's result of the first time, or throws the listed exception that it ended
- *     with
+ * @param content the stored response, in the form that {@link PendingAnswer} received or {@link AnswerFormat} wrote;
+ *     empty if no response was stored
+ * @param method returns the first call's result, or throws its replayed exception; used only if the other two
+ *     components are empty
  * @deprecated not for applications: this type connects the library's two jars
  */
 @Deprecated(since = "1.1.0")
@@ -23,30 +23,30 @@ public record Beginning(
         Optional<PendingAnswer> pending, Optional<Bytes> content, Callable<? extends @Nullable Object> method) {
 
     /**
-     * Let the method serve the request.
+     * Creates the decision that the method runs and serves the request.
      *
      * @param pendingResponse receives the response
-     * @return the beginning
+     * @return the decision
      */
     public static Beginning begun(PendingAnswer pendingResponse) {
         return new Beginning(Optional.of(pendingResponse), Optional.empty(), () -> null);
     }
 
     /**
-     * Replay the stored response.
+     * Creates the decision that the stored response is replayed.
      *
      * @param content the stored response
-     * @return the beginning
+     * @return the decision
      */
     public static Beginning answered(Bytes content) {
         return new Beginning(Optional.empty(), Optional.of(content), () -> null);
     }
 
     /**
-     * Respond as if the method had ended now as it did the first time.
+     * Creates the decision that the response is built again from the first call's result or exception.
      *
-     * @param method gives its result or throws its exception
-     * @return the beginning
+     * @param method returns the first call's result, or throws its exception
+     * @return the decision
      */
     public static Beginning ended(Callable<? extends @Nullable Object> method) {
         return new Beginning(Optional.empty(), Optional.empty(), method);

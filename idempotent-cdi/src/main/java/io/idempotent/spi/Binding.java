@@ -13,8 +13,9 @@ import io.idempotent.Idempotent;
 import io.idempotent.KeyType;
 
 /**
- * The annotation that binds a method: on the method, else on the bean's class or the closest of its superclasses; on
- * each of them directly, or through a stereotype or another binding that carries it.
+ * The {@link Idempotent} annotation that applies to a method. An annotation on the method comes first, and then one on
+ * the bean's class or its closest superclass. In each place the annotation may be declared directly, or through a
+ * stereotype or another interceptor binding.
  *
  * @param annotation the annotation
  * @param boundClass the annotated class; empty if the method itself is annotated
@@ -27,7 +28,7 @@ public record Binding(Idempotent annotation, Optional<Class<?>> boundClass) {
      * Finds the annotation of a method.
      *
      * @param method the method
-     * @param beanClass the class of the bean, or a generated subclass, which carries only what is inherited
+     * @param beanClass the class of the bean, or a generated subclass of it, which has only the inherited annotations
      * @return the annotation; empty if the method is not idempotent
      */
     public static Optional<Binding> find(Method method, Class<?> beanClass) {
@@ -38,31 +39,32 @@ public record Binding(Idempotent annotation, Optional<Class<?>> boundClass) {
     }
 
     /**
-     * Whether the method or a class is annotated.
+     * Returns whether the annotation is on the method, and not on a class.
      *
-     * @return true for the method itself
+     * @return true if the method itself is annotated
      */
     public boolean isOnMethod() {
         return boundClass.isEmpty();
     }
 
     /**
-     * Returns where the key of a method comes from, also before the application has started.
+     * Returns where the key of a method comes from, if the key is in the HTTP request. This works before the
+     * application has started.
      *
      * @param method the method
      * @param beanClass the class of the bean
-     * @return the place in the request; empty if the key does not come with the request
+     * @return the key type; empty if the key does not come with the request
      */
     public static Optional<KeyType> inRequest(Method method, Class<?> beanClass) {
         return find(method, beanClass).map(found -> found.annotation.type()).filter(type -> !type.isFromArguments());
     }
 
     /**
-     * Returns the key header that a method names itself, also before the application has started.
+     * Returns the key header that the annotation of a method names. This works before the application has started.
      *
      * @param method the method
      * @param beanClass the class of the bean
-     * @return the header's name; empty if the settings name it
+     * @return the header's name; empty if the annotation names no header, so that the configured header applies
      */
     public static Optional<String> keyHeader(Method method, Class<?> beanClass) {
         return find(method, beanClass)
@@ -83,10 +85,10 @@ public record Binding(Idempotent annotation, Optional<Class<?>> boundClass) {
     }
 
     /**
-     * Finds the annotation of a method or class by itself.
+     * Finds the annotation on one method or class, without searching superclasses or the method's class.
      *
      * @param element a method or class
-     * @return the annotation on the element, directly or through another annotation; not what a class inherits
+     * @return the annotation on the element, declared directly or through another annotation; empty if there is none
      */
     public static Optional<Idempotent> on(AnnotatedElement element) {
         return on(element, new HashSet<>());

@@ -14,7 +14,10 @@ public final class Bytes {
 
     private final byte[] content;
 
-    /** A digest is looked up a dozen times in a call. As in {@code String}, a race only computes this twice. */
+    /**
+     * Caches the hash code, because one call looks up its digest about a dozen times. The field needs no lock: as in
+     * {@code String}, a race only computes the same value twice.
+     */
     private int hash;
 
     private Bytes(byte[] content) {
@@ -22,7 +25,7 @@ public final class Bytes {
     }
 
     /**
-     * A copy of an array.
+     * Creates a sequence from a copy of an array.
      *
      * @param content the bytes
      * @return the sequence
@@ -32,7 +35,7 @@ public final class Bytes {
     }
 
     /**
-     * A copy of two arrays, one after the other.
+     * Creates a sequence by concatenating two arrays.
      *
      * @param first the first bytes
      * @param second the bytes after them
@@ -45,7 +48,7 @@ public final class Bytes {
     }
 
     /**
-     * No bytes.
+     * Returns the sequence of length zero.
      *
      * @return the empty sequence
      */
@@ -54,7 +57,7 @@ public final class Bytes {
     }
 
     /**
-     * How many bytes there are.
+     * Returns the number of bytes.
      *
      * @return the length
      */
@@ -63,7 +66,7 @@ public final class Bytes {
     }
 
     /**
-     * A copy of the bytes.
+     * Returns a copy of the bytes.
      *
      * @return a new array
      */
@@ -72,12 +75,12 @@ public final class Bytes {
     }
 
     /**
-     * A copy of some of the bytes.
+     * Returns a copy of a range of the bytes.
      *
-     * @param from the index of the first one, from 0
-     * @param to the index after the last one, from {@code from} to {@link #length()}
+     * @param from the index of the first byte, from 0
+     * @param to the index after the last byte, from {@code from} to {@link #length()}
      * @return a new array
-     * @throws IndexOutOfBoundsException if there are no such bytes
+     * @throws IndexOutOfBoundsException if the range is out of bounds
      */
     public byte[] toArray(int from, int to) {
         Objects.checkFromToIndex(from, to, content.length);
@@ -85,11 +88,11 @@ public final class Bytes {
     }
 
     /**
-     * One byte.
+     * Returns the byte at an index.
      *
-     * @param index its index, from 0 to one below {@link #length()}
+     * @param index the index, from 0 to {@link #length()} minus 1
      * @return the byte
-     * @throws IndexOutOfBoundsException if there is none
+     * @throws IndexOutOfBoundsException if the index is out of bounds
      */
     public byte byteAt(int index) {
         return content[index];
@@ -100,16 +103,16 @@ public final class Bytes {
      *
      * @param target the buffer
      * @return the same buffer
-     * @throws java.nio.BufferOverflowException if it has less room; nothing is copied then
+     * @throws java.nio.BufferOverflowException if the buffer has too little room; nothing is copied then
      */
     public ByteBuffer appendTo(ByteBuffer target) {
         return target.put(content);
     }
 
     /**
-     * The bytes in lower-case hexadecimal.
+     * Returns the bytes in lower-case hexadecimal.
      *
-     * @return two characters a byte
+     * @return two characters per byte
      */
     public String hex() {
         return HexFormat.of().formatHex(content);

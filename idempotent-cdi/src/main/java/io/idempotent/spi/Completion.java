@@ -6,24 +6,24 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * How an attempt's success is recorded.
+ * Tells a store what to record when an attempt has finished: an outcome to replay, or the release of the key.
  *
- * @param outcome what is replayed to duplicates, opaque to a store; empty if the key is released, so that the next call
- *     runs again
+ * @param outcome the serialized outcome that duplicates get, which the store does not interpret; empty if the key is
+ *     released, so that the next call runs again
  * @param retention how long the record is retained
- * @param failure the type name of the failure that committed, for operators; empty for a result
+ * @param failure the exception's class name, for operators, if the call failed but committed; otherwise empty
  */
 public record Completion(Optional<Bytes> outcome, Duration retention, Optional<String> failure) {
 
-    /** The key is released. */
+    /** The completion that stores nothing and releases the key, so that the next call runs again. */
     public static final Completion FREE = new Completion(Optional.empty(), Duration.ZERO, Optional.empty());
 
     /**
-     * The record becomes SUCCEEDED with an outcome.
+     * Creates a completion that marks the record as SUCCEEDED and stores an outcome.
      *
-     * @param outcome what is replayed to duplicates
+     * @param outcome the serialized outcome that duplicates get
      * @param retention how long the record is retained, positive
-     * @param failure the type name of the failure that committed; empty for a result
+     * @param failure the exception's class name if the call failed but committed; otherwise empty
      * @return the completion
      */
     public static Completion keep(Bytes outcome, Duration retention, Optional<String> failure) {

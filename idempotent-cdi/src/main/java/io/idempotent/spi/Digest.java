@@ -3,7 +3,8 @@
 package io.idempotent.spi;
 
 /**
- * The identity of a record: SHA-256 of the length-framed tenant, principal, operation and key parts.
+ * Identifies a record. The digest is the SHA-256 hash of the tenant, the principal, the operation and the key parts.
+ * Each value is hashed together with its length, so that different values cannot form the same input.
  *
  * @param value the 32 bytes
  */
@@ -15,7 +16,7 @@ public record Digest(Bytes value) {
      * Checks the length.
      *
      * @param value the 32 bytes
-     * @throws IllegalArgumentException if there are more or fewer
+     * @throws IllegalArgumentException if the value does not have 32 bytes
      */
     public Digest {
         if (value.length() != LENGTH) {

@@ -2,29 +2,29 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.spi;
 
-/** Why it is not known whether an attempt had its effect. */
+/** The reasons why it can be unknown whether an attempt took effect. */
 public enum Doubt {
     /** The method failed, and a rollback does not undo its external side effects. */
     FAILED,
-    /** Its caller stopped waiting for the method, which may still be running. */
+    /** The caller stopped waiting for the method, which may still be running. */
     ABANDONED,
     /** The lease expired before an outcome was recorded. */
     LEASE_ENDED;
 
     /**
-     * The former home of these constants.
+     * Provides the constants of {@link Doubt} under their deprecated names.
      *
      * @deprecated use {@link Doubt}
      */
     @Deprecated
     public static final class Reason {
-        /** The same as {@link Doubt#FAILED}. */
+        /** An alias of {@link Doubt#FAILED}. */
         public static final Doubt FAILED = Doubt.FAILED;
 
-        /** The same as {@link Doubt#ABANDONED}. */
+        /** An alias of {@link Doubt#ABANDONED}. */
         public static final Doubt ABANDONED = Doubt.ABANDONED;
 
-        /** The same as {@link Doubt#LEASE_ENDED}. */
+        /** An alias of {@link Doubt#LEASE_ENDED}. */
         public static final Doubt LEASE_ENDED = Doubt.LEASE_ENDED;
 
         private Reason() {}

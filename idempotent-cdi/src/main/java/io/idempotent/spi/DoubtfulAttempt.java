@@ -6,78 +6,82 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** An attempt in doubt, as a {@link Reconciler} is asked about it. All times are the store's. Immutable. */
+/**
+ * Describes an attempt whose outcome is unknown, so that a {@link Reconciler} can find out whether it took effect. All
+ * times come from the store's clock. Immutable.
+ */
 public interface DoubtfulAttempt {
 
     /**
-     * The operation.
+     * Returns the name of the attempt's operation.
      *
-     * @return its name
+     * @return the operation's name
      */
     String operation();
 
     /**
-     * The tenant.
+     * Returns the tenant that the attempt ran for.
      *
-     * @return its name; empty if there are no tenants
+     * @return the tenant's name; empty if there are no tenants
      */
     Optional<String> tenant();
 
     /**
-     * The parts of the key as text, for people: cut at 255 characters and without what a database cannot hold.
+     * Returns the parts of the key as text, for people to read. The text is cut at 255 characters, and omits characters
+     * that a database cannot store.
      *
-     * @return the text; of a one-time token only its number
-     * @throws IllegalStateException if the key was not stored, under {@code idempotent.records.store-keys=false}; the call then
-     *     stays in doubt, so use {@link #childKey(String)}
+     * @return the text; for a one-time token, only the token's number
+     * @throws IllegalStateException if the key was not stored, because {@code idempotent.records.store-keys} is false.
+     *     The call then stays in doubt, so use {@link #childKey(String)} instead
      */
     String key();
 
     /**
-     * The key that {@code IdempotencyContext.childKey} gave to the attempt: what a call that it made elsewhere can be asked
-     * for by.
+     * Returns the key that {@code IdempotencyContext.childKey} gave to the attempt. Use it to look up the attempt's
+     * request in the remote system.
      *
-     * @param name the name that the attempt gave
+     * @param name the name that the method passed to {@code childKey}
      * @return 32 hexadecimal digits
      */
     String childKey(String name);
 
     /**
-     * The attempt's own identity.
+     * Returns the id that distinguishes this attempt from other attempts with the same key.
      *
-     * @return its owner id
+     * @return the attempt's owner id
      */
     Owner owner();
 
     /**
-     * The attempt's fencing token, by which a remote system can distinguish it from later attempts.
+     * Returns the attempt's fencing token, by which a remote system can distinguish this attempt from later attempts.
      *
      * @return the number; empty for volatile stores
      */
     OptionalLong fence();
 
     /**
-     * When the attempt began.
+     * Returns when the attempt reserved its key.
      *
-     * @return by the store's clock
+     * @return the time, by the store's clock
      */
     Instant reservedAt();
 
     /**
-     * Since when it is in doubt.
+     * Returns when the attempt was marked as in doubt.
      *
-     * @return by the store's clock
+     * @return the time, by the store's clock
      */
     Instant inDoubtSince();
 
     /**
-     * Why it is in doubt.
+     * Returns why the attempt is in doubt.
      *
      * @return the reason
      */
     Doubt reason();
 
     /**
-     * How often it was asked about, this time included.
+     * Returns how often the reconciler has been asked about this attempt, including the current call.
      *
      * @return at least 1
      */

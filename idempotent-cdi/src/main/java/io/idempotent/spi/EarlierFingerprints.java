@@ -3,19 +3,20 @@
 package io.idempotent.spi;
 
 /**
- * The fingerprints that a request had under earlier rules: in an earlier release, or before its operation changed what it
- * compares. They are computed only after a mismatch, and are never stored.
+ * Recognizes a retry whose record was stored under earlier rules for fingerprints: by an earlier release, or before the
+ * operation changed what it compares. The earlier fingerprints are computed only if the current fingerprint does not
+ * match, and are never stored.
  *
  * @deprecated not for applications: this type connects the library's two jars
  */
 @Deprecated(since = "1.1.0")
 @FunctionalInterface
 public interface EarlierFingerprints {
-    /** For a call whose fingerprint has always been computed the same way. */
+    /** The instance that never matches, for a call whose fingerprint has always been computed in the same way. */
     EarlierFingerprints NONE = stored -> Match.DIFFERENT;
 
     /**
-     * Compares them with a stored fingerprint.
+     * Compares the request's earlier fingerprints with a stored fingerprint.
      *
      * @param stored the fingerprint of the key's record, which differs from the request's current one
      * @return whether the record belongs to this request
@@ -24,11 +25,14 @@ public interface EarlierFingerprints {
 
     /** The result of a comparison. */
     enum Match {
-        /** One of the earlier fingerprints is the stored one. */
+        /** One of the earlier fingerprints equals the stored fingerprint. */
         SAME,
-        /** None of them is. */
+        /** None of the earlier fingerprints equals the stored fingerprint. */
         DIFFERENT,
-        /** None of them is, but the format 1 fingerprint cannot be computed. */
+        /**
+         * The comparison is inconclusive. No computed fingerprint equals the stored fingerprint, but the request's
+         * fingerprint in the oldest format (format 1) cannot be computed.
+         */
         UNKNOWN
     }
 }

@@ -3,8 +3,9 @@
 package io.idempotent.spi;
 
 /**
- * What must not change under one key: the first 16 bytes of a SHA-256, or {@link #NONE} if nothing is compared. Two
- * calls match if their fingerprints are equal.
+ * A hash of a call's payload or HTTP request, which detects that a key is reused for a different call. It consists of
+ * the first 16 bytes of a SHA-256 hash, or is {@link #NONE} if nothing is compared. Two calls match if their
+ * fingerprints are equal.
  *
  * @param value the 16 bytes
  */
@@ -19,7 +20,7 @@ public record Fingerprint(Bytes value) {
      * Checks the length.
      *
      * @param value the 16 bytes
-     * @throws IllegalArgumentException if there are more or fewer
+     * @throws IllegalArgumentException if the value does not have 16 bytes
      */
     public Fingerprint {
         if (value.length() != LENGTH) {

@@ -5,11 +5,12 @@ package io.idempotent.spi;
 import java.util.OptionalLong;
 
 /**
- * What an attempt holds after it acquired a record; every later step names it.
+ * Identifies a record that an attempt has acquired. The library passes it to every later call of the store, which
+ * checks that the attempt still owns the record.
  *
- * @param digest which record
- * @param fingerprint what must not change under the key
- * @param owner the attempt
+ * @param digest identifies the record
+ * @param fingerprint the hash of the call's payload or request
+ * @param owner the id of the attempt that acquired the record
  * @param fence the fencing token, which only increases for this digest; empty for volatile stores
  */
 public record Hold(Digest digest, Fingerprint fingerprint, Owner owner, OptionalLong fence) {}

@@ -7,19 +7,18 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The settings for requests with an idempotency key. Names, defaults, units and consequences are in
- * {@code docs/settings.md}.
+ * The settings for requests with an idempotency key. Their names and defaults are listed in {@code docs/settings.md}.
  *
  * @param keyHeader the header that carries keys and tokens
  * @param allowAnonymous whether unauthenticated callers share one scope of keys, instead of being rejected
  * @param problemBase the prefix of problem types; empty if the application serves them itself
  * @param maxBody the largest stored response, in bytes
  * @param maxRequestBody the largest request, in bytes
- * @param tokenKeys the secrets that sign one-time tokens, by their ids, the one for new tokens first; empty if one is
- *     generated
+ * @param tokenKeys the secrets that sign one-time tokens, by their ids, starting with the secret for new tokens; empty
+ *     if the library generates a secret
  * @param tokenLifetime how long a token can be used
- * @param tokensPerMinute how many tokens one caller gets a minute from one node
- * @param operatorsRole the role of those who may see and settle records; empty if the resource is off
+ * @param tokensPerMinute how many tokens one caller can get per minute from one node
+ * @param operatorsRole the role that may see and resolve records; empty if the operator console is disabled
  * @param quotedKeysOnly whether a key without quotes is rejected
  * @param tokenCallers how many callers the token rate limit tracks at once
  * @deprecated not for applications: this type connects the library's two jars, and exposes the token secret
@@ -42,7 +41,7 @@ public record HttpSettings(
     public static final int TOKEN_CALLERS = 10_000;
 
     /**
-     * Settings that accept keys without quotes and track {@link #TOKEN_CALLERS} callers.
+     * Creates settings that accept keys without quotes and track {@link #TOKEN_CALLERS} callers.
      *
      * @param keyHeader the header that carries keys and tokens
      * @param allowAnonymous whether unauthenticated callers share one scope of keys
@@ -51,8 +50,8 @@ public record HttpSettings(
      * @param maxRequestBody the largest request, in bytes
      * @param tokenKeys the secrets that sign one-time tokens
      * @param tokenLifetime how long a token can be used
-     * @param tokensPerMinute how many tokens one caller gets a minute from one node
-     * @param operatorsRole the role that may see and settle records
+     * @param tokensPerMinute how many tokens one caller can get per minute from one node
+     * @param operatorsRole the role that may see and resolve records
      */
     public HttpSettings(
             String keyHeader,
@@ -78,7 +77,7 @@ public record HttpSettings(
                 TOKEN_CALLERS);
     }
 
-    /** Shows no secret. */
+    /** Returns only the class name, so that the token secrets cannot reach a log. */
     @Override
     public String toString() {
         return "HttpSettings";

@@ -7,8 +7,9 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Stores one record per digest. Each method is one atomic step; each step that changes a record names its owner, and a
- * step repeated for the same owner gives the same reply, because clients retry after a timeout.
+ * Stores the records of idempotent calls, one for each {@link Digest}. Each method is one atomic step. A method that
+ * changes a record gets the id of the attempt that owns the record. Repeating a step for the same owner must give the
+ * same reply, because clients retry after a timeout.
  *
  * <pre>
  *              acquire                     complete (owner only)
@@ -20,47 +21,55 @@ import java.util.function.Predicate;
  *                                      makes it SUCCEEDED or absent
  * </pre>
  *
- * <p>Obligations: the store's own clock decides when a lease or retention has expired, never a client's; a record never
- * outlives its lease or retention; acquire compares fingerprints whatever the state; anything but a clear reply is
- * <em>unavailable</em>; no method throws when the store fails. Implementations are thread-safe. Every implementation
- * passes the same contract test, {@code StoreContract}, which needs AssertJ.
+ * <p>Every implementation must follow these rules. The store's own clock, never a client's, decides when a lease or
+ * retention has expired. A record never outlives its lease or retention. {@link #acquire} compares fingerprints in
+ * every state of the record. If the store fails or its reply is unclear, a method returns <em>unavailable</em>, and
+ * does not throw. Implementations are thread-safe, and pass the contract test {@code StoreContract}, which needs
+ * AssertJ.
  *
- * <p>Override {@link #inspect}, so that records survive a change in what an endpoint compares; without it their retries get 422. To
- * tolerate changed payload classes, store {@link Reservation#secondFingerprint()} too.
+ * <p>Override {@link #inspect}, so that records survive a change in what an endpoint compares. Otherwise retries of the
+ * earlier requests get 422. To tolerate changed payload classes, also store {@link Reservation#secondFingerprint()}.
  */
 public interface IdempotencyStore {
 
     /**
-     * Reserves the record for an attempt, or returns why not. Takes over a record whose lease has expired.
+     * Reserves the record for an attempt, or returns why that is not possible. If the lease of the record's owner has
+     * expired, the attempt takes the record over.
      *
-     * @param reservation who asks for what
-     * @return acquired, or the state of the record
+     * @param reservation the record to lock, the attempt that asks for it, and the durations that apply
+     * @return {@link Acquisition.Acquired}, or else the state of the record
      */
     Acquisition acquire(Reservation reservation);
 
     /**
-     * Reads a record without creating or changing it. Called after {@link #acquire} reported a mismatch for an HTTP request,
-     * because the record may have been stored when fingerprints were computed differently. By default the mismatch stands.
+     * Reads a record without creating or changing it. The library calls this after {@link #acquire} has reported a
+     * mismatch for an HTTP request, because the record may have been stored when fingerprints were computed
+     * differently. The default implementation returns a mismatch.
      *
-     * @param digest which record
-     * @param matches tests the record's fingerprint. It may read a large request body, so call it without holding a lock or a
-     *     connection
-     * @return what {@code acquire} returns to a duplicate if the fingerprint matches, otherwise a mismatch. If the record is
-     *     gone, in progress with no remaining lease, so that the caller retries. Never acquired
+     * @param digest identifies the record
+     * @param matches tests the record's fingerprint. It may read a large request body, so call it without holding a
+     *     lock or a connection
+     * @return the reply that {@code acquire} would give a duplicate if the fingerprint matches, and otherwise a
+     *     mismatch. If the record is gone, {@link Acquisition.InProgress} with no remaining lease, so that the caller
+     *     retries. Never {@link Acquisition.Acquired}
      */
     default Acquisition inspect(Digest digest, Predicate<Fingerprint> matches) {
         return Acquisition.Refused.MISMATCH;
     }
 
     /**
-     * Claims the record in the transaction of the calling thread, for a method that joins that transaction. The record
-     * is done if that commits, and was never there if it does not. Until then the transaction locks out all other
-     * calls: there is nothing to renew, to release or to put in doubt, and the hold has no fencing token. Waits for another
-     * transaction at most until a lock timeout. Called only if {@link #completesInTransaction()} holds.
+     * Inserts the record in the calling thread's transaction, for a method that joins that transaction. This is called
+     * a <em>claim</em>. If the transaction commits, the record is done. If it rolls back, the record never existed.
      *
-     * @param reservation who asks for what
-     * @param presumed how the record is done if the transaction commits and {@link #complete} was not called
-     * @return acquired, or the state of the record; unavailable if the transaction can no longer commit
+     * <p>Until then the transaction locks out all other calls with the key. So a claim is never renewed, released or
+     * marked as in doubt, and it has no fencing token. This method waits for another transaction at most until a lock
+     * timeout. The library calls it only if {@link #completesInTransaction()} returns true.
+     *
+     * @param reservation the record to lock, the attempt that asks for it, and the durations that apply
+     * @param presumed the completion that the record has if the transaction commits and {@link #complete} was not
+     *     called
+     * @return {@link Acquisition.Acquired}, or else the state of the record; <em>unavailable</em> if the transaction
+     *     can no longer commit
      */
     default Acquisition claim(Reservation reservation, Completion presumed) {
         return Acquisition.unavailable(
@@ -69,49 +78,50 @@ public interface IdempotencyStore {
 
     /**
      * Notifies the store's cache that a transaction which had claimed the record did not commit, as far as is known.
-     * Best effort, as {@link #committed}.
+     * The notification is best effort, like {@link #committed}.
      *
-     * @param hold what was claimed
+     * @param hold identifies the record that was claimed
      */
     default void rolledBack(Hold hold) {}
 
     /**
      * Renews leases, each independently of the others.
      *
-     * @param renewals whose leases; any number, and no two of the same owner
+     * @param renewals the leases to renew; any number, but at most one for each owner
      * @return one reply per renewal, in their order
      */
     List<Renewal.Answer> renew(List<Renewal> renewals);
 
     /**
-     * Notifies the store's cache which leases {@link #renew} has confirmed. Best effort: the leases count already,
-     * however long this takes.
+     * Notifies the store's cache which leases {@link #renew} has confirmed. The notification is best effort. The leases
+     * are already renewed, no matter how long this method takes.
      *
-     * @param confirmed some of what {@code renew} was asked for; at least one
+     * @param confirmed the renewals that {@code renew} has confirmed; at least one
      */
     default void renewed(List<Renewal> confirmed) {}
 
     /**
-     * Records success. On an absent record it stores the completion all the same, if the store can lose data; only
-     * another owner's record prevents it.
+     * Records that the attempt has finished. A store that can lose data stores the completion even if the record is
+     * missing. Only a record of another owner prevents that.
      *
-     * <p>If {@link #completesInTransaction()} holds, this is a part of the transaction of the calling thread: the
-     * record is done if and when that transaction commits. Without a transaction that can still commit it is
-     * unavailable; {@link #completeApart} is for that.
+     * <p>If {@link #completesInTransaction()} returns true, this method writes in the calling thread's transaction, so
+     * the record is done only when that transaction commits. If the thread has no transaction that can still commit,
+     * the reply is <em>unavailable</em>. The library uses {@link #completeApart} to record an outcome outside that
+     * transaction.
      *
-     * @param hold what is held
-     * @param completion what to record
-     * @return applied, not owner, or unavailable
+     * @param hold identifies the record and the attempt that owns it
+     * @param completion the outcome to store and its retention
+     * @return {@link Transition#APPLIED}, {@link Transition#NOT_OWNER} or {@link Transition#unavailable}
      */
     Transition complete(Hold hold, Completion completion);
 
     /**
-     * Records success in a transaction of its own, whatever transaction the calling thread is in: for an effect that is
-     * not part of that transaction. Otherwise like {@link #complete}.
+     * Records that the attempt has finished, like {@link #complete}, but in a separate transaction. The library uses
+     * this for an effect that is not part of the calling thread's transaction.
      *
-     * @param hold what is held
-     * @param completion what to record
-     * @return applied, not owner, or unavailable
+     * @param hold identifies the record and the attempt that owns it
+     * @param completion the outcome to store and its retention
+     * @return {@link Transition#APPLIED}, {@link Transition#NOT_OWNER} or {@link Transition#unavailable}
      */
     default Transition completeApart(Hold hold, Completion completion) {
         return complete(hold, completion);
@@ -119,11 +129,11 @@ public interface IdempotencyStore {
 
     /**
      * Replaces the outcome that {@link #complete} recorded in the transaction of the calling thread, which has yet to
-     * commit. Called only if {@link #completesInTransaction()} holds.
+     * commit. The library calls this only if {@link #completesInTransaction()} returns true.
      *
-     * @param hold what is held
-     * @param outcome what to record instead
-     * @return applied, not owner, or unavailable
+     * @param hold identifies the record and the attempt that owns it
+     * @param outcome the outcome to store instead
+     * @return {@link Transition#APPLIED}, {@link Transition#NOT_OWNER} or {@link Transition#unavailable}
      */
     default Transition amend(Hold hold, Bytes outcome) {
         return Transition.unavailable(
@@ -131,59 +141,65 @@ public interface IdempotencyStore {
     }
 
     /**
-     * Replaces the outcome of an attempt that has succeeded, by itself: if a response differs from what was recorded
-     * before it was sent. Without an effect on a record that is not this owner's success.
+     * Replaces the outcome of an attempt that has succeeded, independently of the calling thread's transaction. The
+     * library calls this if the final HTTP response differs from the outcome that was recorded earlier. Nothing changes
+     * unless this owner has completed the record.
      *
-     * @param hold what was held
-     * @param outcome what to record instead
-     * @return applied, not owner, or unavailable
+     * @param hold identifies the record and the attempt that completed it
+     * @param outcome the outcome to store instead
+     * @return {@link Transition#APPLIED}, {@link Transition#NOT_OWNER} or {@link Transition#unavailable}
      */
     default Transition amendApart(Hold hold, Bytes outcome) {
         return Transition.NOT_OWNER;
     }
 
     /**
-     * Releases the record of an attempt that left no effect. Never joins the calling thread's transaction. If the
-     * outcome of the attempt's transaction is unknown, this settles it: the step waits, within a bound, for a
-     * transaction that still holds the record, and changes nothing that was committed.
+     * Releases the record of an attempt that left no effect, so that the next call runs. This method never joins the
+     * calling thread's transaction.
      *
-     * @param hold what is held
-     * @return applied, already completed, not owner, or unavailable
+     * <p>If it is unknown whether the attempt's transaction has committed, this method finds out. It waits for a
+     * limited time for a transaction that still locks the record, and does not change a completion that has committed.
+     *
+     * @param hold identifies the record and the attempt that owns it
+     * @return {@link Transition#APPLIED}, {@link Transition#ALREADY_COMPLETED}, {@link Transition#NOT_OWNER} or
+     *     {@link Transition#unavailable}
      */
     Transition release(Hold hold);
 
     /**
-     * Releases the record of an attempt whose transaction has committed, before {@link #committed} is called: a form
-     * that was rejected gives its token back. Never joins the calling thread's transaction. A store that takes no part
-     * in transactions has no completion by then.
+     * Releases the record of an attempt although its transaction has committed, so that a user can correct a rejected
+     * form and submit it with the same one-time token. The library calls this before {@link #committed}. This method
+     * never joins the calling thread's transaction. The default implementation calls {@link #release}, because a store
+     * that takes no part in transactions has not recorded a completion at this point.
      *
-     * @param hold what was held
-     * @return applied, or whatever says that the record stays
+     * @param hold identifies the record and the attempt that completed it
+     * @return {@link Transition#APPLIED} if the record is released, and otherwise the reply that says why it is not
      */
     default Transition revoke(Hold hold) {
         return release(hold);
     }
 
     /**
-     * Notes that it is not known whether the attempt had its effect, in cases in which {@link #release} would release the record:
-     * duplicates are rejected as in doubt until a reconciler has decided. Settles the end of a transaction as
-     * {@code release} does.
+     * Marks the record as in doubt, because it is unknown whether the attempt took effect. Duplicates are then rejected
+     * until a reconciler has decided. This method applies to the same records as {@link #release}, and finds out in the
+     * same way whether the attempt's transaction has committed.
      *
-     * @param hold what is held
-     * @param reason why
-     * @param askAfter how long no reconciler shall be asked yet, since the attempt may still be running; not negative
-     * @return applied, already completed, not owner, or unavailable, also if the store does not support records in
-     *     doubt
+     * @param hold identifies the record and the attempt that owns it
+     * @param reason why the outcome is unknown
+     * @param askAfter how long to wait before a reconciler is asked, because the attempt may still be running; not
+     *     negative
+     * @return the same replies as {@link #release}; {@link Transition#unavailable} if the store does not support
+     *     records in doubt
      */
     default Transition doubt(Hold hold, Doubt reason, Duration askAfter) {
         return Transition.unavailable(new UnsupportedOperationException("A volatile store holds no attempt in doubt"));
     }
 
     /**
-     * Notifies the store's cache that the completion has committed. Best effort; touches no database and no
-     * transaction, so that it can be called while a transaction ends.
+     * Notifies the store's cache that the completion has committed. The notification is best effort. It must not use a
+     * database or a transaction, because it can be called while a transaction ends.
      *
-     * @param hold what was held
+     * @param hold identifies the record and the attempt that completed it
      * @param completion what {@link #complete} recorded
      * @return whether the cache now has the completion; the library does not rely on it
      */
@@ -192,7 +208,7 @@ public interface IdempotencyStore {
     }
 
     /**
-     * Whether {@link #complete} takes part in the transaction of the calling thread.
+     * Returns whether {@link #complete} takes part in the transaction of the calling thread.
      *
      * @return true for stores whose records are in the application's database
      */

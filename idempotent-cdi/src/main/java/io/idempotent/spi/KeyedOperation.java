@@ -8,8 +8,8 @@ import java.util.Set;
 import io.idempotent.KeyType;
 
 /**
- * An operation whose responses are stored: its key comes with the request, or its resource method returns a response.
- * Thread-safe.
+ * An operation as the HTTP module sees it. The library stores the operation's HTTP responses, because its key comes
+ * with the request or its resource method returns a response. Thread-safe.
  *
  * @deprecated not for applications: this type connects the library's two jars
  */
@@ -17,54 +17,54 @@ import io.idempotent.KeyType;
 public interface KeyedOperation {
 
     /**
-     * Its stable name.
+     * Returns the operation's stable name.
      *
      * @return the name
      */
     String name();
 
     /**
-     * Where its key comes from.
+     * Returns where the operation's key comes from.
      *
-     * @return one that {@link KeyType#isFromArguments} if its requests are to be {@linkplain #offer offered}
+     * @return the key type. If {@link KeyType#isFromArguments} is true for it, pass requests to {@link #offer}
      */
     KeyType type();
 
     /**
-     * The error statuses that are stored and replayed.
+     * Returns the error statuses that are stored and replayed.
      *
      * @return HTTP statuses from 400 to 499
      */
     Set<Integer> replayStatuses();
 
     /**
-     * What its method returns.
+     * Returns the return type of the operation's method.
      *
      * @return the declared type
      */
     Type resultType();
 
     /**
-     * Makes sure that the calling thread may wait for a store; to be called before it waits for the request's body.
+     * Checks that the calling thread may block while it waits for a store. Call this before reading the request's body.
      *
-     * @throws io.idempotent.IdempotencyException if the thread is an event loop's
+     * @throws io.idempotent.IdempotencyException if the thread is an event-loop thread
      */
     void checkThread();
 
     /**
-     * Begins the attempt of a request, or finds the response to replay. To be called on the thread, and with the
-     * request scope, that the method will be called with.
+     * Begins the attempt of a request, or finds the response to replay. Call this on the same thread and in the same
+     * request scope as the resource method.
      *
      * @param request the request
      * @param responses renders the response from what the method returns
-     * @return what to do
+     * @return the decision to run the method or to replay
      * @throws io.idempotent.IdempotencyException if the request is rejected
      */
     Beginning begin(KeyedRequest request, AnswerFormat responses);
 
     /**
-     * Leaves a request to the method's interceptor, which reads the key from the arguments. To be called with the request scope
-     * that the method will be called with.
+     * Hands a request to the method's interceptor, which reads the key from the arguments. Call this in the same
+     * request scope as the resource method.
      *
      * @param request receives what the interceptor decides
      */
@@ -72,9 +72,12 @@ public interface KeyedOperation {
         throw new UnsupportedOperationException("The key comes with the request");
     }
 
-    /** Lets a request through that needs no key, for example a GET. */
+    /** Lets the method run without deduplication, for a request that needs no key, such as a GET. */
     void pass();
 
-    /** Lets a request through that has no key, if the operation allows that, and fires an event. */
+    /**
+     * Lets the method run for a request that lacks its key, if the operation allows that, and fires an event that
+     * reports the call.
+     */
     void passWithoutKey();
 }

@@ -9,13 +9,13 @@ import java.util.Optional;
 /**
  * A request with an idempotency key.
  *
- * @param key the key
- * @param principal whose key it is
- * @param fingerprint what must not change under the key
- * @param usableUntil until when the key may be used for the first time; checked by the clock of the node that runs it
- *     and, for durable operations, by the database's. Empty for keys that do not expire
- * @param retention how long an outcome must be retained at least: longer than any node could accept the key; zero if
- *     the operation alone decides
+ * @param key the idempotency key that the client sent
+ * @param principal the name of the caller who owns the key
+ * @param fingerprint the hash of the request, which must be equal in every retry
+ * @param usableUntil the deadline for the first use of the key; empty if the key does not expire. The node checks it
+ *     against its own clock, and for a durable operation also against the database's clock
+ * @param retention the minimum retention of the outcome, which must be longer than any node could accept the key; zero
+ *     if only the operation's retention applies
  * @param earlier the request's fingerprints under earlier rules
  * @deprecated not for applications: this type connects the library's two jars
  */
@@ -29,20 +29,20 @@ public record KeyedRequest(
         EarlierFingerprints earlier) {
 
     /**
-     * A request without earlier fingerprints.
+     * Creates a request without earlier fingerprints.
      *
-     * @param key the key
-     * @param principal whose key it is
-     * @param fingerprint what must not change under the key
-     * @param usableUntil until when the key may be used for the first time
-     * @param retention how long an outcome must be stored at least
+     * @param key the idempotency key that the client sent
+     * @param principal the name of the caller who owns the key
+     * @param fingerprint the hash of the request, which must be equal in every retry
+     * @param usableUntil the deadline for the first use of the key
+     * @param retention the minimum retention of the outcome
      */
     public KeyedRequest(
             String key, String principal, Fingerprint fingerprint, Optional<Instant> usableUntil, Duration retention) {
         this(key, principal, fingerprint, usableUntil, retention, EarlierFingerprints.NONE);
     }
 
-    /** Shows no value. */
+    /** Returns only the class name, so that the key cannot reach a log. */
     @Override
     public String toString() {
         return "KeyedRequest";

@@ -8,39 +8,43 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The library's status: its stores, the calls in doubt, and this node's calls in the last hour. For health checks and
- * dashboards.
+ * Reports the library's status for health checks and dashboards: the state of its stores, the calls in doubt, and this
+ * node's calls in the last hour.
  *
  * <p>An injectable bean. Thread-safe.
  */
 public interface Monitoring {
 
     /**
-     * Checks each store.
+     * Checks whether each configured store responds.
      *
-     * @return the stores that the settings name: {@code database} or {@code memory}, then {@code redis}
+     * @return the state of each store by its name, in this order: {@code database} or {@code memory}, then
+     *     {@code redis}
      */
     Map<String, State> stores();
 
     /**
      * Counts the calls in doubt, on all nodes.
      *
-     * @return one entry for each operation that has any
+     * @return one entry for each operation that has calls in doubt
      * @throws io.idempotent.IdempotencyException if the store is unavailable
      */
     List<InDoubt> inDoubt();
 
     /**
-     * What this node did in the last 60 minutes. Counted only if {@link HttpSettings#operatorsRole()} names a role.
+     * Returns this node's call counts for the last 60 minutes. Calls are counted only if
+     * {@code idempotent.http.operators-role} is set.
      *
-     * @return the minutes with calls, the oldest first; operations beyond the first hundred count as one without a name
+     * @return one entry for each operation and minute with calls, oldest first. Operations beyond the first hundred are
+     *     counted together, under an empty name
      */
     List<Minute> lastHour();
 
     /**
-     * Lists the operations of this node: those of methods from the start, and programmatic ones once they are built.
+     * Lists the operations of this node. Annotated methods are listed from startup, and programmatic operations once
+     * they are built.
      *
-     * @return them, ordered by name
+     * @return the operations, ordered by name
      */
     default List<Deployed> operations() {
         return List.of();
@@ -49,40 +53,43 @@ public interface Monitoring {
     /**
      * A deployed operation.
      *
-     * @param operation its name
-     * @param key its key expressions, or where else its key comes from; for people
+     * @param operation the operation's name
+     * @param key a description for people: the key expressions, or else the source of the key
      * @param store {@code database}, {@code redis}, {@code memory} or {@code custom}
      * @param retention how long its records are retained
      */
     record Deployed(String operation, String key, String store, Duration retention) {}
 
-    /** Whether calls can use a store. */
+    /** Describes whether calls can use a store. */
     enum State {
-        /** It responds. */
+        /** The store responds. */
         UP,
-        /** Redis does not respond, and operations with a database go on without it; or some tenants' databases do not. */
+        /**
+         * The store is partly unavailable. Either Redis is down and durable operations continue without it, or the
+         * databases of some tenants are down.
+         */
         DEGRADED,
-        /** It does not respond, and calls that need it are rejected. */
+        /** The store does not respond, and calls that need it are rejected. */
         DOWN
     }
 
     /**
      * The calls in doubt of one operation.
      *
-     * @param operation its name
-     * @param calls how many
-     * @param oldest since when the first of them is in doubt, by the store's clock
+     * @param operation the operation's name
+     * @param calls the number of calls in doubt
+     * @param oldest when the oldest of these calls was marked as in doubt, by the store's clock
      */
     record InDoubt(String operation, long calls, Instant oldest) {}
 
     /**
-     * What one operation did in one minute.
+     * The call counts of one operation in one minute.
      *
-     * @param operation its name
+     * @param operation the operation's name
      * @param at when the minute began
-     * @param calls all calls
-     * @param duplicates those that did not run because another one had run or was running
-     * @param failures those that ran and did not succeed, and those that the stores were unavailable for
+     * @param calls the number of all calls
+     * @param duplicates the number of calls that did not run because another call with their key had run or was running
+     * @param failures the number of calls that ran without success, or were rejected because a store was unavailable
      */
     record Minute(String operation, Instant at, int calls, int duplicates, int failures) {}
 }

@@ -5,14 +5,15 @@ package io.idempotent.spi;
 import java.util.UUID;
 
 /**
- * The identity of one attempt, never of a thread, process or node: an attempt that sleeps past its lease must not be
- * taken for the one that took over, even in the same thread.
+ * Identifies one attempt as the owner of a record. Each attempt gets its own id, not that of its thread, process or
+ * node. Otherwise an attempt that pauses until its lease expires could be mistaken for the attempt that took its key
+ * over.
  *
  * @param id a random number
  */
 public record Owner(UUID id) {
     /**
-     * The owner id of a new attempt.
+     * Creates the owner id for a new attempt.
      *
      * @return an id that was never given before
      */

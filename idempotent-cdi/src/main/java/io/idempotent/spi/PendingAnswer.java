@@ -5,40 +5,44 @@ package io.idempotent.spi;
 import java.util.Optional;
 
 /**
- * An attempt that waits for its request's response. The first report counts; later ones are ignored, because a runtime
- * may run its filters twice. Thread-safe.
+ * Receives the HTTP response of a request whose method runs, so that the attempt can end. Only the first report counts.
+ * Later reports are ignored, because a runtime may run its filters twice. Thread-safe.
  *
  * @deprecated not for applications: this type connects the library's two jars
  */
 @Deprecated(since = "1.1.0")
 public interface PendingAnswer {
 
-    /** What a response means for the key. */
+    /**
+     * Classifies a response by its status. The library uses this to decide whether to store the response or release the
+     * key.
+     */
     enum Kind {
-        /** The request did what it is for. */
+        /** The request succeeded. */
         SUCCESS,
-        /** A final rejection, for example of an invalid order. */
+        /** The request was rejected for good, for example because an order is invalid. */
         REFUSAL,
-        /** A failure that the operation lists as a result, even if it rolled back. */
+        /** The response has a status that {@code replayStatuses} lists, so it is stored even after a rollback. */
         LISTED,
         /** Nothing was done: the client is asked to authenticate, or to retry. */
         NOT_DONE,
         /** The server cannot serve the request now. */
         UNAVAILABLE,
-        /** Another error of the server: it may have done what the request is for. */
+        /** The server reported another error, and the request may still have taken effect. */
         ERROR
     }
 
     /**
-     * Reports the response, before any of it is sent. Ends the attempt, now or as soon as its method has ended.
+     * Reports the response, before any of it is sent. The attempt ends now, or as soon as its method has ended.
      *
-     * @param kind how it counts
-     * @param content what to replay to duplicates; absent to keep what is stored, and zero bytes to replay nothing
+     * @param kind the classification of the response
+     * @param content the response to replay to duplicates. An empty {@code Optional} keeps what is already stored, and
+     *     zero bytes mean that nothing is replayed
      * @throws io.idempotent.IdempotencyException if another attempt owns the key, so that this response must not be
      *     sent
      */
     void answered(Kind kind, Optional<Bytes> content);
 
-    /** Reports that the request has ended. It has no effect if a response was reported before. */
+    /** Reports that the request has ended without a response. This has no effect if a response was reported before. */
     default void endedWithoutResponse() {}
 }

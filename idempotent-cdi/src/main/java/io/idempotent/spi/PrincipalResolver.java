@@ -8,13 +8,14 @@ import io.idempotent.Idempotent;
 
 /**
  * Identifies the caller, if keys are scoped to callers ({@link Idempotent#includePrincipal()}). Use what the server has
- * authenticated, such as the security context, never what the caller sent. An application provides it as a CDI bean;
- * without one, the container's {@code java.security.Principal} is used. An exception fails the call.
+ * authenticated, such as the security context, never what the caller sent. An application provides the resolver as a
+ * CDI bean; without one, the container's {@code java.security.Principal} is used. If the resolver throws an exception,
+ * the call fails.
  */
 public interface PrincipalResolver {
 
     /**
-     * The caller of the current call.
+     * Returns the name of the current caller.
      *
      * @return a name that no other caller has; empty for an anonymous caller, who is rejected
      */

@@ -3,14 +3,15 @@
 package io.idempotent.spi;
 
 /**
- * Finds out whether one operation's attempts in doubt took effect, for example by asking the payment provider. An
- * application provides one bean, with the qualifier {@link io.idempotent.Reconciles}, for each operation with
- * {@link io.idempotent.Recovery#RECONCILE}.
+ * Finds out whether an attempt took effect after its outcome became unknown, for example by asking the payment
+ * provider. Such an attempt is <em>in doubt</em>. An application provides one bean, with the qualifier
+ * {@link io.idempotent.Reconciles}, for each operation with {@link io.idempotent.Recovery#RECONCILE}.
  *
- * <p>It is called in the background by one node at a time, without a transaction, in its own request context, and only
- * for attempts that can no longer complete. It can be called more than once for one attempt, so it must be idempotent.
- * An exception counts as {@link Verdict#unknown}. Implementations must be thread-safe, and should set a timeout on
- * their clients: while one call runs, this node makes no other for the same operation.
+ * <p>The library calls the reconciler in the background, on one node at a time, and only for attempts that can no
+ * longer complete. The call has its own request context and no transaction. The reconciler can be called more than once
+ * for one attempt, so it must be idempotent. An exception counts as {@link Verdict#unknown}. Implementations must be
+ * thread-safe, and should set a timeout on their clients, because a node reconciles only one attempt of an operation at
+ * a time.
  *
  * <p>If an attempt is in doubt, the method's own transaction was rolled back, even if the external side effect
  * happened. The reconciler then has two options. It can write the missing data itself, idempotently and in its own
@@ -24,9 +25,9 @@ public interface Reconciler {
     /**
      * Finds out whether an attempt took effect.
      *
-     * @param attempt which
-     * @return whether it had its effect
-     * @throws Exception if it cannot find out; it is called again later
+     * @param attempt the attempt in doubt
+     * @return the verdict on whether the attempt took effect
+     * @throws Exception if the outcome cannot be determined now; the library calls the reconciler again later
      */
     Verdict reconcile(DoubtfulAttempt attempt) throws Exception;
 }

@@ -5,9 +5,9 @@ package io.idempotent.spi;
 import java.time.Duration;
 
 /**
- * One lease to renew.
+ * A request to a store to renew the lease of one attempt.
  *
- * @param hold whose
+ * @param hold identifies the record and the attempt that owns it
  * @param lease the new lease, counted from the store's current time, positive
  */
 public record Renewal(Hold hold, Duration lease) {
@@ -16,9 +16,11 @@ public record Renewal(Hold hold, Duration lease) {
     public enum Answer {
         /** The lease now expires at the store's current time plus the requested lease. */
         CONFIRMED,
-        /** The record is not this owner's, or is no longer in progress. */
+        /**
+         * The lease is not renewed, because the attempt does not own the record or the record is no longer in progress.
+         */
         LOST,
-        /** No clear reply; the last confirmed expiry applies. */
+        /** The store gave no clear reply, so the library assumes that the lease expires at the last confirmed time. */
         UNKNOWN
     }
 }

@@ -10,23 +10,25 @@ import java.util.OptionalLong;
 import io.idempotent.Recovery;
 
 /**
- * What an attempt asks of a store.
+ * The request of an attempt to lock the record of its key, as passed to {@link IdempotencyStore#acquire}.
  *
- * @param digest which record
- * @param fingerprint what must not change under the key
- * @param owner the attempt's own id
+ * @param digest identifies the record
+ * @param fingerprint the hash of the call's payload or request, which must be equal in every retry
+ * @param owner the id of the attempt
  * @param lease how long the key stays locked without renewal, positive
  * @param retention how long a finished record is retained, positive
  * @param origin where the call comes from, for operators
- * @param recovery what happens when the lease expires: under {@link Recovery#RECONCILE} the record is in doubt, else
- *     the next acquire takes it over. Volatile stores ignore it
- * @param usableUntil until when the key may be reserved, by the database's clock; for other stores, the node checks its
- *     own clock after their reply. A finished record is retained beyond that time. Empty for keys that do not expire
- * @param commitsAsync whether a database may reply before the reservation is on its disk. It must be there once a
- *     renewal is confirmed or the completion has committed
- * @param fingerprintByName the payload's second fingerprint, which ignores the order of components and those that are
- *     null; {@link Fingerprint#NONE} for a call without a payload. Empty if only equal fingerprints match, as for HTTP
- *     requests. A store uses it through {@link #secondFingerprint} and {@link #matches}, or ignores it
+ * @param recovery what happens when the lease expires. Under {@link Recovery#RECONCILE} the record is marked as in
+ *     doubt. Otherwise the next attempt takes the record over. Volatile stores ignore this component
+ * @param usableUntil the deadline for reserving the key; empty if the key does not expire. A database checks it against
+ *     its own clock. For other stores, the node checks its own clock after the store's reply. A finished record is
+ *     retained beyond the deadline
+ * @param commitsAsync whether a database may reply before the reservation is on its disk. The reservation must be on
+ *     the disk once a renewal is confirmed or the completion has committed
+ * @param fingerprintByName a second hash of the payload, which ignores the order of the payload's components and skips
+ *     null components; {@link Fingerprint#NONE} for a call without a payload. It is empty if only equal fingerprints
+ *     match, as for HTTP requests. A store may ignore it, or use it through {@link #secondFingerprint} and
+ *     {@link #matches}
  */
 public record Reservation(
         Digest digest,
@@ -41,16 +43,16 @@ public record Reservation(
         Optional<Fingerprint> fingerprintByName) {
 
     /**
-     * A reservation that matches only records with an equal fingerprint.
+     * Creates a reservation that matches only records with an equal fingerprint.
      *
-     * @param digest which record
-     * @param fingerprint what must not change under the key
-     * @param owner the attempt's own id
+     * @param digest identifies the record
+     * @param fingerprint the hash of the call's payload or request, which must be equal in every retry
+     * @param owner the id of the attempt
      * @param lease how long the key stays locked without renewal, positive
      * @param retention how long a finished record is retained, positive
      * @param origin where the call comes from, for operators
      * @param recovery what happens when the lease expires
-     * @param usableUntil until when the key may be reserved
+     * @param usableUntil the deadline for reserving the key
      * @param commitsAsync whether a database may reply before the reservation is on its disk
      */
     public Reservation(
@@ -77,16 +79,16 @@ public record Reservation(
     }
 
     /**
-     * A reservation that waits for the disk.
+     * Creates a reservation that a database must write to its disk before it replies.
      *
-     * @param digest which record
-     * @param fingerprint what must not change under the key
-     * @param owner the attempt's own id
+     * @param digest identifies the record
+     * @param fingerprint the hash of the call's payload or request, which must be equal in every retry
+     * @param owner the id of the attempt
      * @param lease how long the key stays locked without renewal, positive
      * @param retention how long a finished record is retained, positive
      * @param origin where the call comes from, for operators
      * @param recovery what happens when the lease expires
-     * @param usableUntil until when the key may be reserved
+     * @param usableUntil the deadline for reserving the key
      */
     public Reservation(
             Digest digest,
@@ -101,11 +103,11 @@ public record Reservation(
     }
 
     /**
-     * A reservation for a key that does not expire.
+     * Creates a reservation for a key that does not expire.
      *
-     * @param digest which record
-     * @param fingerprint what must not change under the key
-     * @param owner the attempt's own id
+     * @param digest identifies the record
+     * @param fingerprint the hash of the call's payload or request, which must be equal in every retry
+     * @param owner the id of the attempt
      * @param lease how long the key stays locked without renewal, positive
      * @param retention how long a finished record is retained, positive
      * @param origin where the call comes from, for operators
@@ -123,11 +125,11 @@ public record Reservation(
     }
 
     /**
-     * A reservation that may be taken over when its lease has expired, for a key that does not expire.
+     * Creates a reservation that may be taken over when its lease has expired, for a key that does not expire.
      *
-     * @param digest which record
-     * @param fingerprint what must not change under the key
-     * @param owner the attempt's own id
+     * @param digest identifies the record
+     * @param fingerprint the hash of the call's payload or request, which must be equal in every retry
+     * @param owner the id of the attempt
      * @param lease how long the key stays locked without renewal, positive
      * @param retention how long a finished record is retained, positive
      * @param origin where the call comes from, for operators
@@ -138,7 +140,7 @@ public record Reservation(
     }
 
     /**
-     * What the attempt holds once it has the record, in a store without fencing tokens.
+     * Returns the {@link Hold} for this reservation, for a store that has no fencing tokens.
      *
      * @return the hold
      */
@@ -147,7 +149,7 @@ public record Reservation(
     }
 
     /**
-     * What a store saves beside {@link #fingerprint}, to pass it to {@link #matches} later.
+     * Returns the value that a store saves beside {@link #fingerprint}, and later passes to {@link #matches}.
      *
      * @return the value; empty if there is nothing to save
      */
@@ -156,8 +158,9 @@ public record Reservation(
     }
 
     /**
-     * The second fingerprint that a record must have to match by name. It is {@link #fingerprintByName} XOR the record's
-     * fingerprint, so it stops matching when a node that knows only one fingerprint takes the record over for another payload.
+     * Returns the second fingerprint that a record must have to match this call by its {@link #fingerprintByName}. The
+     * value is {@link #fingerprintByName} XOR the record's fingerprint. If a node that does not write second
+     * fingerprints takes the record over for another payload, the XOR ensures that the stale value no longer matches.
      *
      * @param stored the record's fingerprint
      * @return the value; empty if this call has no payload
@@ -169,8 +172,9 @@ public record Reservation(
     }
 
     /**
-     * Whether this call is a retry of the one that wrote a record. It is if their fingerprints are equal. A call with a
-     * {@link #fingerprintByName} also is if either of the two has no payload, or if their payloads are equal by name.
+     * Returns whether this call is a retry of the call that wrote a record. That is true if their fingerprints are
+     * equal. If this call has a {@link #fingerprintByName}, it is also true if either call has no payload, or if the
+     * payloads' components are equal by name.
      *
      * @param stored the record's fingerprint
      * @param storedSecond the {@link #secondFingerprint} that was saved with the record, if any
@@ -197,11 +201,11 @@ public record Reservation(
     }
 
     /**
-     * Where a call comes from. Never part of a decision.
+     * Describes a call for operators. A store never uses these values to decide whether the call may run.
      *
      * @param tenant the tenant, if there are tenants
      * @param operation the operation's name
-     * @param key the key parts as text, bounded
+     * @param key the key parts as text of limited length
      */
     public record Origin(Optional<String> tenant, String operation, String key) {}
 }

@@ -6,18 +6,18 @@ import java.lang.reflect.Type;
 import java.util.ServiceLoader;
 
 /**
- * Writes and reads results of the declared type. A stored result is data, never a type: an implementation takes the
- * type to build from its argument alone. An application replaces the default, JSON-B, by a CDI bean of this type.
- * Implementations are thread-safe.
+ * Serializes the results of idempotent methods for the store, and deserializes them for a replay. The default codec
+ * uses JSON-B. To replace it, provide a CDI bean of this type. An implementation must be thread-safe. It must take the
+ * class to create only from the {@code type} argument, and never from the stored bytes.
  *
- * <p>Such a bean also gets everything else that is stored of an outcome, as {@code byte[]}: HTTP responses, and the
- * messages of replayed exceptions. The setting {@code idempotent.encryption.keys} encrypts what it has written.
+ * <p>Your codec also gets the other stored outcomes, as {@code byte[]}: HTTP responses, and the messages of replayed
+ * exceptions. If {@code idempotent.encryption.keys} is set, the library encrypts the codec's output.
  */
 public interface ResultCodec {
 
     /**
-     * The default: JSON, of what an object shows to its callers. For a codec that adds something to it, such as
-     * compression.
+     * Returns the default codec, which writes an object's public properties as JSON. Use it as the delegate of a codec
+     * that adds a feature, such as compression.
      *
      * @return a new codec, which can be reused
      */
@@ -28,22 +28,22 @@ public interface ResultCodec {
     }
 
     /**
-     * Writes a result.
+     * Serializes a result.
      *
      * @param result the result, not null
-     * @param type the method's declared type
+     * @param type the method's declared result type
      * @return the result as bytes
-     * @throws RuntimeException if it cannot be written
+     * @throws RuntimeException if the result cannot be written
      */
     byte[] write(Object result, Type type);
 
     /**
-     * Reads what {@link #write} wrote.
+     * Deserializes a result from the bytes that {@link #write} returned.
      *
      * @param content the bytes
-     * @param type the method's declared type
+     * @param type the method's declared result type
      * @return the result, not null
-     * @throws RuntimeException if it cannot be read as that type
+     * @throws RuntimeException if the bytes cannot be read as that type
      */
     Object read(byte[] content, Type type);
 }

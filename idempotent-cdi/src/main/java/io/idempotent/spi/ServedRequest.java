@@ -5,8 +5,9 @@ package io.idempotent.spi;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request whose key is in the arguments of its resource method. Only the method's interceptor can begin the attempt, and it
- * reports here what a filter would otherwise learn itself.
+ * An HTTP request whose key is in the arguments of its resource method. A request filter cannot read those arguments,
+ * so the method's interceptor begins the attempt. The interceptor then tells the HTTP module through this interface
+ * whether the method runs.
  *
  * @deprecated not for applications: this type connects the library's two jars
  */
@@ -14,32 +15,33 @@ import org.jspecify.annotations.Nullable;
 public interface ServedRequest {
 
     /**
-     * Renders the response from what the method returns.
+     * Returns the format that renders the response from what the method returns.
      *
      * @return the format for this request
      */
     AnswerFormat format();
 
     /**
-     * The method is about to run.
+     * Reports that the method is about to run.
      *
-     * @param pending receives the response, on every path
+     * @param pending must receive the response, however the request ends
      */
     void begun(PendingAnswer pending);
 
     /**
-     * The method does not run, since the request is a duplicate.
+     * Returns the replay for a duplicate request, whose method does not run.
      *
      * @param stored what was stored of the first response
      * @return the response or result to return in the method's place
-     * @throws io.idempotent.IdempotencyException if the caller may not have it, or it cannot be replayed
+     * @throws io.idempotent.IdempotencyException if the caller may not see the stored response, or the response cannot
+     *     be replayed
      */
     @Nullable
     Object replay(Beginning stored);
 
     /**
-     * Whether the method has chosen how its result is written. The result alone could then reveal what the response hides, so
-     * the response is stored instead.
+     * Returns whether the method has customized how its result is written to the response. Replaying only the result
+     * could then reveal data that the response hides, so the library stores the response instead.
      *
      * @return true if the result that has just been returned must not be stored
      */
@@ -48,9 +50,9 @@ public interface ServedRequest {
     }
 
     /**
-     * Is no longer called.
+     * Does nothing. The library never calls this method.
      *
-     * @deprecated every replay passes {@link #replay}
+     * @deprecated every replay goes through {@link #replay}
      */
     @Deprecated(since = "1.1.0")
     default void resultReplayed() {}

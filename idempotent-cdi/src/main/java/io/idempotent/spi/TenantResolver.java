@@ -6,15 +6,15 @@ import java.util.Optional;
 
 /**
  * Identifies the tenant of the current call, for multi-tenancy. Use what the server has verified, never just what the
- * caller sent. An application provides it as a CDI bean; without one there are no tenants. Calls without a tenant have
- * their own scope of keys. An exception fails the call.
+ * caller sent. An application provides the resolver as a CDI bean; without one there are no tenants. Calls without a
+ * tenant have their own scope of keys. If the resolver throws an exception, the call fails.
  */
 public interface TenantResolver {
 
     /**
-     * The tenant of the current call.
+     * Returns the tenant of the current call.
      *
-     * @return its name, at most 100 characters; empty for none
+     * @return the tenant's name, at most 100 characters; empty if the call has no tenant
      */
     Optional<String> tenant();
 }

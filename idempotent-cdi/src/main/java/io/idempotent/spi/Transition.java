@@ -8,20 +8,20 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A store's reply to {@link IdempotencyStore#complete}, {@link IdempotencyStore#release} and
- * {@link IdempotencyStore#doubt}: one of the constants, or unavailable with its cause.
+ * {@link IdempotencyStore#doubt}. A reply is one of the constants, or is created by {@link #unavailable}.
  */
 public final class Transition {
 
-    /** Done, now or by an earlier execution of the same step for the same owner. */
+    /** The store has applied the change, either now or when the same owner asked for it earlier. */
     public static final Transition APPLIED = new Transition("applied", null);
 
     /**
-     * To {@code release} and {@code doubt} only: this owner's completion is already in force, so there is nothing to release; the call is
-     * done.
+     * This owner has already completed the record, so the call is done and there is nothing to release. Only
+     * {@code release} and {@code doubt} return this reply.
      */
     public static final Transition ALREADY_COMPLETED = new Transition("already completed", null);
 
-    /** The record is not this owner's: nothing was changed. */
+    /** The attempt does not own the record, so nothing was changed. */
     public static final Transition NOT_OWNER = new Transition("not the owner", null);
 
     private final String name;
@@ -33,9 +33,10 @@ public final class Transition {
     }
 
     /**
-     * No clear reply: the step may or may not have been done. Never to be read as any of the others.
+     * Creates the reply for a store that has failed. The change may or may not have been applied, so callers must never
+     * treat this reply as one of the constants.
      *
-     * @param cause what happened
+     * @param cause the failure of the store
      * @return the reply
      */
     public static Transition unavailable(Throwable cause) {
@@ -43,24 +44,24 @@ public final class Transition {
     }
 
     /**
-     * Whether there is no clear reply.
+     * Returns whether the store was unavailable.
      *
-     * @return true for what {@link #unavailable} made
+     * @return true for a reply that {@link #unavailable} has created
      */
     public boolean isUnavailable() {
         return cause != null;
     }
 
     /**
-     * Why there is no clear reply.
+     * Returns the failure that made the store unavailable.
      *
-     * @return the cause; empty if there is one
+     * @return the cause; empty if the store gave a clear reply
      */
     public Optional<Throwable> cause() {
         return Optional.ofNullable(cause);
     }
 
-    /** Names no cause, whose message may name the record. */
+    /** Returns only the name of the reply. The cause is omitted, because its message may identify the record. */
     @Override
     public String toString() {
         return name;

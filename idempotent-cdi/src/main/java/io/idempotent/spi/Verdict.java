@@ -8,7 +8,10 @@ import java.util.Optional;
 import io.idempotent.IdempotencyEvent.Outcome;
 import org.jspecify.annotations.Nullable;
 
-/** What a {@link Reconciler} found, with the reason, which is stored with the record for operators. */
+/**
+ * A {@link Reconciler}'s decision on whether an attempt in doubt took effect. The verdict's reason is stored with the
+ * record, for operators.
+ */
 public sealed class Verdict {
 
     private final Outcome finding;
@@ -24,12 +27,13 @@ public sealed class Verdict {
     }
 
     /**
-     * It had its effect: the call is done, and this result is replayed to duplicates.
+     * Creates the verdict that the attempt took effect. The call then counts as done, and duplicates get the given
+     * result.
      *
-     * @param result what the method would have returned; null only if it returns nothing (<code>void</code>, or a stage
-     *     of <code>Void</code>). For any other method null, like a result of another type, counts as
-     *     {@link #happenedWithoutResult}: duplicates would mistake it for the method's result
-     * @param reason why, in a short text without secrets; its first 200 characters are stored
+     * @param result what the method would have returned. Pass null only if the method returns <code>void</code> or a
+     *     stage of <code>Void</code>. For any other method, null or a value of the wrong type counts as
+     *     {@link #happenedWithoutResult}, because duplicates would mistake it for the method's result
+     * @param reason a short explanation for operators, without secrets; its first 200 characters are stored
      * @return the verdict
      */
     public static Verdict happened(@Nullable Object result, String reason) {
@@ -37,10 +41,10 @@ public sealed class Verdict {
     }
 
     /**
-     * It had its effect, and its result is no longer known: the call is done, and duplicates are rejected with
-     * {@link io.idempotent.Refusal#ANSWER_GONE}.
+     * Creates the verdict that the attempt took effect, but that its result is no longer known. The call then counts as
+     * done, and duplicates are rejected with {@link io.idempotent.Refusal#ANSWER_GONE}.
      *
-     * @param reason why, as for {@link #happened}
+     * @param reason a short explanation for operators, as for {@link #happened}
      * @return the verdict
      */
     public static Verdict happenedWithoutResult(String reason) {
@@ -48,10 +52,10 @@ public sealed class Verdict {
     }
 
     /**
-     * It had no effect and never will: the key is released, and the next call runs. Return this only if no request can
-     * still be in flight.
+     * Creates the verdict that the attempt had no effect and never will. The key is then released, and the next call
+     * runs. Return this verdict only if no request of the attempt can still be on its way to the remote system.
      *
-     * @param reason why, as for {@link #happened}
+     * @param reason a short explanation for operators, as for {@link #happened}
      * @return the verdict
      */
     public static Verdict didNotHappen(String reason) {
@@ -59,9 +63,10 @@ public sealed class Verdict {
     }
 
     /**
-     * It is not known yet: the attempt stays in doubt and is asked about again, less and less often.
+     * Creates the verdict that the outcome is still unknown. The attempt stays in doubt, and the library asks the
+     * reconciler again after growing delays.
      *
-     * @param reason why, as for {@link #happened}
+     * @param reason a short explanation for operators, as for {@link #happened}
      * @return the verdict
      */
     public static Verdict unknown(String reason) {
@@ -69,7 +74,7 @@ public sealed class Verdict {
     }
 
     /**
-     * What became of the attempt.
+     * Returns what the reconciler found out about the attempt.
      *
      * @return {@link Outcome#FOUND_DONE}, {@link Outcome#FOUND_NOT_DONE} or {@link Outcome#STILL_IN_DOUBT}
      */
@@ -78,25 +83,25 @@ public sealed class Verdict {
     }
 
     /**
-     * Whether {@link #result} is what the method would have returned.
+     * Returns whether the verdict carries a {@link #result} to replay.
      *
-     * @return true for what {@link #happened} made
+     * @return true for a verdict that {@link #happened} has created
      */
     public boolean hasResult() {
         return hasResult;
     }
 
     /**
-     * What the method would have returned.
+     * Returns the result that the method would have returned.
      *
-     * @return the result; empty for none and for null
+     * @return the result; empty if the verdict has no result, or if the result is null
      */
     public Optional<Object> result() {
         return Optional.ofNullable(result);
     }
 
     /**
-     * Why.
+     * Returns the reconciler's explanation of the verdict.
      *
      * @return the text
      */
@@ -119,7 +124,7 @@ public sealed class Verdict {
     }
 
     /**
-     * What {@link #happened} returns.
+     * The class of the verdict that {@link #happened} returns.
      *
      * @deprecated use {@link #happened}
      */
@@ -129,7 +134,7 @@ public sealed class Verdict {
          * Creates the verdict.
          *
          * @param result what the method would have returned
-         * @param reason why
+         * @param reason a short explanation for operators
          */
         public Happened(@Nullable Object result, String reason) {
             super(Outcome.FOUND_DONE, true, result, reason);
@@ -137,7 +142,7 @@ public sealed class Verdict {
     }
 
     /**
-     * What {@link #happenedWithoutResult} returns.
+     * The class of the verdict that {@link #happenedWithoutResult} returns.
      *
      * @deprecated use {@link #happenedWithoutResult}
      */
@@ -146,7 +151,7 @@ public sealed class Verdict {
         /**
          * Creates the verdict.
          *
-         * @param reason why
+         * @param reason a short explanation for operators
          */
         public HappenedWithoutResult(String reason) {
             super(Outcome.FOUND_DONE, false, null, reason);
@@ -154,7 +159,7 @@ public sealed class Verdict {
     }
 
     /**
-     * What {@link #didNotHappen} returns.
+     * The class of the verdict that {@link #didNotHappen} returns.
      *
      * @deprecated use {@link #didNotHappen}
      */
@@ -163,7 +168,7 @@ public sealed class Verdict {
         /**
          * Creates the verdict.
          *
-         * @param reason why
+         * @param reason a short explanation for operators
          */
         public DidNotHappen(String reason) {
             super(Outcome.FOUND_NOT_DONE, false, null, reason);
@@ -171,7 +176,7 @@ public sealed class Verdict {
     }
 
     /**
-     * What {@link #unknown} returns.
+     * The class of the verdict that {@link #unknown} returns.
      *
      * @deprecated use {@link #unknown}
      */
@@ -180,7 +185,7 @@ public sealed class Verdict {
         /**
          * Creates the verdict.
          *
-         * @param reason why
+         * @param reason a short explanation for operators
          */
         public Unknown(String reason) {
             super(Outcome.STILL_IN_DOUBT, false, null, reason);
