@@ -2,17 +2,19 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent;
 
-/** Whether an operation whose key comes from the HTTP request accepts requests without authentication. */
+/** Selects whether an operation whose key comes from the HTTP request accepts requests without authentication. */
 public enum AnonymousAccess {
-    /** As {@code idempotent.http.allow-anonymous} says. */
+    /**
+     * Anonymous requests are accepted only if {@code idempotent.http.allow-anonymous} is true. It is false by default.
+     */
     DEFAULT,
 
     /**
-     * Anonymous requests are accepted, and share one scope of keys. For a webhook whose signature a request filter verifies, or
-     * for clients that send random keys.
+     * Anonymous requests are accepted, and all anonymous clients share their keys. Use this for a webhook whose
+     * signature a request filter verifies, or for clients that send random keys.
      */
     ALLOW,
 
-    /** Anonymous requests get 401, whatever the setting says. */
+    /** Anonymous requests get 401, even if {@code idempotent.http.allow-anonymous} is true. */
     REJECT
 }

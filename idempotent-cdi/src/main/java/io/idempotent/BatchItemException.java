@@ -3,8 +3,8 @@
 package io.idempotent;
 
 /**
- * Names the item that failed {@link IdempotentOperation#runBatch}. It is never thrown: find it among the
- * {@linkplain Throwable#getSuppressed() suppressed exceptions} of the one that is.
+ * Identifies the item that made {@link IdempotentOperation#runBatch} fail. This exception is never thrown. The library
+ * adds it to the {@linkplain Throwable#getSuppressed() suppressed exceptions} of the exception that the batch throws.
  */
 public final class BatchItemException extends RuntimeException {
     private static final long serialVersionUID = 1L;
@@ -22,9 +22,9 @@ public final class BatchItemException extends RuntimeException {
     }
 
     /**
-     * Which item failed.
+     * Returns the index of the item that failed.
      *
-     * @return its position in the list, from 0
+     * @return the item's position in the list, from 0
      */
     public int index() {
         return index;

@@ -7,24 +7,32 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What happened to a call of {@link KeyedCall#callWithStatus}, or to an item of {@link IdempotentOperation#runEach}.
+ * Reports what happened to a call of {@link KeyedCall#callWithStatus}, or to an item of
+ * {@link IdempotentOperation#runEach}.
  *
- * @param status what happened
- * @param value what {@link KeyedCall#call} would have returned; in a batch, the item
- * @param failure why it is not done; present for {@link Status#IN_PROGRESS} and {@link Status#FAILED}
+ * @param status whether the call ran, was replayed, was skipped or failed
+ * @param value the result that {@link KeyedCall#call} would have returned; in a batch, the item itself
+ * @param failure the exception that explains why the call is not done; present for {@link Status#IN_PROGRESS} and
+ *     {@link Status#FAILED}
  * @param <V> the type of the value
  */
 public record CallResult<V extends @Nullable Object>(Status status, V value, Optional<Exception> failure) {
 
-    /** What can happen to a call or an item. */
+    /** The possible outcomes of a call, or of an item in a batch. */
     public enum Status {
-        /** Its code ran and returned. */
+        /** The callback ran and returned normally. */
         RAN,
-        /** It is a duplicate of a call that is done. */
+        /** The callback did not run, because an earlier call with the same key has completed. */
         REPLAYED,
-        /** It was skipped, because its key is in progress elsewhere. That call can still fail, so do not acknowledge a message. */
+        /**
+         * The callback did not run, because another call with the same key is still running. That call can still fail,
+         * so do not acknowledge the message that you are processing.
+         */
         IN_PROGRESS,
-        /** The item failed, and its transaction has rolled back. A single call throws instead. */
+        /**
+         * The batch item failed, and its transaction has rolled back. A call outside a batch throws its exception
+         * instead of returning this status.
+         */
         FAILED
     }
 }

@@ -5,8 +5,8 @@ package io.idempotent;
 import jakarta.enterprise.util.TypeLiteral;
 
 /**
- * The programmatic API, for message listeners, schedulers and self-invocation, which no interceptor sees. Inject it; it
- * is thread-safe.
+ * Makes code idempotent without the annotation. Use this API for calls that no interceptor sees, for example in a
+ * message listener, in a scheduler, or on {@code this}. It is an injectable, thread-safe bean.
  *
  * <pre>{@code
  * IdempotentOperation<Receipt> book = idempotency.operation("payments.book", Receipt.class).build();
@@ -16,9 +16,9 @@ import jakarta.enterprise.util.TypeLiteral;
  *         .call(() -> ledger.book(notification));
  * }</pre>
  *
- * <p>The guarantees are those of {@link Idempotent}. An operation is defined once under a stable name, which no
- * annotated method and no differently defined operation of the application may have; defining it again with the same
- * options returns the same operation.
+ * <p>The guarantees are those of {@link Idempotent}. Define each operation under a stable name. No annotated method and
+ * no operation with other options may have the same name. Defining an operation again with the same options returns the
+ * same operation.
  */
 public interface Idempotency {
 

@@ -5,52 +5,58 @@ package io.idempotent;
 import java.util.OptionalLong;
 
 /**
- * The running attempt, for the code inside an {@link Idempotent} method. Inject it; the injected object is thread-safe
- * and always refers to the innermost attempt that runs on the calling thread.
+ * Gives the code inside an {@link Idempotent} method access to the current <em>attempt</em>, which is one run of the
+ * method under its key. Inject this interface. The injected object is thread-safe, and always refers to the innermost
+ * attempt that runs on the calling thread.
  */
 public interface IdempotencyContext {
 
     /**
-     * Whether an attempt runs on this thread.
+     * Returns whether this thread is running an idempotent method.
      *
      * @return true within an {@link Idempotent} method
      */
     boolean isActive();
 
     /**
-     * The operation that runs.
+     * Returns the name of the operation that is running.
      *
-     * @return its name
+     * @return the operation's name, as in {@link Idempotent#name()}
      * @throws IllegalStateException if no attempt runs on this thread
      */
     String operation();
 
     /**
-     * Whether this attempt certainly still owns its key. Becomes false permanently once the lease was lost, or expired
-     * before it could be renewed: from then on another call may take the key over, and if one does, this attempt cannot
-     * complete. A long-running method should check this before each external effect.
+     * Returns whether this attempt is certain to still own its key. A long-running method should check this before each
+     * external side effect.
      *
-     * @return whether the last confirmed lease has not expired, by this process's monotonic clock
+     * <p>The result becomes false permanently if the lease is lost, or expires before it can be renewed. Another call
+     * may then take the key over, and if that happens, this attempt cannot complete.
+     *
+     * @return true if the last confirmed lease has not expired, measured by this process's monotonic clock
      * @throws IllegalStateException if no attempt runs on this thread
      */
     boolean isOwner();
 
     /**
-     * The attempt's fencing token: a number that increases with each attempt for one key. A remote system that stores
-     * the highest token it has seen can reject a stale owner.
+     * Returns the attempt's fencing token, a number that increases with each attempt for one key. A remote system that
+     * stores the highest token it has seen can reject a request from an older attempt.
      *
-     * @return the fencing token; empty for {@link Durability#VOLATILE}, for a claimed key and for a call without a key
-     * @throws IdempotencyException if PostgreSQL does not confirm that the call still holds its key. That is checked
-     *     only if no bean injects this context, and earlier calls of the operation did not read their fencing tokens
+     * @return the fencing token; empty for {@link Durability#VOLATILE}, for a call without a key, and for a call whose
+     *     record is inserted in the method's transaction, as with {@link Durability#CLAIMED}
+     * @throws IdempotencyException if PostgreSQL does not confirm that the call still holds its key. The library asks
+     *     for that confirmation only if no bean injects this context, and no earlier call of the operation has read its
+     *     fencing token
      * @throws IllegalStateException if no attempt runs on this thread
      */
     OptionalLong fence();
 
     /**
-     * An idempotency key for a downstream call, for example the {@code Idempotency-Key} of a request to a payment
-     * provider. Every attempt of one call gets the same key for the same name, so the provider can deduplicate retries.
-     * The key contains nothing that the client sent. Under {@link WhenSucceeded#RUN_AGAIN} or a
-     * {@link Idempotent#period()}, successive runs get the same key too: put what distinguishes them into the name.
+     * Returns an idempotency key for a downstream call, for example the {@code Idempotency-Key} of a request to a
+     * payment provider. Every attempt of one call gets the same key for the same name, so the provider can deduplicate
+     * retries. The key contains nothing that the client sent. Under {@link WhenSucceeded#RUN_AGAIN} or a
+     * {@link Idempotent#period()}, successive runs get the same key too. If each run needs its own key, put a value
+     * that identifies the run, such as its date, into the name.
      *
      * @param name distinguishes several downstream calls of one method; not blank
      * @return 32 lower-case hexadecimal digits, as {@code docs/internals/digest.md} defines them
@@ -59,16 +65,18 @@ public interface IdempotencyContext {
     String childKey(String name);
 
     /**
-     * Reports that the running method is not done, whatever it returns: for example {@code "failure"} or a 400, which asks a payment
-     * provider to retry. When the method ends, its transaction is rolled back, nothing is stored and the key is released. Under
-     * {@link Recovery#RECONCILE} the key goes in doubt instead.
+     * Tells the library not to store the running method's result, so that a retry runs the method again. Call this if
+     * the method reports a failure through its return value, for example a {@code "failure"} or a 400 that asks a
+     * payment provider to retry. When the method ends, the library rolls back its transaction and releases the key.
+     * Under {@link Recovery#RECONCILE} the call is marked as in doubt instead.
      *
-     * <p>The caller gets the method's result if the transaction is known to be the method's own, or if there is none. In a caller's
-     * transaction it gets {@link TransactionLostException}, since its own work is rolled back, too. An exception that the method
+     * <p>The caller still gets the method's result if there is no transaction, or if the library knows that the method
+     * began the transaction. If the method joined the caller's transaction, the caller gets
+     * {@link TransactionLostException}, because the caller's work is rolled back, too. An exception that the method
      * throws reaches the caller in either case.
      *
      * @throws IllegalStateException if no attempt runs on this thread, or if the method has already ended
-     * @throws UnsupportedOperationException if this context is not the library's
+     * @throws UnsupportedOperationException if an implementation other than the library's does not override this method
      */
     default void markNotDone() {
         throw new UnsupportedOperationException(getClass().getName() + " does not implement markNotDone()");

@@ -6,24 +6,27 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * The outcome of one idempotent call, for metrics and logs. It is a CDI event without qualifiers, fired once for every
- * call; receive it with {@code @Observes IdempotencyEvent}. It contains no key, argument or result. A call that finds
- * an abandoned attempt fires two: {@link Outcome#TAKEN_OVER} or {@link Outcome#IN_DOUBT} for that attempt, then its
- * own. The background job fires one for each attempt that it marks as in doubt, and for each verdict of a reconciler.
+ * Reports the outcome of one idempotent call, for metrics and logs. The library fires this CDI event, without
+ * qualifiers, once for every call. Receive it with {@code @Observes IdempotencyEvent}. The event contains no key,
+ * argument or result.
  *
- * <p>It is fired synchronously where the outcome becomes known. That can be a thread of the transaction manager while a
- * transaction ends, or one of this library's own: an observer must be quick, must not touch transactions or a database,
- * and cannot count on a request context. What an observer throws is logged and does not reach the call. A call that is
- * rejected because its key is unusable fires nothing, and an application without observers gets no event at all.
+ * <p>A call that finds an earlier attempt with an expired lease fires two events: {@link Outcome#TAKEN_OVER} or
+ * {@link Outcome#IN_DOUBT} for the earlier attempt, and then the call's own event. The background job fires an event
+ * for each attempt that it marks as in doubt, and for each verdict of a reconciler.
  *
- * @param outcome what happened
+ * <p>The event is fired synchronously, on the thread that learns the outcome. That can be a background thread of the
+ * library, or a thread of the transaction manager while a transaction ends. So an observer must be quick, must not use
+ * transactions or a database, and cannot rely on a request context. An exception from an observer is logged, and does
+ * not reach the caller. No event is fired for a call with an unusable key, or if the application has no observer.
+ *
+ * @param outcome what happened to the call
  * @param refusal why the call was rejected; empty if it was not
  * @param operation the operation's name
  * @param tenant the tenant, if there are tenants
- * @param duration how long it took: from the reservation to the end of the attempt, or from the call to its replay or
- *     rejection
- * @param firstTrace if OpenTelemetry traces calls, and for {@link Outcome#REPLAYED}: the ids of the trace and of the
- *     span in which the first call ran, as 32 and 16 hexadecimal digits
+ * @param duration the time from reserving the key to the end of the attempt; for a call that did not run, the time
+ *     until its replay or rejection
+ * @param firstTrace the ids of the trace and the span in which the first call ran, as 32 and 16 hexadecimal digits;
+ *     present only for {@link Outcome#REPLAYED}, and only if OpenTelemetry traces calls
  * @param errorType the class name of the exception, if the call failed with one or was rejected
  */
 public record IdempotencyEvent(
@@ -36,13 +39,13 @@ public record IdempotencyEvent(
         Optional<String> errorType) {
 
     /**
-     * An event without an exception.
+     * Creates an event without an exception.
      *
-     * @param outcome what happened
+     * @param outcome what happened to the call
      * @param refusal why the call was rejected; empty if it was not
      * @param operation the operation's name
      * @param tenant the tenant, if there are tenants
-     * @param duration how long it took
+     * @param duration how long the call took
      * @param firstTrace the ids of the trace and span of the first call
      */
     public IdempotencyEvent(
@@ -56,12 +59,12 @@ public record IdempotencyEvent(
     }
 
     /**
-     * An event for a call that was not rejected.
+     * Creates an event for a call that was not rejected.
      *
-     * @param outcome what happened
+     * @param outcome what happened to the call
      * @param operation the operation's name
      * @param tenant the tenant, if there are tenants
-     * @param duration how long it took
+     * @param duration how long the call took
      */
     public IdempotencyEvent(Outcome outcome, String operation, Optional<String> tenant, Duration duration) {
         this(outcome, Optional.empty(), operation, tenant, duration, Optional.empty());
@@ -69,64 +72,72 @@ public record IdempotencyEvent(
 
     /** The outcomes of an idempotent call. */
     public enum Outcome {
-        /** It ran, and is done. */
+        /** The method ran and succeeded. */
         EXECUTED,
-        /** It ran and ended with an exception of {@link Idempotent#replayOn()}, which is its result. */
+        /**
+         * The method ran and threw an exception that {@link Idempotent#replayOn()} lists. The exception is stored as
+         * the result.
+         */
         REJECTED,
-        /** It ran and failed, yet its transaction committed: it is done, and is not run again. */
+        /** The method failed, but its transaction committed. A retry does not run the method again. */
         FAILED_BUT_COMMITTED,
-        /** It ran, failed, left no effect, and released its key. */
+        /** The method failed and left no effect. The key is released, so a retry runs the method again. */
         FREED,
-        /** It ran, but was no longer the owner of its key when it ended. */
+        /** The method ran, but the call had lost its key when the method ended. */
         LEASE_LOST,
-        /** It ran, and its outcome is unknown or could not be recorded, for example after a cancellation. */
+        /** The method ran, and its outcome is unknown or could not be recorded, for example after a cancellation. */
         UNKNOWN,
-        /** It began, and whether it had its effect is not known: its key is in doubt until a reconciler decides. */
+        /**
+         * The method started, and it is unknown whether it took effect. The call is in doubt until a reconciler
+         * decides.
+         */
         IN_DOUBT,
-        /** The reconciler found that an attempt in doubt had its effect: the call is done. */
+        /** The reconciler found that an attempt in doubt took effect, so the call counts as done. */
         FOUND_DONE,
-        /** The reconciler found that an attempt in doubt had no effect: its key is released. */
+        /** The reconciler found that an attempt in doubt had no effect, so its key is released. */
         FOUND_NOT_DONE,
-        /** The reconciler returned <em>unknown</em>, or threw: it is asked again later. */
+        /**
+         * The reconciler returned <em>unknown</em> or threw an exception. The library calls the reconciler again later.
+         */
         STILL_IN_DOUBT,
-        /** A duplicate: the first call's result or exception was replayed. */
+        /** A duplicate got the first call's stored result or exception. */
         REPLAYED,
-        /** A duplicate: rejected because the first call ended as {@link #FAILED_BUT_COMMITTED}. */
+        /** A duplicate was rejected because the first call ended as {@link #FAILED_BUT_COMMITTED}. */
         FAILURE_KEPT,
         /**
          * A duplicate was rejected because the first call's result cannot be replayed.
          *
-         * @deprecated check {@link IdempotencyEvent#refusal()} for {@link Refusal#ANSWER_GONE}. Events and metrics still have this
-         *     outcome.
+         * @deprecated check {@link IdempotencyEvent#refusal()} for {@link Refusal#ANSWER_GONE}. Events and metrics
+         *     still have this outcome.
          */
         @Deprecated
         RESULT_GONE,
-        /** A duplicate: rejected because it is not known whether the first call had its effect. */
+        /** A duplicate was rejected because it is unknown whether the first call took effect. */
         DOUBT_KEPT,
-        /** A duplicate: rejected because the first call still runs. */
+        /** A duplicate was rejected because the first call is still running. */
         IN_PROGRESS,
         /**
          * A duplicate was rejected under {@link WhenSucceeded#REJECT}.
          *
-         * @deprecated check {@link IdempotencyEvent#refusal()} for {@link Refusal#ALREADY_DONE}. Events and metrics still have this
-         *     outcome.
+         * @deprecated check {@link IdempotencyEvent#refusal()} for {@link Refusal#ALREADY_DONE}. Events and metrics
+         *     still have this outcome.
          */
         @Deprecated
         ALREADY_SUCCEEDED,
-        /** Rejected because its key belongs to a call with another payload. */
+        /** The call was rejected because its key was already used with another payload. */
         KEY_REUSED,
-        /** Rejected because its one-time token had expired by the database's clock. */
+        /** The call was rejected because its one-time token had expired by the database's clock. */
         KEY_EXPIRED,
-        /** Rejected because the store was unavailable. */
+        /** The call was rejected because the store was unavailable. */
         UNAVAILABLE,
-        /** Rejected for another reason; see {@link IdempotencyEvent#refusal()}. */
+        /** The call was rejected for another reason; see {@link IdempotencyEvent#refusal()}. */
         REFUSED,
-        /** It came without a key, which its operation allows, and ran without deduplication. */
+        /** The call had no key, which its operation allows, and ran without deduplication. */
         UNGUARDED,
         /**
-         * The previous attempt's lease expired, for example after a crash, and this call runs in its place. Fired
-         * before this call runs, for records in the database or in memory. A record that is only in Redis expires with
-         * its lease.
+         * The previous attempt's lease expired, for example after a crash, and this call runs in its place. The event
+         * is fired before the method runs. It is not fired for a record that is only in Redis, because such a record
+         * disappears when its lease expires.
          */
         TAKEN_OVER
     }

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * The base class of all exceptions that this library throws to a caller. No message contains a key, token, argument or
  * payload. {@link #refusal()} returns the reason; reasons that applications commonly catch have a subclass.
  *
- * <p>It rolls back the current transaction, and reaches the caller of an EJB unwrapped.
+ * <p>The exception rolls back the current transaction, and reaches the caller of an EJB unwrapped.
  */
 @ApplicationException(rollback = true)
 public class IdempotencyException extends RuntimeException {
@@ -26,7 +26,7 @@ public class IdempotencyException extends RuntimeException {
     /**
      * Creates the exception.
      *
-     * @param refusal why
+     * @param refusal the reason
      * @param operation the operation's name
      */
     public IdempotencyException(Refusal refusal, String operation) {
@@ -36,7 +36,7 @@ public class IdempotencyException extends RuntimeException {
     /**
      * Creates the exception with a retry delay.
      *
-     * @param refusal why
+     * @param refusal the reason
      * @param operation the operation's name
      * @param repeatAfter how long to wait before a retry
      */
@@ -47,7 +47,7 @@ public class IdempotencyException extends RuntimeException {
     /**
      * Creates the exception with a cause.
      *
-     * @param refusal why
+     * @param refusal the reason
      * @param operation the operation's name
      * @param cause the underlying failure
      */
@@ -58,7 +58,7 @@ public class IdempotencyException extends RuntimeException {
     /**
      * Creates the exception with a message for developers. An HTTP client gets {@link Refusal#detail()} instead.
      *
-     * @param refusal why
+     * @param refusal the reason
      * @param operation the operation's name
      * @param message what is wrong and how to fix it, without keys, arguments and payloads
      * @param cause the underlying failure, or null
@@ -68,13 +68,13 @@ public class IdempotencyException extends RuntimeException {
     }
 
     /**
-     * For the classes in this package.
+     * Creates the exception with both a retry delay and a message. The subclasses in this package use this constructor.
      *
-     * @param refusal why
+     * @param refusal the reason
      * @param operation the operation's name
-     * @param repeatAfter how long to wait before a retry, or null if that does not help
+     * @param repeatAfter how long to wait before a retry, or null if retrying does not help
      * @param message what happened and what to do
-     * @param cause the reason, or null
+     * @param cause the underlying failure, or null
      */
     IdempotencyException(
             Refusal refusal,
@@ -89,32 +89,33 @@ public class IdempotencyException extends RuntimeException {
     }
 
     /**
-     * Creates the exception for a refusal, with the refusal's own message.
+     * Creates the exception for a {@link Refusal}, with its default message.
      *
      * @param refusal the reason
      * @param operation the operation's name
-     * @return the exception, as {@link #of(Refusal, String, String, Throwable)} chooses it
+     * @return an exception of the class that {@link #of(Refusal, String, String, Throwable)} chooses
      */
     public static IdempotencyException of(Refusal refusal, String operation) {
         return of(refusal, operation, refusal.message(), null);
     }
 
     /**
-     * Creates the exception for a refusal, with the refusal's own message and a cause.
+     * Creates the exception for a {@link Refusal}, with its default message and a cause.
      *
      * @param refusal the reason
      * @param operation the operation's name
      * @param cause the underlying failure
-     * @return the exception, as {@link #of(Refusal, String, String, Throwable)} chooses it
+     * @return an exception of the class that {@link #of(Refusal, String, String, Throwable)} chooses
      */
     public static IdempotencyException of(Refusal refusal, String operation, Throwable cause) {
         return of(refusal, operation, refusal.message(), cause);
     }
 
     /**
-     * Creates the exception for a refusal. Unlike the constructors, this returns the deprecated subclass if the refusal has
-     * one, so that applications that catch it keep working. Subclasses that are not deprecated, such as
-     * {@link KeyReusedException}, are created with their own constructors.
+     * Creates the exception for a {@link Refusal}. Some reasons have a deprecated subclass, such as
+     * {@code LeaseLostException}. Unlike the constructors, this method returns that subclass, so that applications that
+     * catch it keep working. Subclasses that are not deprecated, such as {@link KeyReusedException}, are created with
+     * their own constructors.
      *
      * @param refusal the reason
      * @param operation the operation's name
@@ -136,7 +137,7 @@ public class IdempotencyException extends RuntimeException {
         };
     }
 
-    /** Ends with the item's index if the exception has failed a batch. */
+    /** Returns the message. If this exception made a batch fail, the message ends with the index of the failed item. */
     @Override
     public String getMessage() {
         StringBuilder message = new StringBuilder().append(super.getMessage());
@@ -149,25 +150,25 @@ public class IdempotencyException extends RuntimeException {
     }
 
     /**
-     * The operation that was called.
+     * Returns the name of the operation that was called.
      *
-     * @return its name
+     * @return the operation's name
      */
     public final String operation() {
         return operation;
     }
 
     /**
-     * Why the call was rejected.
+     * Returns the reason why the call was rejected.
      *
-     * @return the refusal
+     * @return the reason
      */
     public final Refusal refusal() {
         return refusal;
     }
 
     /**
-     * How long to wait before a retry.
+     * Returns how long to wait before a retry.
      *
      * @return the time to wait; empty if retrying does not help
      * @deprecated use {@link OperationInProgressException#retryAfter()} or

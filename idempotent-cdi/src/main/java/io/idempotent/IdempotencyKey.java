@@ -9,8 +9,9 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks a parameter of an {@link Idempotent} method, or properties of it, as parts of the key; several marked parameters
- * form the key in their order. Works without the {@code -parameters} compiler option.
+ * Marks a parameter of an {@link Idempotent} method as a part of the key, or selects properties of the parameter as
+ * parts. Several marked parameters form a composite key, in the order of their declaration. Unlike
+ * {@link Idempotent#key()}, this annotation does not need the compiler option {@code -parameters}.
  *
  * <pre>{@code
  * Receipt book(@IdempotencyKey String channel, @IdempotencyKey("notifyId") Notification notification)
@@ -23,32 +24,34 @@ import java.lang.annotation.Target;
 public @interface IdempotencyKey {
 
     /**
-     * Which properties of the parameter are parts of the key, in their order: paths as in the expressions of
-     * {@link Idempotent#key()}, without the parameter's name. A name that the declared type does not have fails
-     * deployment.
+     * Lists the properties of the parameter that form the key, in order. Write each property as a path such as
+     * {@code "order.number"}: an expression of {@link Idempotent#key()} without the parameter's name. A property that
+     * the declared type does not have fails deployment.
      *
-     * @return the paths; none for the parameter itself
+     * @return the paths. The default is none, which makes the parameter itself the key part
      */
     String[] value() default {};
 
     /**
-     * Whether the parts count by their text, as with <code>#{text(...)}</code> in {@link Idempotent#key()}. For one of several
-     * paths, write {@code "text(id)"}.
+     * Compares the parts as strings, so that 42 and "42" are the same key. This equals <code>#{text(...)}</code> in
+     * {@link Idempotent#key()}. To apply the option to only one of several paths, write that path as
+     * {@code "text(id)"}.
      *
      * @return false by default: a number and a string are different keys
      */
     boolean text() default false;
 
     /**
-     * Whether the parts may be absent, as with <code>#{optional(...)}</code> in {@link Idempotent#key()}. For one of several
-     * paths, write {@code "optional(truck)"}.
+     * Allows the parts to be null or blank. This equals <code>#{optional(...)}</code> in {@link Idempotent#key()}. To
+     * apply the option to only one of several paths, write that path as {@code "optional(truck)"}.
      *
      * @return false by default: a null or blank part rejects the call
      */
     boolean optional() default false;
 
     /**
-     * Whether the parts may have any length, as with <code>#{anyLength(...)}</code> in {@link Idempotent#key()}.
+     * Allows the parts to be longer than 255 characters. This equals <code>#{anyLength(...)}</code> in
+     * {@link Idempotent#key()}.
      *
      * @return false by default: a string of more than 255 characters rejects the call
      */

@@ -9,28 +9,29 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What is known of one call, as it was when it was read; see {@link IdempotencyRecords}. It never shows a token, a
- * payload or a result. Times are those of the database's clock.
+ * A snapshot of the stored record of one call, as {@link IdempotencyRecords} returns it to operators. The snapshot
+ * never contains a token, a payload or a result. All times come from the database's clock.
  *
- * @param id names the record as it was seen: a step that is given this id changes nothing once the record has changed.
- *     That the reconciler is asked, and does not know, is no change. A string, so that it can travel through a page or
- *     a request
+ * @param id identifies the record and its version. A method of {@link IdempotencyRecords} that gets this id changes
+ *     nothing if the record has changed since it was read. A reconciler's verdict <em>unknown</em> does not count as a
+ *     change. The id is a string, so that a web page or a request can carry it
  * @param operation the operation's name
  * @param tenant the tenant, if there are tenants
- * @param state what is known of the call
- * @param since when that began
- * @param attempts how many attempts there were since the record exists
- * @param leaseUntil when the lease of a running attempt expires; empty for all others. If it is in the past, the next
- *     call runs, or the record is soon in doubt
+ * @param state the state of the call
+ * @param since when the record entered that state
+ * @param attempts the number of attempts since the record was created
+ * @param leaseUntil when the lease of a running attempt expires; empty in all other states. If this time has passed,
+ *     the next call takes the key over, or the record will soon be marked as in doubt
  * @param timesAsked how often the application's reconciler was asked about the last attempt
  * @param note what the reconciler found or an operator decided, and why
- * @param failure the class name of the exception that the call ended with, if its transaction committed all the same.
- *     The state is then {@link State#SUCCEEDED}, and duplicates get its HTTP response or {@link Refusal#FAILED}
- * @param key the key as text, under {@code idempotent.records.show-keys}; empty if it is a token, is erased or was not
- *     stored
- * @param childKeys the child keys by the names in {@link Idempotent#childKeys()}: what the remote side knows the call
- *     by
- * @param expiresAt when the retention of a finished call ends, after which its key runs again; empty in all other states
+ * @param failure the class name of the exception, if the method threw one and its transaction still committed. The
+ *     state is then {@link State#SUCCEEDED}, and duplicates get the stored HTTP response or {@link Refusal#FAILED}
+ * @param key the key as text, if {@code idempotent.records.show-keys} is true; empty if the key is a token, was erased
+ *     or was not stored
+ * @param childKeys the child key for each name in {@link Idempotent#childKeys()}. Remote systems know the call by these
+ *     keys
+ * @param expiresAt when the record of a finished call expires, after which a call with its key runs again; empty in all
+ *     other states
  */
 public record IdempotencyRecord(
         String id,
@@ -48,39 +49,39 @@ public record IdempotencyRecord(
         Optional<Instant> expiresAt) {
 
     /**
-     * A record with its own copy of the child keys, in their order.
+     * Creates a record. The map of child keys is copied, and keeps its order.
      *
-     * @param id names the record as it was seen
+     * @param id identifies the record and its version
      * @param operation the operation's name
      * @param tenant the tenant, if there are tenants
-     * @param state what is known of the call
-     * @param since when that began
-     * @param attempts how many attempts there were
+     * @param state the state of the call
+     * @param since when the record entered that state
+     * @param attempts the number of attempts
      * @param leaseUntil when the lease of a running attempt expires
      * @param timesAsked how often the reconciler was asked
      * @param note what the reconciler found or an operator decided
-     * @param failure the class name of the exception that committed
+     * @param failure the class name of the exception, if the transaction committed despite it
      * @param key the key as text
      * @param childKeys the child keys by their names
-     * @param expiresAt when the retention of a finished call ends
+     * @param expiresAt when the record of a finished call expires
      */
     public IdempotencyRecord {
         childKeys = Collections.unmodifiableMap(new LinkedHashMap<>(childKeys));
     }
 
     /**
-     * A record without an expiry.
+     * Creates a record without an expiry.
      *
-     * @param id names the record as it was seen
+     * @param id identifies the record and its version
      * @param operation the operation's name
      * @param tenant the tenant, if there are tenants
-     * @param state what is known of the call
-     * @param since when that began
-     * @param attempts how many attempts there were
+     * @param state the state of the call
+     * @param since when the record entered that state
+     * @param attempts the number of attempts
      * @param leaseUntil when the lease of a running attempt expires
      * @param timesAsked how often the reconciler was asked
      * @param note what the reconciler found or an operator decided
-     * @param failure the class name of the exception that committed
+     * @param failure the class name of the exception, if the transaction committed despite it
      * @param key the key as text
      * @param childKeys the child keys by their names
      */
@@ -114,14 +115,14 @@ public record IdempotencyRecord(
     }
 
     /**
-     * A record without a failure, a key or child keys.
+     * Creates a record without a failure, a key or child keys.
      *
-     * @param id names the record as it was seen
+     * @param id identifies the record and its version
      * @param operation the operation's name
      * @param tenant the tenant, if there are tenants
-     * @param state what is known of the call
-     * @param since when that began
-     * @param attempts how many attempts there were
+     * @param state the state of the call
+     * @param since when the record entered that state
+     * @param attempts the number of attempts
      * @param leaseUntil when the lease of a running attempt expires
      * @param timesAsked how often the reconciler was asked
      * @param note what the reconciler found or an operator decided
@@ -151,7 +152,7 @@ public record IdempotencyRecord(
                 Map.of());
     }
 
-    /** Without the key and the child keys, since it may get into a log. */
+    /** Returns a description that omits the key and the child keys, because the string may be logged. */
     @Override
     public String toString() {
         return "IdempotencyRecord[id=" + id + ", operation=" + operation + ", tenant=" + tenant + ", state=" + state
@@ -159,15 +160,15 @@ public record IdempotencyRecord(
                 + timesAsked + ", note=" + note + ", failure=" + failure + "]";
     }
 
-    /** What is known of a call. */
+    /** The states of a call's record. */
     public enum State {
         /** An attempt is running, or has died without a recorded outcome. */
         RUNNING,
-        /** It is done: duplicates are replayed or rejected, and do not run. */
+        /** The call has finished. Duplicates get the stored result or are rejected, and do not run the method. */
         SUCCEEDED,
-        /** An attempt began, and whether it had its effect is not known. Duplicates are rejected. */
+        /** An attempt started, and it is unknown whether it took effect. Duplicates are rejected. */
         IN_DOUBT,
-        /** The next call runs. */
+        /** The key is released, so the next call with this key runs the method. */
         FREE
     }
 }

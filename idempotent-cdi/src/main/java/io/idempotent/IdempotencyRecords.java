@@ -8,17 +8,17 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The records of durable calls, for operators: shows what runs, has failed or is in doubt, settles it by hand, lets a
- * finished call run again, and erases records. Inject it if {@code idempotent.datasource} is set, and let only
- * operators reach it: it checks no role.
+ * Gives operators access to the records in the database. It lists calls that are running, have failed or are in doubt.
+ * It can also resolve a call in doubt, let a finished call run again, and erase records. You can inject this interface
+ * if {@code idempotent.datasource} is set. It checks no role, so make sure that only operators can reach it.
  *
- * <p>Each step that changes a record names it by the {@link IdempotencyRecord#id()} that was read, and does nothing if
- * the record has changed since. Each leaves with the record who decided, when and why; the text is cut to the 255
- * characters of its column, and must hold no secrets. All steps are committed when they return, in transactions of
- * their own.
+ * <p>Each method that changes a record takes the {@link IdempotencyRecord#id()} that you have read, and does nothing if
+ * the record has changed since. The method stores a note with the record that says who decided, when and why. The note
+ * is cut to 255 characters, and must contain no secrets. Each change commits in its own transaction before the method
+ * returns.
  *
- * <p>Before you decide, make sure that nothing is still running: the process has died, or the call has ended. Then look
- * at the remote system, which knows the call by its {@link #childKey(String, String) child key}.
+ * <p>Before you resolve a call, make sure that it has ended or that its process has died. Then look the call up in the
+ * remote system by its {@link #childKey(String, String) child key}.
  *
  * <p>Thread-safe. Every method throws an {@link IdempotencyException} with {@link Refusal#UNAVAILABLE} if the database
  * is unavailable.
@@ -26,42 +26,44 @@ import org.jspecify.annotations.Nullable;
 public interface IdempotencyRecords {
 
     /**
-     * Finds a call by its key. Calls by one-time tokens are not found.
+     * Finds a call by its key. A call whose key is a one-time token cannot be found this way.
      *
      * @param operation the operation's name
      * @param tenant the tenant, if there are tenants
      * @param caller the caller's name, if keys are scoped to the caller: under {@link Idempotent#includePrincipal()},
      *     and for keys from a request header, where an unauthenticated caller has an empty name
-     * @param key the parts of the key in their order, of the types that the call has: the number 7 is another key than
-     *     the string "7", but a string also finds the constant of an enum with this name. Literal text that the annotation puts
-     *     around an expression is a part, too. A job without a key has no parts
-     * @return what is known; empty if there is no record, so that the next call runs
+     * @param key the parts of the key, in order, and with the same types as in the call. The number 7 and the string
+     *     "7" are different keys, but you can pass an enum constant by its name. Literal text around an expression in
+     *     the annotation is a part, too. Pass no parts for a job without a key
+     * @return the record; empty if there is none, in which case the next call with this key runs
      */
     Optional<IdempotencyRecord> find(
             String operation, Optional<String> tenant, Optional<String> caller, @Nullable Object... key);
 
     /**
-     * The calls in doubt.
+     * Lists the calls in doubt, which are the calls whose outcome is unknown.
      *
-     * @param most how many at most, positive
-     * @return the oldest first
+     * @param most the maximum number of records to return; positive
+     * @return the records, oldest first
      */
     List<IdempotencyRecord> inDoubt(int most);
 
     /**
-     * The calls that run. Those that joined a transaction are seen once it has committed, as done.
+     * Lists the calls that are running. A call that joined its caller's transaction is not listed, because its record
+     * becomes visible only when that transaction commits.
      *
-     * @param most how many at most, positive
-     * @return the oldest first
+     * @param most the maximum number of records to return; positive
+     * @return the records, oldest first
      */
     List<IdempotencyRecord> running(int most);
 
     /**
-     * The calls that threw an exception and committed all the same, so that their duplicates are rejected until retention ends.
-     * Exceptions of {@link Idempotent#replayOn()} are results, and are not listed. This reads all finished records: do not poll it.
+     * Lists the calls that threw an exception although their transaction committed. Their duplicates are rejected until
+     * the record expires. Calls that threw an exception of {@link Idempotent#replayOn()} are not listed, because that
+     * exception counts as a result. This method reads all finished records, so do not poll it.
      *
-     * @param most how many at most, positive
-     * @return the newest first, each with its {@link IdempotencyRecord#failure()}
+     * @param most the maximum number of records to return; positive
+     * @return the records, newest first, each with its {@link IdempotencyRecord#failure()}
      */
     default List<IdempotencyRecord> failed(int most) {
         throw new UnsupportedOperationException("This implementation does not list failed calls");
@@ -69,9 +71,10 @@ public interface IdempotencyRecords {
 
     /**
      * Lists the operations of this node that have a {@link Idempotent#period()}, once for each key and tenant. This
-     * can read all records: do not poll it.
+     * method may read all records, so do not poll it.
      *
-     * @param most how many at most for each operation and database, positive; those due first are chosen
+     * @param most the maximum number of jobs for each operation and database; positive. The jobs that are due first are
+     *     chosen
      * @return the jobs, ordered by state and name
      */
     default List<PeriodicJob> jobs(int most) {
@@ -79,87 +82,88 @@ public interface IdempotencyRecords {
     }
 
     /**
-     * The key that a call gave to another system, as that one knows it.
+     * Computes a child key of a call, which is the idempotency key that the call sent to a remote system.
      *
-     * @param id the record as it was seen
-     * @param name as for {@link IdempotencyContext#childKey(String)}
+     * @param id the {@link IdempotencyRecord#id()} that you have read
+     * @param name the name that the method passed to {@link IdempotencyContext#childKey(String)}
      * @return the key; empty if the record has changed since
      */
     Optional<String> childKey(String id, String name);
 
     /**
-     * Releases a key whose call did not happen: the next one runs. For a call in doubt, and for one that runs under
-     * {@link Recovery#RETRY} and has surely died, so that its lease need not be waited for. If it is still running, it
-     * cannot complete any more, and its transaction is rolled back.
+     * Releases the key of a call that had no effect, so that the next call with this key runs. Use it for a call in
+     * doubt. You can also use it for a call under {@link Recovery#RETRY} whose process has certainly died, instead of
+     * waiting for its lease to expire. If that call is in fact still running, it can no longer complete, and its
+     * transaction is rolled back.
      *
-     * @param id the record as it was seen
-     * @param who who decides
-     * @param why why
-     * @return false if the record has changed since, or its call is just ending; read it again
+     * @param id the {@link IdempotencyRecord#id()} that you have read
+     * @param who the name of the operator who decides
+     * @param why the reason for the decision
+     * @return false if the record has changed since, or its call is ending right now; read the record again
      * @throws IllegalStateException if the call has finished (see {@link #runAgain}), or runs under
-     *     {@link Recovery#RECONCILE}: that one is in doubt when its lease has expired
+     *     {@link Recovery#RECONCILE}. Such a call can be released once its lease has expired and it is in doubt
      */
     boolean free(String id, String who, String why);
 
     /**
-     * Settles a call in doubt as done: this result is replayed to duplicates.
+     * Marks a call in doubt as done, and stores the given result. Duplicates then get that result.
      *
-     * @param id the record as it was seen
-     * @param result what the method would have returned; null only if it returns nothing
-     * @param who who decides
-     * @param why why
-     * @return false if the record has changed since; read it again
-     * @throws IllegalStateException if the record is not in doubt, or this application does not have its operation
-     * @throws ResultNotStorableException if the method returns no such result; nothing is changed
+     * @param id the {@link IdempotencyRecord#id()} that you have read
+     * @param result what the method would have returned; null only if the method returns nothing
+     * @param who the name of the operator who decides
+     * @param why the reason for the decision
+     * @return false if the record has changed since you read it; read the record again
+     * @throws IllegalStateException if the record is not in doubt, or its operation is not deployed in this application
+     * @throws ResultNotStorableException if the result does not fit the method's return type; nothing is changed
      */
     boolean happened(String id, @Nullable Object result, String who, String why);
 
     /**
-     * The same, with a result that comes as JSON, for example from a page or a request.
+     * Marks a call in doubt as done, like {@link #happened}, but takes the result as JSON, for example from a web form.
      *
-     * @param id the record as it was seen
-     * @param json the result as JSON. If the method returns a JAX-RS {@code Response}, its body
-     * @param who who decides
-     * @param why why
-     * @return false if the record has changed since; read it again
-     * @throws IllegalStateException if the record is not in doubt, or this application does not have its operation
-     * @throws ResultNotStorableException if the method returns no such result; nothing is changed
+     * @param id the {@link IdempotencyRecord#id()} that you have read
+     * @param json the result as JSON. If the method returns a JAX-RS {@code Response}, pass the body of the response
+     * @param who the name of the operator who decides
+     * @param why the reason for the decision
+     * @return false if the record has changed since you read it; read the record again
+     * @throws IllegalStateException if the record is not in doubt, or its operation is not deployed in this application
+     * @throws ResultNotStorableException if the result does not fit the method's return type; nothing is changed
      */
     boolean happenedWithJson(String id, String json, String who, String why);
 
     /**
-     * Settles a call in doubt as done, with a result that is not known any more: duplicates are rejected with
+     * Marks a call in doubt as done when its result is no longer known. Duplicates are then rejected with
      * {@link Refusal#ANSWER_GONE}.
      *
-     * @param id the record as it was seen
-     * @param who who decides
-     * @param why why
-     * @return false if the record has changed since; read it again
-     * @throws IllegalStateException if the record is not in doubt, or this application does not have its operation
+     * @param id the {@link IdempotencyRecord#id()} that you have read
+     * @param who the name of the operator who decides
+     * @param why the reason for the decision
+     * @return false if the record has changed since you read it; read the record again
+     * @throws IllegalStateException if the record is not in doubt, or its operation is not deployed in this application
      */
     boolean happenedWithoutResult(String id, String who, String why);
 
     /**
-     * Lets the reconciler be asked about a call in doubt in the next round of the job, instead of after the pause that
-     * grows with each question. A call about which it was never asked is left: it is due as soon as it can no longer be
-     * running.
+     * Makes the background job ask the reconciler about a call in doubt in its next round. Otherwise the job waits for
+     * a delay that grows after each <em>unknown</em> verdict. If the reconciler has never been asked about the call,
+     * the schedule does not change: the job asks as soon as the call can no longer be running.
      *
-     * @param id the record as it was seen
-     * @param who who decides
-     * @param why why
-     * @return false if the record has changed since; read it again
+     * @param id the {@link IdempotencyRecord#id()} that you have read
+     * @param who the name of the operator who decides
+     * @param why the reason for the decision
+     * @return false if the record has changed since you read it; read the record again
      * @throws IllegalStateException if the record is not in doubt
      */
     boolean askAgain(String id, String who, String why);
 
     /**
-     * Lets a completed or failed call run again: its result is dropped, and the next call with its key runs. Nothing that the
-     * first call did is undone, and the next one has the same child keys.
+     * Lets a completed or failed call run again. The stored result is deleted, and the next call with the same key runs
+     * the method. Nothing that the first call did is undone, and the next call gets the same child keys.
      *
-     * @param id the record as it was seen
-     * @param who who decides
-     * @param why why
-     * @return false if the record has changed since; read it again
+     * @param id the {@link IdempotencyRecord#id()} that you have read
+     * @param who the name of the operator who decides
+     * @param why the reason for the decision
+     * @return false if the record has changed since you read it; read the record again
      * @throws IllegalStateException if the record is not {@link IdempotencyRecord.State#SUCCEEDED}
      */
     default boolean runAgain(String id, String who, String why) {
@@ -167,17 +171,18 @@ public interface IdempotencyRecords {
     }
 
     /**
-     * Erases the key's text, the result and the former note of a finished or released record, in the database and in Redis. A finished
-     * record still blocks duplicates until its retention ends: they are rejected with {@link Refusal#ANSWER_GONE}, or with
-     * {@link Refusal#FAILED} if the call threw. The digests of key and payload, and the tenant, stay.
+     * Erases the key's text, the result and the previous note of a finished or released record, in the database and in
+     * Redis. A finished record still blocks duplicates until it expires. They are rejected with
+     * {@link Refusal#ANSWER_GONE}, or with {@link Refusal#FAILED} if the call threw. The digests of key and payload,
+     * and the tenant, stay.
      *
-     * @param id the record as it was seen
-     * @param who who decides
-     * @param why why; it stays with the record, so do not quote what you erase
-     * @return false if the record has changed since; read it again
-     * @throws IllegalStateException if the call runs or is in doubt
-     * @throws IdempotencyException with {@link Refusal#UNAVAILABLE} also if Redis is down. Then only the database is erased: read
-     *     the record and erase it again when Redis is back
+     * @param id the {@link IdempotencyRecord#id()} that you have read
+     * @param who the name of the operator who decides
+     * @param why the reason for the decision. It is stored with the record, so do not quote the data that you erase
+     * @return false if the record has changed since you read it; read the record again
+     * @throws IllegalStateException if the call is running or in doubt
+     * @throws IdempotencyException with {@link Refusal#UNAVAILABLE} if the database or Redis is down. If only Redis is
+     *     down, the data in the database is erased. Read the record and erase it again when Redis is back
      */
     default boolean erase(String id, String who, String why) {
         throw new UnsupportedOperationException("This implementation does not erase records");

@@ -16,45 +16,48 @@ import org.jspecify.annotations.Nullable;
 public interface IdempotentOperation<T> {
 
     /**
-     * The operation's name.
+     * Returns the operation's name.
      *
-     * @return its stable name
+     * @return the stable name that the operation was defined with
      */
     String name();
 
     /**
-     * Sets the key of a call.
+     * Prepares a call of this operation with the given key.
      *
-     * @param parts the key's parts in their order, at least one: strings, numbers, times, enums and other single
-     *     values, or records of them, normalised as those of an annotated method are; a {@link KeyPart}
-     *     adds options to one
-     * @return a call to run
+     * @param parts one or more parts of the key, in order. A part is a single value, such as a string, number, time or
+     *     enum, or a record of such values. Values are normalised as for an annotated method. Wrap a part in a
+     *     {@link KeyPart} to add options
+     * @return the call, which has not run yet
      */
     KeyedCall<T> key(@Nullable Object... parts);
 
     /**
-     * Runs a batch, such as the records of one Kafka poll, in one transaction: claims the keys of all items, and then passes each new
-     * item to the callback, in the order of the list. The records are those of single calls.
+     * Runs a batch, such as the records of one Kafka poll, in one transaction. The library first locks the keys of all
+     * items, and then passes each new item to the callback, in the order of the list. Each item gets the same record as
+     * a single call with its key would.
      *
      * <pre>{@code
      * book.runBatch(payments, payment -> book.key(payment.id()).payload(payment.amount()), ledger::add);
      * }</pre>
      *
-     * <p>Duplicates of completed calls, and of earlier items in the list, are left out. Any exception, checked or not, rolls the whole
-     * transaction back. That is the caller's, if there is one and the operation is not {@link TransactionBoundary#REQUIRES_NEW}.
-     * If one item caused the exception, a suppressed {@link BatchItemException} has its index.
+     * <p>An item is skipped if its key belongs to a completed call, or to an earlier item in the list. Any exception,
+     * checked or not, rolls back the whole transaction. The batch joins the caller's transaction if there is one,
+     * unless the operation is {@link TransactionBoundary#REQUIRES_NEW}. If one item caused the exception, a suppressed
+     * {@link BatchItemException} has the item's index.
      *
      * @param items the items
-     * @param key returns {@link #key} of this operation for an item, with or without a payload
-     * @param work what to run for a new item
+     * @param key a function that calls {@link #key} on this operation for an item, with or without a payload
+     * @param work the callback, which runs for each item that is not a duplicate
      * @param <E> the type of the items
      * @return the items that were passed to the callback, in their order
-     * @throws OperationInProgressException if a key is in progress elsewhere, whatever {@link OperationBuilder#whenInProgress} says;
-     *     retry the batch
-     * @throws KeyReusedException if a key is known with another payload
+     * @throws OperationInProgressException if a key is in progress elsewhere, regardless of
+     *     {@link OperationBuilder#whenInProgress}; retry the batch
+     * @throws KeyReusedException if a key was already used with another payload
      * @throws IllegalStateException if the operation was defined with a result
-     * @throws Exception what the callback threw, or another {@link IdempotencyException}. That has {@link Refusal#INVALID_OPERATION} for
-     *     an operation with {@code replayOn}, {@link Recovery#RECONCILE} or {@link TransactionBoundary#NOT_SUPPORTED}
+     * @throws Exception what the callback threw, or another {@link IdempotencyException}. The reason is
+     *     {@link Refusal#INVALID_OPERATION} if the operation has {@code replayOn}, {@link Recovery#RECONCILE} or
+     *     {@link TransactionBoundary#NOT_SUPPORTED}
      */
     default <E> List<E> runBatch(
             List<? extends E> items, Function<? super E, KeyedCall<T>> key, ItemAction<? super E> work)
@@ -64,29 +67,32 @@ public interface IdempotentOperation<T> {
     }
 
     /**
-     * Runs a batch whose items can fail independently. It first tries all items in one transaction, at the cost of {@link #runBatch}.
-     * If that fails, it rolls back and runs each item in a transaction of its own. <b>The callback can therefore run twice for an
-     * item</b>; at most one run commits, and only the last fires an {@link IdempotencyEvent}. A rollback does not restore Java objects,
-     * so create entities inside the callback.
+     * Runs a batch whose items can fail independently. The library first tries all items in one transaction, which is
+     * as fast as {@link #runBatch}. If that fails, the library rolls back and runs each item in its own transaction.
+     * <b>The callback can therefore run twice for an item</b>; at most one run commits, and only the last fires an
+     * {@link IdempotencyEvent}. A rollback does not restore Java objects, so create entities inside the callback.
      *
-     * <p>An item fails if its key is unusable or reused, if the key function or the callback throws an exception, or if its
-     * transaction cannot commit, for example after {@link IdempotencyContext#markNotDone()}. Later items still run, also those
-     * with the same key. But a key does not run again if a timeout rolled the transaction back during its callback:
-     * some pools commit what is written then.
+     * <p>An item fails if its key is unusable or reused, if the key function or the callback throws an exception, or if
+     * its transaction cannot commit, for example after {@link IdempotencyContext#markNotDone()}. Later items still run,
+     * even if they have the same key. The exception is a key whose transaction timed out during the callback. That key
+     * does not run again, because some connection pools commit the writes that follow a timeout.
      *
-     * <p>A failure that is no item's fault ends the batch with an exception, as does an {@link Error} or an interrupt. Some items may
-     * have committed by then. Retry the whole batch: they are duplicates, unless they have no key.
+     * <p>A failure that no item caused ends the batch with an exception, as does an {@link Error} or an interrupt. Some
+     * items may have committed by then. Retry the whole batch: the committed items are then skipped as duplicates,
+     * unless they have no key.
      *
      * @param items the items, all of the caller's tenant
-     * @param key returns {@link #key} of this operation for an item, with or without a payload; called once for each item
-     * @param work what to run for a new item
+     * @param key a function that calls {@link #key} on this operation for an item, with or without a payload; called
+     *     once for each item
+     * @param work the callback, which runs for each item that is not a duplicate
      * @param <E> the type of the items
      * @return one result for each item, in their order
      * @throws StoreUnavailableException if the store is unavailable, or a database connection has failed
      * @throws TransactionLostException if it is not known whether a transaction has committed
      * @throws IllegalStateException if the operation was defined with a result
-     * @throws Exception after an interrupt, or another {@link IdempotencyException}. That has {@link Refusal#INVALID_OPERATION} if
-     *     the caller is in a transaction, and for the operations that {@link #runBatch} rejects
+     * @throws Exception after an interrupt, or another {@link IdempotencyException}. The reason is
+     *     {@link Refusal#INVALID_OPERATION} if the caller is in a transaction, or if {@link #runBatch} would reject the
+     *     operation
      */
     default <E> List<CallResult<E>> runEach(
             List<? extends E> items, Function<? super E, KeyedCall<T>> key, ItemAction<? super E> work)
@@ -103,10 +109,10 @@ public interface IdempotentOperation<T> {
     @FunctionalInterface
     interface ItemAction<E> {
         /**
-         * Runs it.
+         * Processes one item.
          *
-         * @param item a new item
-         * @throws Exception whatever it throws
+         * @param item an item that is not a duplicate
+         * @throws Exception if the business logic fails
          */
         void run(E item) throws Exception;
     }

@@ -11,14 +11,14 @@ import java.util.OptionalInt;
 public final class InDoubtException extends IdempotencyException {
     private static final long serialVersionUID = 1L;
 
-    /** Zero for none: an Optional cannot be serialised. */
+    /** Zero means that there is no status. The field is an int because {@code OptionalInt} is not serializable. */
     private final int acknowledgedStatus;
 
     /**
      * Creates the exception.
      *
      * @param operation the operation's name
-     * @param acknowledgedStatus the operation's {@link Idempotent#acknowledgeInDoubt()}, if it names one
+     * @param acknowledgedStatus the operation's {@link Idempotent#acknowledgeInDoubt()}, or empty if that is not set
      */
     public InDoubtException(String operation, OptionalInt acknowledgedStatus) {
         super(
@@ -31,9 +31,10 @@ public final class InDoubtException extends IdempotencyException {
     }
 
     /**
-     * The status that an HTTP client gets instead of an error, so that it stops retrying.
+     * Returns the status that an HTTP client gets instead of an error, so that it stops retrying.
      *
-     * @return a status from 200 to 299; empty if the client gets an error, as it does for a call within another idempotent call
+     * @return a status from 200 to 299; empty if the client gets an error. That is always so if the rejected call was
+     *     made inside another idempotent call
      */
     public OptionalInt acknowledgedStatus() {
         return acknowledgedStatus == 0 ? OptionalInt.empty() : OptionalInt.of(acknowledgedStatus);

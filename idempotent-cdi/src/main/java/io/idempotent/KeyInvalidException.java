@@ -3,8 +3,8 @@
 package io.idempotent;
 
 /**
- * A part of the key or payload cannot be used: it is null, blank or cannot be read ({@link Refusal#KEY_MISSING}), or it is too
- * long or malformed ({@link Refusal#KEY_INVALID}). Nothing ran and nothing was recorded.
+ * A part of the key or payload cannot be used: it is null, blank or cannot be read ({@link Refusal#KEY_MISSING}), or it
+ * is too long or malformed ({@link Refusal#KEY_INVALID}). Nothing ran and nothing was recorded.
  */
 @SuppressWarnings("deprecation")
 public sealed class KeyInvalidException extends IdempotencyException permits KeyMissingException {
@@ -17,7 +17,7 @@ public sealed class KeyInvalidException extends IdempotencyException permits Key
      *
      * @param refusal {@link Refusal#KEY_MISSING} or {@link Refusal#KEY_INVALID}
      * @param operation the operation's name
-     * @param part which part, as it is written in the program
+     * @param part the part, as it is written in the program
      * @param why what is wrong with its value, without the value
      */
     public KeyInvalidException(Refusal refusal, String operation, String part, String why) {
@@ -49,7 +49,7 @@ public sealed class KeyInvalidException extends IdempotencyException permits Key
     }
 
     /**
-     * Which part of the key or payload it is.
+     * Returns the part of the key or payload that cannot be used.
      *
      * @return the part as it is written in the program, never its value
      */

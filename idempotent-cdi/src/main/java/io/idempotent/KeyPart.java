@@ -8,8 +8,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A part of a key with options, for {@link IdempotentOperation#key} and {@link IdempotencyRecords#find}. The options are those of
- * the expressions in {@link Idempotent#key()}, and they nest. Immutable.
+ * A part of a key with options, for {@link IdempotentOperation#key} and {@link IdempotencyRecords#find}. The
+ * expressions in {@link Idempotent#key()} have the same options. To combine options, pass one {@code KeyPart} to
+ * another factory method. Immutable.
  *
  * <pre>{@code
  * scan.key(KeyPart.text(event.parcelId()), KeyPart.optional(event.truck())).run(() -> record(event));
@@ -36,8 +37,9 @@ public final class KeyPart {
     }
 
     /**
-     * A part that is compared as text, so that {@code 5550001} and {@code "5550001"} are one key. A {@code String} has the same
-     * digest with and without this option. Any other value has not: adding the option to it loses the existing records.
+     * Creates a part that is compared as a string, so that {@code 5550001} and {@code "5550001"} are the same key.
+     * Adding this option to a {@code String} does not change the key. Adding it to any other value changes the key, so
+     * existing records are no longer found.
      *
      * @param value a single value other than {@code byte[]}, or another {@code KeyPart}
      * @return the part
@@ -47,8 +49,8 @@ public final class KeyPart {
     }
 
     /**
-     * A part that may be absent: null, blank and an empty {@code Optional} all count as "absent". A value that is present has
-     * the same digest with and without this option. At least one part of a key must be present.
+     * Creates a part that may be absent. Null, a blank string and an empty {@code Optional} all count as absent. Adding
+     * this option does not change the key for a value that is present. At least one part of a key must be present.
      *
      * @param value a single value, null, or another {@code KeyPart}
      * @return the part
@@ -58,8 +60,8 @@ public final class KeyPart {
     }
 
     /**
-     * A part that may have more than 255 characters, such as the body of a message. A shorter value has the same digest with
-     * and without this option. A {@code byte[]} does not need it.
+     * Creates a part that may have more than 255 characters, such as the body of a message. Adding this option does not
+     * change the key for a shorter value. A {@code byte[]} does not need this option.
      *
      * @param value a single value, or another {@code KeyPart}
      * @return the part
@@ -69,7 +71,7 @@ public final class KeyPart {
     }
 
     /**
-     * The value.
+     * Returns the value that this part wraps.
      *
      * @return the value without its options
      */
@@ -78,27 +80,27 @@ public final class KeyPart {
     }
 
     /**
-     * Whether the part is compared as text.
+     * Returns whether the part is compared as text.
      *
-     * @return true after {@link #text}
+     * @return true if {@link #text} was applied
      */
     public boolean isText() {
         return options.contains(Option.TEXT);
     }
 
     /**
-     * Whether the part may be absent.
+     * Returns whether the part may be absent.
      *
-     * @return true after {@link #optional}
+     * @return true if {@link #optional} was applied
      */
     public boolean isOptional() {
         return options.contains(Option.OPTIONAL);
     }
 
     /**
-     * Whether the part may have any length.
+     * Returns whether the part may have any length.
      *
-     * @return true after {@link #anyLength}
+     * @return true if {@link #anyLength} was applied
      */
     public boolean isAnyLength() {
         return options.contains(Option.ANY_LENGTH);

@@ -3,8 +3,8 @@
 package io.idempotent;
 
 /**
- * The key is known, but with another payload: the caller used one key for two different calls. The first call is not
- * affected; the second needs a key of its own.
+ * The key was already used with another payload, so the caller has used one key for two different calls. The first call
+ * is not affected. The second call needs its own key.
  */
 public final class KeyReusedException extends IdempotencyException {
     private static final long serialVersionUID = 1L;

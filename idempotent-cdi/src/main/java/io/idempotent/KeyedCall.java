@@ -7,62 +7,67 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A call of an {@link IdempotentOperation}: its key, its payload, and then the code to run. Immutable.
+ * A call of an {@link IdempotentOperation} that has a key and has not run yet. Add a payload if you need one, and then
+ * pass the code to run. Immutable.
  *
  * @param <T> the type of the result
  */
 public interface KeyedCall<T> {
 
     /**
-     * Sets the payload: what must not change between retries with one key.
+     * Sets the payload, which consists of the values that must be equal in all calls with this key.
      *
-     * @param values values of any shape that {@link Idempotent#payload()} takes, in their order; none compares nothing
-     * @return the same call with this payload
+     * @param values the values, in order, of any type that {@link Idempotent#payload()} accepts. Without values, only
+     *     the key is compared
+     * @return a call with the same key and this payload
      */
     KeyedCall<T> payload(@Nullable Object... values);
 
     /**
      * Runs the code once for the key, or replays the first result, as a call of an {@link Idempotent} method does.
      *
-     * @param work what to run; within its transaction by the rules of {@code @Transactional}: an unchecked
-     *     exception rolls back, and so does an I/O, SQL, messaging, timeout or interruption failure in a transaction of
-     *     its own, or any exception there with {@code idempotent.defaults=1.1}. Other checked exceptions commit, unless
-     *     {@link OperationBuilder#rollbackOn} lists them
-     * @return the result of this or of the first call
-     * @throws Exception what the code threw, or an {@link IdempotencyException} with the reason why it did not run or
-     *     was not recorded
+     * @param work the code to run. An unchecked exception rolls back its transaction, as with {@code @Transactional}.
+     *     If the call began the transaction, an I/O, SQL, messaging, timeout or interruption failure also rolls back,
+     *     and so does every exception with {@code idempotent.defaults} set to 1.1 or later. Other checked exceptions
+     *     commit, unless {@link OperationBuilder#rollbackOn} lists them
+     * @return the result of the code; for a duplicate, the stored result of the first call
+     * @throws Exception what the code threw, or an {@link IdempotencyException} that says why the code did not run or
+     *     its outcome was not recorded
      */
     @Nullable
     T call(Callable<? extends @Nullable T> work) throws Exception;
 
     /**
-     * As {@link #call} for an operation without a result; a duplicate of a successful call returns normally.
+     * Runs code without a result once for the key, like {@link #call}. A duplicate of a successful call returns
+     * normally.
      *
-     * @param work what to run
-     * @throws IllegalStateException if the operation was defined with a result, which its duplicates would miss
-     * @throws Exception as {@link #call}
+     * @param work the code to run
+     * @throws IllegalStateException if the operation was defined with a result, because there would be no result to
+     *     replay to duplicates
+     * @throws Exception in the same cases as {@link #call}
      */
     void run(Action work) throws Exception;
 
     /**
-     * As {@link #call}, and reports whether this call ran, was replayed, or was skipped under {@link WhenInProgress#SKIP}. Calls
-     * within the code do not change that. A call that ran is still undone by {@link IdempotencyContext#markNotDone()}, or by the
-     * rollback of a transaction that it has joined.
+     * Runs the code like {@link #call}, and reports whether the call ran, was replayed, or was skipped under
+     * {@link WhenInProgress#SKIP}. Idempotent calls inside the code do not affect the status. Even if the status says
+     * that the call ran, {@link IdempotencyContext#markNotDone()} or the rollback of the caller's transaction can undo
+     * the call.
      *
-     * @param work what to run
+     * @param work the code to run
      * @return the status and the result
-     * @throws Exception as {@link #call}, also for rejected calls and replayed exceptions
+     * @throws Exception in the same cases as {@link #call}, which include rejected calls and replayed exceptions
      */
     default CallResult<@Nullable T> callWithStatus(Callable<? extends @Nullable T> work) throws Exception {
         throw new UnsupportedOperationException(getClass().getName() + " does not implement callWithStatus()");
     }
 
     /**
-     * As {@link #callWithStatus} for an operation without a result.
+     * Runs code without a result like {@link #run}, and reports the status like {@link #callWithStatus}.
      *
-     * @param work what to run
+     * @param work the code to run
      * @return the status
-     * @throws Exception as {@link #run}
+     * @throws Exception in the same cases as {@link #run}
      */
     default CallResult.Status runWithStatus(Action work) throws Exception {
         throw new UnsupportedOperationException(getClass().getName() + " does not implement runWithStatus()");
@@ -72,9 +77,9 @@ public interface KeyedCall<T> {
     @FunctionalInterface
     interface Action {
         /**
-         * Runs it.
+         * Runs the business logic.
          *
-         * @throws Exception whatever it throws
+         * @throws Exception if the business logic fails
          */
         void run() throws Exception;
     }

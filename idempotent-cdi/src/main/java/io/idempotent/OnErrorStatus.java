@@ -3,19 +3,24 @@
 package io.idempotent;
 
 /**
- * What becomes of the transaction if the method returns an HTTP response with a 5xx, or with a status that releases the key, such as
- * 429. It has no effect without a transaction, or under {@link Recovery#RECONCILE}.
+ * Selects whether the transaction commits if the method returns an HTTP response with a 5xx status, or with a status
+ * that releases the key, such as 429. The choice has no effect without a transaction, or under
+ * {@link Recovery#RECONCILE}.
  */
 public enum OnErrorStatus {
-    /** {@link #ROLL_BACK} if {@code idempotent.rollback-on-error-status} is set; otherwise {@link #COMMIT}, with a warning. */
+    /**
+     * The library chooses {@link #ROLL_BACK} if {@code idempotent.rollback-on-error-status} is true, which is the
+     * default with {@code idempotent.defaults} set to 1.1 or later. Otherwise it chooses {@link #COMMIT}, and logs a
+     * warning.
+     */
     DEFAULT,
 
     /** The transaction rolls back and the key is released, so that a retry runs as if it were the first call. */
     ROLL_BACK,
 
     /**
-     * The transaction commits, for example to count a failed login. If the status releases the key, a retry writes again. Any other
-     * 5xx is stored and replayed.
+     * The transaction commits, for example to count a failed login. If the status releases the key, a retry writes
+     * again. Any other 5xx is stored and replayed.
      */
     COMMIT
 }

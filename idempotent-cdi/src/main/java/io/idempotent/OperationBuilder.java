@@ -24,8 +24,8 @@ public final class OperationBuilder<T> {
      * <b>Not for applications.</b> Get a builder from {@link Idempotency}.
      *
      * @param name the operation's name
-     * @param operations validates and creates the operation from the attributes of {@link Idempotent} by name, and the
-     *     transaction
+     * @param operations a function that validates and creates the operation. It gets the attributes of
+     *     {@link Idempotent} by name, and the transaction boundary
      */
     public OperationBuilder(
             String name,
@@ -49,7 +49,7 @@ public final class OperationBuilder<T> {
     }
 
     /**
-     * What a duplicate gets while the first call runs.
+     * Selects whether a duplicate is rejected, waits or is skipped while the first call is still running.
      *
      * @param whenInProgress {@link WhenInProgress#REJECT} by default
      * @return a builder with this option
@@ -59,9 +59,9 @@ public final class OperationBuilder<T> {
     }
 
     /**
-     * How long a duplicate waits under {@link WhenInProgress#WAIT}.
+     * Limits how long a duplicate waits under {@link WhenInProgress#WAIT}.
      *
-     * @param waitLimit positive, at most the lease
+     * @param waitLimit a duration from zero to the lease; 2 seconds by default
      * @return a builder with this option
      */
     public OperationBuilder<T> waitLimit(Duration waitLimit) {
@@ -69,9 +69,9 @@ public final class OperationBuilder<T> {
     }
 
     /**
-     * How long a rejected caller should wait before it retries.
+     * Sets how long a rejected caller should wait before it retries.
      *
-     * @param retryAfter at least one second
+     * @param retryAfter a duration from 1 second to 1 day; 1 second by default
      * @return a builder with this option
      */
     public OperationBuilder<T> retryAfter(Duration retryAfter) {
@@ -79,7 +79,7 @@ public final class OperationBuilder<T> {
     }
 
     /**
-     * What a duplicate gets after the first call succeeded.
+     * Selects whether a duplicate gets the stored result, is rejected or runs again after the first call has succeeded.
      *
      * @param whenSucceeded {@link WhenSucceeded#REPLAY} by default
      * @return a builder with this option
@@ -89,7 +89,7 @@ public final class OperationBuilder<T> {
     }
 
     /**
-     * Exceptions that are stored and replayed like results; see {@link Idempotent#replayOn()}.
+     * Adds an exception type that is stored and replayed like a result; see {@link Idempotent#replayOn()}.
      *
      * @param rejection an exception type
      * @return a builder with this option
@@ -99,8 +99,9 @@ public final class OperationBuilder<T> {
     }
 
     /**
-     * An exception that rolls the transaction back, also if that is the caller's, as in {@code @Transactional}. Call
-     * it once for each type. With {@code idempotent.defaults=1.1}, only a caller's transaction needs it.
+     * Adds an exception type that rolls the transaction back, as in {@code @Transactional}, even if the transaction is
+     * the caller's. Call this method once for each type. With {@code idempotent.defaults} set to 1.1 or later, you need
+     * it only for calls that join the caller's transaction.
      *
      * @param failure an exception type, with its subclasses
      * @return a builder with this option
@@ -110,8 +111,9 @@ public final class OperationBuilder<T> {
     }
 
     /**
-     * An exception that lets the transaction commit, as in {@code @Transactional}. The call is then recorded as
-     * failed, and a retry does not run. It takes precedence over {@link #rollbackOn}. Call it once for each type.
+     * Adds an exception type that lets the transaction commit, as in {@code @Transactional}. The call is then recorded
+     * as failed, and a retry does not run. This option takes precedence over {@link #rollbackOn}. Call this method once
+     * for each type.
      *
      * @param failure an exception type, with its subclasses
      * @return a builder with this option
@@ -128,7 +130,7 @@ public final class OperationBuilder<T> {
     }
 
     /**
-     * Where the record of the call is stored.
+     * Selects whether records are stored in the database or only in Redis; see {@link Idempotent#durability()}.
      *
      * @param durability {@link Durability#AUTO} by default
      * @return a builder with this option
@@ -138,10 +140,10 @@ public final class OperationBuilder<T> {
     }
 
     /**
-     * What happens to an attempt whose outcome is unknown.
+     * Selects what happens if it is unknown whether a call took effect; see {@link Idempotent#recovery()}.
      *
-     * @param recovery must be set for a durable operation under {@link TransactionBoundary#CALLERS} and
-     *     {@link TransactionBoundary#NOT_SUPPORTED}
+     * @param recovery the rule for an unknown outcome. It is required for a durable operation under
+     *     {@link TransactionBoundary#CALLERS} or {@link TransactionBoundary#NOT_SUPPORTED}
      * @return a builder with this option
      */
     public OperationBuilder<T> recovery(Recovery recovery) {
@@ -149,7 +151,7 @@ public final class OperationBuilder<T> {
     }
 
     /**
-     * The HTTP status that a duplicate gets while its first call is in doubt; see
+     * Sets the HTTP status that a duplicate gets while its first call is in doubt; see
      * {@link Idempotent#acknowledgeInDoubt()}.
      *
      * @param status from 200 to 299
@@ -160,9 +162,9 @@ public final class OperationBuilder<T> {
     }
 
     /**
-     * The names of the child keys that operators see beside each record; see {@link Idempotent#childKeys()}.
+     * Sets the names of the child keys that operators see beside each record; see {@link Idempotent#childKeys()}.
      *
-     * @param names what the business logic passes to {@link IdempotencyContext#childKey(String)}
+     * @param names the names that the business logic passes to {@link IdempotencyContext#childKey(String)}
      * @return a builder with this option
      */
     public OperationBuilder<T> childKeys(String... names) {
@@ -188,7 +190,7 @@ public final class OperationBuilder<T> {
     }
 
     /**
-     * The transaction that the code runs in.
+     * Selects the transaction that the code runs in.
      *
      * @param boundary by default {@link TransactionBoundary#REQUIRED} if the operation is durable,
      *     {@link TransactionBoundary#CALLERS} otherwise
@@ -199,9 +201,10 @@ public final class OperationBuilder<T> {
     }
 
     /**
-     * How long the key stays locked without renewal, for example after a crash.
+     * Sets how long the key stays locked without renewal, for example after a crash.
      *
-     * @param lease between 1 second and 1 day
+     * @param lease a duration from 1 second to 1 day; by default {@code idempotent.lease}, which is 30 seconds unless
+     *     set
      * @return a builder with this option
      */
     public OperationBuilder<T> lease(Duration lease) {
@@ -209,9 +212,9 @@ public final class OperationBuilder<T> {
     }
 
     /**
-     * How long the lease of a running call is renewed at most.
+     * Limits how long the library keeps renewing the lease of a running call; see {@link Idempotent#maximumHold()}.
      *
-     * @param maximumHold at least the lease
+     * @param maximumHold a duration that is at least the lease; by default 10 minutes, or 1 day with a period
      * @return a builder with this option
      */
     public OperationBuilder<T> maximumHold(Duration maximumHold) {
@@ -219,9 +222,9 @@ public final class OperationBuilder<T> {
     }
 
     /**
-     * How long the record of a finished call is retained.
+     * Sets how long the record of a finished call is retained.
      *
-     * @param retention at least the lease
+     * @param retention a duration that is at least the lease; by default 7 days in a database, and otherwise 1 day
      * @return a builder with this option
      */
     public OperationBuilder<T> retention(Duration retention) {
@@ -242,8 +245,8 @@ public final class OperationBuilder<T> {
      * Validates the options and creates the operation.
      *
      * @return the operation
-     * @throws IdempotencyException with {@link Refusal#INVALID_OPERATION} if the definition is wrong, with all reasons;
-     *     or if its name belongs to another operation
+     * @throws IdempotencyException with {@link Refusal#INVALID_OPERATION} if the options are invalid, or if another
+     *     operation has the same name. The message lists all invalid options
      */
     public IdempotentOperation<T> build() {
         return operations.apply(members, boundary);

@@ -27,9 +27,10 @@ public final class OperationInProgressException extends IdempotencyException {
     }
 
     /**
-     * How long to wait before a retry.
+     * Returns how long to wait before a retry.
      *
-     * @return the operation's setting, or the rest of the running attempt's lease if that is shorter
+     * @return the operation's {@link Idempotent#retryAfter()}, or the rest of the running attempt's lease if that is
+     *     shorter
      */
     @SuppressWarnings("deprecation")
     public Duration retryAfter() {

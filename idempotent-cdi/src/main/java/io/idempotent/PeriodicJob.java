@@ -7,14 +7,14 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * One key of an operation with a {@link Idempotent#period()}; see {@link IdempotencyRecords#jobs}. Times are those of
- * the database's clock.
+ * The status of a scheduled job, as {@link IdempotencyRecords#jobs} returns it. A job is one key of an operation that
+ * has a {@link Idempotent#period()}. All times come from the database's clock.
  *
  * @param operation the operation's name
- * @param period its period
- * @param state whether it is on time
- * @param lastRun when its last run started, whether or not that succeeded
- * @param nextDue from when the next call runs; empty while it is running
+ * @param period the operation's period
+ * @param state whether the job is on time
+ * @param lastRun when the last run started, whether or not that run succeeded
+ * @param nextDue the earliest time at which the job runs again; empty while the job is running
  * @param record the record of the last run, with the tenant, the key and the id for {@link IdempotencyRecords#runAgain}
  */
 public record PeriodicJob(
@@ -25,15 +25,18 @@ public record PeriodicJob(
         Optional<Instant> nextDue,
         Optional<IdempotencyRecord> record) {
 
-    /** Whether a job is on time. The most urgent state comes first. */
+    /** Describes whether a job is on time. The constants are ordered by urgency, the most urgent first. */
     public enum State {
-        /** Its last run failed or died, or it has been due for a minute, or for its period if that is shorter. */
+        /** The last run failed or crashed, or the next run is late by more than a minute or more than the period. */
         OVERDUE,
-        /** A run holds its lease. */
+        /** The job is running, and its lease has not expired. */
         RUNNING,
-        /** It waits for its next run. */
+        /** The job is waiting for its next run. */
         WAITING,
-        /** The database has no run of it: it has not run yet, has been due for over a week, or is volatile. */
+        /**
+         * The database has no record of the job. The job has never run, has been due for over a week, or stores its
+         * records only in Redis.
+         */
         UNKNOWN
     }
 }

@@ -28,13 +28,13 @@ import jakarta.inject.Qualifier;
 public @interface Reconciles {
 
     /**
-     * The operation's name, as in {@link Idempotent#name()}.
+     * Names the operation whose calls the bean reconciles, as in {@link Idempotent#name()}.
      *
      * @return the name
      */
     String value();
 
-    /** The qualifier of one operation's reconciler. */
+    /** An instance of the {@link Reconciles} qualifier, for looking up a reconciler programmatically. */
     final class Literal extends AnnotationLiteral<Reconciles> implements Reconciles {
         private static final long serialVersionUID = 1L;
 
@@ -45,7 +45,7 @@ public @interface Reconciles {
         }
 
         /**
-         * The qualifier of an operation's reconciler.
+         * Creates the qualifier for an operation's reconciler.
          *
          * @param operation the operation's name
          * @return the qualifier

@@ -2,16 +2,26 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent;
 
-/** What happens to an attempt whose outcome is unknown: its server died, or the outcome of its commit was lost. */
+/**
+ * Selects what happens if it is unknown whether a call took effect, because its server died or the reply to its commit
+ * was lost.
+ */
 public enum Recovery {
-    /** Not set. Enough for a transactional method, because an expired lease proves that it did not commit. */
+    /**
+     * No recovery is chosen. A transactional method needs none: if its record is unfinished when the lease expires, its
+     * writes did not commit, so the next call can safely run.
+     */
     UNSPECIFIED,
-    /** Running again is safe: the next call takes over when the lease has expired. */
+    /**
+     * The method is safe to run again. When the lease has expired, the next call takes the key over and runs the
+     * method.
+     */
     RETRY,
     /**
-     * Only the operation's {@code Reconciler} bean can find out. An attempt whose lease expired, or whose method failed
-     * after it had started, is <em>in doubt</em> until that bean returns a verdict. For side effects that no rollback
-     * undoes, such as a charge at a payment provider; {@link Reconciles} names the bean's operation.
+     * The operation's {@code Reconciler} bean finds out whether the call took effect. Use this for side effects that no
+     * rollback undoes, such as a charge at a payment provider. If the lease expires, or the method fails after it has
+     * started, the call is <em>in doubt</em> until the reconciler returns a verdict. Annotate the reconciler with
+     * {@link Reconciles}.
      */
     RECONCILE
 }

@@ -9,13 +9,14 @@ import java.util.Optional;
 import io.idempotent.IdempotencyEvent.Outcome;
 
 /**
- * Why an idempotent call was rejected. It appears in the {@link IdempotencyException}, in the {@link IdempotencyEvent},
- * and in the problem document that an HTTP client gets. The text for clients names no key, payload or class.
+ * The reasons for which the library rejects an idempotent call. The reason appears in the {@link IdempotencyException},
+ * in the {@link IdempotencyEvent}, and in the problem document that an HTTP client gets. The text for clients names no
+ * key, payload or class.
  */
 public enum Refusal {
-    /** A call with this key still runs. */
+    /** A call with this key is still running. */
     IN_PROGRESS(409, 1, Outcome.IN_PROGRESS, "A request with this key is still running. Retry later."),
-    /** Whether an earlier call had its effect is not known. */
+    /** It is unknown whether an earlier call with this key took effect. */
     IN_DOUBT(
             409,
             30,
@@ -31,8 +32,8 @@ public enum Refusal {
             "A request with this key succeeded. A new one needs a new key.",
             "this key was already used by a call that succeeded; a new submission needs a new key."),
     /**
-     * An earlier call failed after its transaction had committed, and its failure is not listed in
-     * {@link Idempotent#replayOn()}.
+     * An earlier call with this key threw an exception, but its transaction committed. The exception is not listed in
+     * {@link Idempotent#replayOn()}, so it cannot be replayed.
      */
     FAILED(
             409,
@@ -53,8 +54,9 @@ public enum Refusal {
             "A request with this key has completed. Its response is not stored; look the result up.",
             "an earlier call with this key has ended, but its result or exception cannot be read; it is not run again."),
     /**
-     * This attempt was paused or cut off for longer than its lease, and another call may have taken its key over. Its
-     * transaction is rolled back; what it did outside of one stays. A retry gets the new owner's result.
+     * This attempt was paused or cut off for longer than its lease, and another call may have taken its key over. The
+     * attempt's transaction is rolled back, but its effects outside the transaction remain. A retry gets the result of
+     * the call that took over.
      */
     LEASE_LOST(
             409,
@@ -64,7 +66,7 @@ public enum Refusal {
             "another call took the key over before this attempt could complete. Its transaction, if it had one, is rolled back;"
                     + " what it did outside of one stays. Retry with the same key; if it happens often, raise the"
                     + " lease or look for long pauses."),
-    /** The key belongs to a call with another payload. */
+    /** The key was already used with another payload. */
     KEY_REUSED(
             422,
             0,
@@ -73,7 +75,9 @@ public enum Refusal {
             "the key was already used with a different payload; use a new key for a different call."),
     /** A part of the key is missing or blank. */
     KEY_MISSING(400, 0, "A part of the key is missing or blank. Nothing was done."),
-    /** A part of the key is too long or malformed, or the payload cannot be compared, for example because it is cyclic. */
+    /**
+     * A part of the key is too long or malformed, or the payload cannot be compared, for example because it is cyclic.
+     */
     KEY_INVALID(
             400, 0, "A part of the key is too long or malformed, or the payload cannot be compared. Nothing was done."),
     /** Keys are scoped to the caller, and this caller is not authenticated. */
@@ -88,17 +92,20 @@ public enum Refusal {
     TOKEN_INVALID(403, 0, "This token was not issued to this caller for this request."),
     /** A one-time token has expired. */
     TOKEN_EXPIRED(410, 0, Outcome.KEY_EXPIRED, "This token can no longer be used. Get a new one."),
-    /** A caller got too many one-time tokens. */
+    /** The caller has exceeded the rate limit for requesting one-time tokens. */
     TOKEN_RATE(429, 1, "This caller has requested too many tokens. Retry later."),
     /** The body of a request is larger than the application allows. */
     REQUEST_TOO_LARGE(413, 0, "The request is too large. Nothing was done."),
     /** The request body was truncated. */
     REQUEST_INCOMPLETE(400, 0, "The request body is incomplete. Nothing was done. Retry with the same key."),
-    /** A page asked for a one-time token that may belong to another site. */
+    /**
+     * A browser's request for a one-time token lacks the header {@code X-Requested-With}, so it may come from another
+     * site (CSRF).
+     */
     FOREIGN_PAGE(403, 0, "A token request needs the header X-Requested-With, which protects against CSRF."),
     /** The store is unavailable. */
     UNAVAILABLE(503, 1, Outcome.UNAVAILABLE, "The request could not be completed. Retry with the same key."),
-    /** The method returned, and its transaction did not commit. */
+    /** The method returned, but its transaction did not commit. */
     OUTCOME_UNKNOWN(503, 1, "Retry with the same key to learn its outcome."),
     /** The result cannot be stored. */
     RESULT_NOT_STORABLE(
@@ -129,7 +136,7 @@ public enum Refusal {
     }
 
     /**
-     * The HTTP status.
+     * Returns the HTTP status that a client gets for this reason.
      *
      * @return a status from 400 to 599
      */
@@ -138,7 +145,7 @@ public enum Refusal {
     }
 
     /**
-     * The default delay before a retry.
+     * Returns the default delay before a retry.
      *
      * @return the time to wait; empty if retrying does not help
      */
@@ -147,7 +154,7 @@ public enum Refusal {
     }
 
     /**
-     * The same as {@link #retryAfter()}.
+     * Returns the default delay before a retry, like {@link #retryAfter()}.
      *
      * @return the time to wait; empty if retrying does not help
      * @deprecated use {@link #retryAfter()}
@@ -159,16 +166,16 @@ public enum Refusal {
     }
 
     /**
-     * How events count it.
+     * Returns the outcome that an {@link IdempotencyEvent} reports for a call that is rejected for this reason.
      *
-     * @return an outcome of its own, or {@link Outcome#REFUSED}
+     * @return the specific outcome for this reason, or {@link Outcome#REFUSED} if there is none
      */
     public Outcome outcome() {
         return outcome;
     }
 
     /**
-     * What happened and what the caller can do.
+     * Returns the text that tells an HTTP client what happened and what it can do.
      *
      * @return one or more sentences
      */
@@ -176,13 +183,13 @@ public enum Refusal {
         return detail;
     }
 
-    /** The exception's message, which may have more detail than an HTTP client gets. */
+    /** Returns the exception's message, which may have more detail than an HTTP client gets. */
     String message() {
         return message;
     }
 
     /**
-     * The name in URLs and problem documents.
+     * Returns the name of this reason in URLs and problem documents, such as {@code in-progress}.
      *
      * @return the constant's name in lower case, with hyphens
      */

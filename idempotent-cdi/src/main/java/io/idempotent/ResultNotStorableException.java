@@ -5,8 +5,8 @@ package io.idempotent;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The method's result cannot be stored: it cannot be serialised, or is larger than {@code idempotent.max-result}. Thrown
- * before the transaction commits, which is rolled back.
+ * The method's result cannot be stored: it cannot be serialised, or is larger than {@code idempotent.max-result}. The
+ * library throws this exception before the commit, and the transaction is rolled back.
  */
 public final class ResultNotStorableException extends IdempotencyException {
     private static final long serialVersionUID = 1L;
@@ -18,8 +18,8 @@ public final class ResultNotStorableException extends IdempotencyException {
      *
      * @param operation the operation's name
      * @param why what is wrong with the result, without its content
-     * @param cause the type and stack of what the serialiser threw, without its message, which can quote the result; or
-     *     null
+     * @param cause the type and stack trace of the serialiser's exception, or null. It must not have that exception's
+     *     message, which can quote the result
      */
     public ResultNotStorableException(String operation, String why, @Nullable Throwable cause) {
         super(
@@ -31,7 +31,7 @@ public final class ResultNotStorableException extends IdempotencyException {
     }
 
     /**
-     * What is wrong with the result.
+     * Returns why the result cannot be stored.
      *
      * @return the reason and its remedy, without the result's content
      */

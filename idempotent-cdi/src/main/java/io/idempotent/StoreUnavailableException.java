@@ -28,9 +28,9 @@ public final class StoreUnavailableException extends IdempotencyException {
     }
 
     /**
-     * How long to wait before a retry.
+     * Returns how long to wait before a retry.
      *
-     * @return the operation's setting
+     * @return the operation's {@link Idempotent#retryAfter()}
      */
     @SuppressWarnings("deprecation")
     public Duration retryAfter() {

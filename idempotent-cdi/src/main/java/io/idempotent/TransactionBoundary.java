@@ -2,29 +2,29 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent;
 
-/** The transaction that the code of an {@link IdempotentOperation} runs in. */
+/** Selects the transaction that the code of an {@link IdempotentOperation} runs in. */
 public enum TransactionBoundary {
     /**
-     * In the caller's transaction if there is one, else in one of its own that ends with the call. The record of a
-     * durable call commits with it.
+     * The code joins the caller's transaction if there is one. Otherwise it runs in a new transaction that ends with
+     * the call. The record of a durable call commits with that transaction.
      */
     REQUIRED,
-    /** In a transaction of its own, independent of the caller's. */
+    /** The code runs in a new transaction, which is independent of the caller's transaction. */
     REQUIRES_NEW,
     /**
-     * In the caller's transaction if there is one; the call is then done if and when that transaction commits.
-     * Otherwise without a transaction, so a durable operation must set {@link OperationBuilder#recovery}. For side
-     * effects that no transaction covers.
+     * The code joins the caller's transaction if there is one, and the call counts as done only when that transaction
+     * commits. Otherwise the code runs without a transaction, so a durable operation must set
+     * {@link OperationBuilder#recovery}. Use this for side effects that no transaction covers.
      */
     CALLERS,
     /**
-     * Without a transaction: the caller's transaction is suspended. For external side effects, like {@link #CALLERS}
-     * outside of a transaction.
+     * The code runs without a transaction, and the caller's transaction is suspended meanwhile. Use this for external
+     * side effects.
      */
     NOT_SUPPORTED;
 
     /**
-     * Whether the code always runs in a transaction.
+     * Returns whether the code always runs in a transaction.
      *
      * @return true for {@link #REQUIRED} and {@link #REQUIRES_NEW}
      */

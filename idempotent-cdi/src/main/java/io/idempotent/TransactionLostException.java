@@ -28,7 +28,7 @@ public final class TransactionLostException extends IdempotencyException {
     }
 
     /**
-     * Rejects a call because of its caller's transaction.
+     * Creates the exception for a call that is rejected because of the state of its caller's transaction.
      *
      * @param operation the operation's name
      * @param problem what is wrong with the caller's transaction

@@ -2,24 +2,25 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent;
 
-/** What a duplicate gets while the first call with its key still runs. */
+/** Selects what happens to a duplicate while the first call with the same key is still running. */
 public enum WhenInProgress {
     /**
-     * It is rejected at once with {@link OperationInProgressException}. A request with a header key may
+     * The duplicate is rejected at once with {@link OperationInProgressException}. A request with a header key may
      * {@linkplain Idempotent#whenInProgress() wait first}.
      */
     REJECT,
     /**
-     * It waits up to {@link Idempotent#waitLimit()} for the first call to finish, and is then treated as a later
-     * duplicate. It is rejected as under {@link #REJECT} if the limit is reached, too many calls are waiting, its
-     * thread is interrupted, or it runs in a transaction, which must not wait for another.
+     * The duplicate waits up to {@link Idempotent#waitLimit()} for the first call to finish, and is then handled as if
+     * it had arrived after that call. The duplicate is rejected as under {@link #REJECT} if the limit is reached, too
+     * many calls are waiting, or its thread is interrupted. It is also rejected if it runs in a transaction, because
+     * one transaction must not wait for another.
      */
     WAIT,
 
     /**
-     * It returns at once, as if it had nothing to do: for jobs that several nodes begin at the same time. Only for
-     * methods that return nothing or an {@code Optional}, which is then empty. Not for requests over HTTP: the caller does
-     * not learn whether the first call will succeed.
+     * The duplicate returns at once, without running the method. Use this for jobs that several nodes start at the same
+     * time. The method must return {@code void} or an {@code Optional}, which is empty for a skipped call. Do not use
+     * this for HTTP requests, because the client would not learn whether the first call succeeds.
      */
     SKIP
 }

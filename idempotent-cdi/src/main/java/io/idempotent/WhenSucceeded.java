@@ -2,12 +2,15 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent;
 
-/** What a duplicate gets after the first call with its key succeeded. */
+/** Selects what happens to a duplicate after the first call with the same key has succeeded. */
 public enum WhenSucceeded {
-    /** Idempotency: the first call's result, as if it had run. */
+    /** The duplicate gets the stored result of the first call, and the method does not run. */
     REPLAY,
-    /** Protection from duplicate submission: rejected with {@link AlreadySucceededException}. */
+    /** The duplicate is rejected with {@link AlreadySucceededException}. Use this to report a double submission. */
     REJECT,
-    /** Mutual exclusion: success releases the key, and the next call runs again. */
+    /**
+     * A success releases the key, so the next call runs the method again. The key then only acts as a lock against
+     * concurrent runs.
+     */
     RUN_AGAIN
 }
