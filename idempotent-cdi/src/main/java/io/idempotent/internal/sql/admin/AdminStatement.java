@@ -7,11 +7,14 @@ import java.util.Map;
 import io.idempotent.internal.sql.Sql;
 import io.idempotent.internal.sql.SqlStatement;
 
-/** The statements of reconciliation, the console, the purge and document numbers. They use the placeholders of {@link SqlStatement}, too. */
+/**
+ * The statements for reconciliation, the console, the purge and document numbers. They can also use the placeholders of
+ * {@link SqlStatement}.
+ */
 public enum AdminStatement implements Sql {
     /**
-     * Those that may not run again. The longest expired first. A plain read, on purpose without a lock: it passes over rows of
-     * running calls.
+     * Returns a page of the attempts whose lease has expired and that must be reconciled before they may run again, the
+     * longest expired first. It takes no lock on purpose, because it scans past the rows of running calls.
      */
     EXPIRED_LEASES(Locks.NONE, """
             SELECT r.id, r.attempt, r.owner, r.digest, r.fingerprint, r.recovery, r.tenant_id, r.operation, r.key_text,
@@ -27,7 +30,9 @@ public enum AdminStatement implements Sql {
             SELECT operation, COUNT(*) AS records, MIN(doubt_at) AS oldest
             FROM {reservation} WHERE state = 'D' GROUP BY operation"""),
 
-    /** The longest due first. */
+    /**
+     * Returns a page of one operation's records in doubt that are due for the reconciler, the longest overdue first.
+     */
     DUE_FOR_RECONCILIATION(Locks.NONE, """
             SELECT id, attempt, owner, digest, fingerprint, tenant_id, operation, key_text,
                    reserved_at, doubt_at, doubt_reason, asked, ask_at, {now} AS seen_at
@@ -40,7 +45,10 @@ public enum AdminStatement implements Sql {
             UPDATE {reservation} SET asked = asked + 1, ask_at = {now} + :delay
             WHERE id = :id AND owner = :owner AND attempt = :attempt AND {in_doubt} AND asked = :asked"""),
 
-    /** The new owner is a random one: the former one, if it resumes, must not take the verdict for its own commit. */
+    /**
+     * Settles a record in doubt as succeeded. The row gets a random new owner, so that the former owner, if it resumes,
+     * does not mistake this decision for its own commit.
+     */
     RECONCILE_AS_SUCCEEDED(Locks.SEVERAL, """
             UPDATE {reservation}
             SET state = 'S', result = :result, owner = :new_owner, verdict_note = :note,
@@ -56,39 +64,47 @@ public enum AdminStatement implements Sql {
             UPDATE {reservation} SET ask_at = {now} + :delay, verdict_note = :note
             WHERE id = :id AND owner = :owner AND attempt = :attempt AND {in_doubt} AND asked = :asked"""),
 
-    /** For the console. */
+    /** Reads one record by its id, for the console. */
     RECORD(Locks.NONE, """
             SELECT {record} WHERE r.id = :id"""),
 
-    /** For the console. The longest in doubt, or running, first. */
+    /** Lists the records that are in doubt, or those that are running, for the console. The oldest come first. */
     OLDEST_RECORDS(Locks.NONE, """
             SELECT {record} WHERE r.state = :state ORDER BY COALESCE(r.doubt_at, r.reserved_at), r.id {limit}"""),
 
-    /** For the console. The newest first. */
+    /** Lists the completed calls that threw an exception, for the console. The newest come first. */
     FAILED_RECORDS(Locks.NONE, """
             SELECT {record}
             WHERE r.state = 'S' AND r.failure_note IS NOT NULL AND r.expires_at > {now} AND {lacks_outcome_kind}
             ORDER BY r.handled_at DESC, r.id DESC {limit}"""),
 
-    /** The former owner must neither amend the row afterwards, nor take it for one that it released. */
+    /**
+     * Releases a completed record at an operator's request. The row gets a new owner, so that the former owner can
+     * neither change the result afterwards nor conclude that it released the row itself.
+     */
     RUN_AGAIN(Locks.SEVERAL, """
             UPDATE {reservation}
             SET owner = :new_owner, verdict_note = :note, result = NULL, failure_note = NULL, {released}, state = 'R'
             WHERE id = :id AND owner = :owner AND attempt = :attempt AND state = :state"""),
 
-    /** The former owner must not write its result again. */
+    /**
+     * Erases the key text and the result of a record. The row gets a new owner, so that the former owner cannot write
+     * its result again.
+     */
     ERASE(Locks.SEVERAL, """
             UPDATE {reservation} SET key_text = :key, result = :result, owner = :new_owner, verdict_note = :note
             WHERE id = :id AND owner = :owner AND attempt = :attempt AND state = :state"""),
 
-    /** Only what may run again. */
+    /**
+     * Releases a running attempt at an operator's request, but only if the call may run again without reconciliation.
+     */
     RELEASE_BY_OPERATOR(Locks.SEVERAL, """
             UPDATE {reservation} SET state = 'R', verdict_note = :note, {released}
             WHERE id = :id AND owner = :owner AND attempt = :attempt AND asked = :asked AND recovery = 'A' AND {unfinished}"""),
 
     /**
-     * The oldest first, by the index. A plain read: to lock while reading an index can lock gaps, among them the one into which all
-     * new rows go.
+     * Returns a page of the expired rows in one state, oldest first, in the order of the index. It takes no lock,
+     * because a locking read of an index can lock gaps, including the gap into which all new rows are inserted.
      */
     EXPIRED(Locks.NONE, """
             SELECT id, expires_at FROM {reservation}
@@ -98,12 +114,15 @@ public enum AdminStatement implements Sql {
     EXPIRIES(Locks.NONE, """
             SELECT id, operation, {now} - expires_at AS expired_for FROM {reservation} WHERE id IN (:ids)"""),
 
-    /** Looks again, so that it removes nothing that is running or in doubt, whatever its rows were chosen by. */
+    /**
+     * Deletes the given rows. It checks again that they have expired, so it never removes a call that is running or in
+     * doubt, however the ids were chosen.
+     */
     PURGE(Locks.SEVERAL, """
             DELETE FROM {reservation}
             WHERE {absent} AND expires_at <= {now} AND id IN (:ids)"""),
 
-    /** Leases of attempts that are no longer in progress. */
+    /** Finds the expired lease rows whose reservation is gone or is not in progress. */
     ORPHANED_LEASES(Locks.NONE, """
             SELECT reservation_id FROM {lease}
             WHERE lease_until < {now}
@@ -111,11 +130,14 @@ public enum AdminStatement implements Sql {
                               WHERE r.id = {lease}.reservation_id AND r.{unfinished})
             {limit}"""),
 
-    /** A lease that goes on, as of an attempt that has begun since, is left. */
+    /**
+     * Deletes the given lease rows if they are still expired. A valid lease stays, for example that of an attempt which
+     * has begun since the ids were read.
+     */
     PURGE_LEASES(Locks.SEVERAL, """
             DELETE FROM {lease} WHERE lease_until < {now} AND reservation_id IN (:ids)"""),
 
-    /** Fails if there is a row. */
+    /** Inserts the row of a new number series, starting at zero. It fails if the series already has a row. */
     SEED_SERIES(Locks.SEVERAL, """
             INSERT INTO {series} (digest, tenant_id, series, last_number) VALUES (:digest, :tenant, :series, 0)"""),
 
@@ -125,7 +147,10 @@ public enum AdminStatement implements Sql {
     SET_SERIES(Locks.SEVERAL, """
             UPDATE {series} SET last_number = :count WHERE digest = :digest"""),
 
-    /** For a document number, only after ADVANCE_SERIES in its transaction, which holds the row. */
+    /**
+     * Reads the last number of a series. To draw document numbers, run it only after {@link #ADVANCE_SERIES} in the
+     * same transaction, which then holds the row's lock.
+     */
     LAST_NUMBER(Locks.NONE, """
             SELECT last_number FROM {series} WHERE digest = :digest"""),
 
@@ -138,12 +163,15 @@ public enum AdminStatement implements Sql {
     LAST_ID(Locks.NONE, """
             SELECT MAX(id) FROM {reservation}"""),
 
-    /** The operations of those rows that block duplicates. */
+    /** Lists the operations that have a record which still blocks duplicates, within a range of row ids. */
     OPERATIONS_OF_IDS(Locks.NONE, """
             SELECT operation, <<2:MAX(of_method)|0>> AS is_of_method FROM {reservation}
             WHERE id > :after_id AND id <= :id AND NOT {absent} GROUP BY operation""");
 
-    /** A row with its later lease. */
+    /**
+     * The columns and FROM clause that {@link RecordRow#read} needs. {@code held_until} is the later of the original
+     * and the renewed lease.
+     */
     private static final String RECORD_COLUMNS = """
             r.id, r.attempt, r.state, r.owner, r.digest, r.fingerprint, r.recovery, r.tenant_id, r.operation, r.key_text,
                    r.reserved_at, r.handled_at, r.expires_at, r.doubt_at, r.doubt_reason, r.asked, r.verdict_note,
@@ -152,10 +180,13 @@ public enum AdminStatement implements Sql {
             FROM {reservation} r
             LEFT JOIN {lease} l ON l.reservation_id = r.id AND l.owner = r.owner""";
 
-    /** Matches state D without using the state index. */
+    /**
+     * The condition for a row in doubt (state D). It excludes the other states so that the planner does not choose the
+     * index on the state.
+     */
     private static final String IN_DOUBT = "state NOT IN ('P', 'S', 'C', 'R')";
 
-    /** The placeholders of these statements. A dialect may replace any of them. */
+    /** The SQL text for the placeholders in these statements. A dialect may replace any of them. */
     public static final Map<String, String> FRAGMENTS = Map.of(
             "record",
             RECORD_COLUMNS,

@@ -12,26 +12,27 @@ import io.idempotent.internal.sql.Session.SqlFunction;
 import io.idempotent.internal.sql.Sql;
 
 /**
- * Rows in the order of a time and their ids. The next page begins after the last row, so that rows which are held, or cannot
- * be changed, hide no others, however many they are.
+ * One page of rows that are ordered by a time column and then by id. The next page begins after the last row of this
+ * one. So rows that are locked or cannot be changed never hide the rows behind them, however many there are.
  *
- * @param rows what was read of them
- * @param time that of the last row
- * @param id that of the last row
+ * @param rows the values that were read from the rows
+ * @param time the time of the last row
+ * @param id the id of the last row
  */
 record KeysetPage<T>(List<T> rows, long time, long id) {
 
-    /** Before all rows. */
+    /** Returns an empty page that lies before all rows. Its {@link #next} page is the first one. */
     static <T> KeysetPage<T> start() {
         return new KeysetPage<>(List.of(), Long.MIN_VALUE, 0);
     }
 
     /**
-     * The page after this one.
+     * Reads the page after this one.
      *
-     * @param step finds at most <code>:limit</code> rows after <code>:after_time</code> and <code>:after_id</code>
-     * @param column of the time
-     * @param filter its other parameters
+     * @param step a query for at most <code>:limit</code> rows after <code>:after_time</code> and
+     *     <code>:after_id</code>
+     * @param column the name of the time column
+     * @param filter the other parameters of the query
      */
     KeysetPage<T> next(
             Session session, Sql step, String column, int most, SqlFunction<ResultSet, T> reader, Parameters filter)

@@ -9,17 +9,21 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Spreads a {@link Purge} over short steps, and holds no thread between them. A step takes a small share of the time, so that calls
- * keep their throughput. But it goes on until it has removed more records than this node has added since the step before. So a backlog
- * shrinks under any load, with any number of nodes. Steps must not overlap.
+ * Spreads a {@link Purge} over short steps, and holds no thread between them. A step normally takes a small share of
+ * the time, so that calls keep their throughput. It runs longer if it has not yet removed more records than this node
+ * has added since the previous step. So a backlog shrinks under any load, with any number of nodes. Steps must not
+ * overlap.
  */
 public final class PacedPurge {
-    /** From one step to the next. */
+    /** The time from one step of the purge to the next. */
     public static final Duration STEP_INTERVAL = Duration.ofMillis(500);
 
     private static final Duration SHORTEST_STEP = STEP_INTERVAL.dividedBy(20);
 
-    /** Less than a shutdown waits for background work. */
+    /**
+     * The time after which a step starts no further batch. It is shorter than the time that a shutdown waits for
+     * background work.
+     */
     private static final Duration LONGEST_STEP = Duration.ofSeconds(3);
 
     private static final double REMOVED_PER_ADDED = 1.5;
@@ -35,10 +39,10 @@ public final class PacedPurge {
     private record Paused(Purge.Pass pass, long addedBeforeLastStep) {}
 
     /**
-     * The first pass is due after one interval.
+     * Creates a paced purge whose first pass over the tables is due after one interval.
      *
-     * @param interval from the beginning of one pass to that of the next
-     * @param added how many records this node has added so far
+     * @param interval the time from the beginning of one pass to the beginning of the next
+     * @param added returns how many records this node has added so far
      */
     public static PacedPurge of(Purge purge, Duration interval, LongSupplier added) {
         return new PacedPurge(purge::begin, interval, added, System::nanoTime);
@@ -52,13 +56,13 @@ public final class PacedPurge {
         this.nextPassAt = ticker.getAsLong() + interval.toNanos();
     }
 
-    /** Whether there is a pass to continue or to begin. Does not ask the database. */
+    /** Returns whether a pass over the tables is unfinished or a new one is due. It does not query the database. */
     public boolean isDue() {
         return paused != null || ticker.getAsLong() - nextPassAt >= 0;
     }
 
     /**
-     * Takes a step if one is due, and returns the number of rows that it removed.
+     * Runs one step of the purge if one is due, and returns the number of rows that it removed.
      *
      * @throws Exception if the database failed, which ends the pass
      */

@@ -16,13 +16,18 @@ import io.idempotent.internal.sql.SqlDatabase;
 import io.idempotent.internal.sql.SqlStatement;
 
 /**
- * Removes records whose retention has expired, in small batches that each commit for themselves. Rows that a transaction works on
- * are skipped, so that no call waits for a purge and many nodes may purge at once. An attempt that never reported its end goes,
- * too, if it may run again and its lease is over; any other stays, however old, until the reconciler has found out what became
- * of it. Thread-safe.
+ * Removes records whose retention has expired, in small batches that each commit separately. Rows that another
+ * transaction has locked are skipped, so no call waits for a purge and many nodes may purge at once.
+ *
+ * <p>The row of an attempt that never reported its end is also removed, if its lease has expired and the call may run
+ * again. If the call needs reconciliation, the row stays, however old it is, until the reconciler has found out what
+ * happened. Thread-safe.
  */
 public final class Purge {
-    /** Small, since the commits of callers wait while the database writes what a batch has changed to the disk. */
+    /**
+     * The number of rows per batch. It is small, because the application's commits wait while the database writes a
+     * batch's changes to the disk.
+     */
     static final int BATCH = 100;
 
     private static final List<String> STATES = List.of("S", "R", "C", "P");
@@ -41,20 +46,23 @@ public final class Purge {
         this.jobs = jobs;
     }
 
-    /** The same purge with another batch size. */
+    /** Returns a copy of this purge with another batch size. */
     public Purge inBatchesOf(int rows) {
         return new Purge(database, rows, jobs);
     }
 
-    /** Returns the same purge, which leaves the last runs of the jobs among these operations. The map may grow. */
+    /**
+     * Returns a copy of this purge that retains the last run of each periodic job among these operations. Operations
+     * may be added to the map later.
+     */
     public Purge sparingJobs(Map<String, Operation> operations) {
         return new Purge(database, batch, new SqlJobs(database, operations));
     }
 
     /**
-     * Removes what is due now without a pause, and returns the number of rows.
+     * Removes all expired rows without pausing between batches, and returns their number.
      *
-     * @throws Exception without the rows' contents, if the database gave no clear reply
+     * @throws Exception if the database failed; the message contains no row data
      */
     public int run() throws Exception {
         Pass pass = begin();
@@ -65,11 +73,14 @@ public final class Purge {
         return removed;
     }
 
-    /** One pass over both tables. It holds no connection between its batches. Not thread-safe. */
+    /**
+     * One pass of the purge over the reservation table and the lease table. It holds no connection between its batches.
+     * Not thread-safe.
+     */
     interface Pass {
         boolean isOver();
 
-        /** Removes about one batch, and returns the number of rows. */
+        /** Removes about one batch of rows, and returns how many it removed. */
         int nextBatch() throws Exception;
     }
 
@@ -77,7 +88,7 @@ public final class Purge {
         return new StateByState();
     }
 
-    /** The records of each state in turn, and then the leases. */
+    /** A pass that purges the expired records of each state in turn, and then the orphaned lease rows. */
     private final class StateByState implements Pass {
         private final Deque<String> states = new ArrayDeque<>(STATES);
         private volatile KeysetPage<Long> page = KeysetPage.start();
@@ -131,7 +142,10 @@ public final class Purge {
         int of(Session session, List<Long> rows) throws SQLException;
     }
 
-    /** Not every database can skip a locked row. What stays locked until the timeout is left to the next run. */
+    /**
+     * Deletes rows, except those that another transaction has locked, and returns how many it deleted. Not every
+     * database can skip a locked row. If a row stays locked until the timeout there, it is left for the next pass.
+     */
     private int skippingLocked(List<Long> rows, Removal removal) throws Exception {
         if (rows.isEmpty()) {
             return 0;
@@ -154,7 +168,10 @@ public final class Purge {
         return unlocked.isEmpty() ? 0 : session.update(AdminStatement.PURGE, Parameters.of("ids", unlocked));
     }
 
-    /** Not together with their reservations: a purge never holds locks in both tables. */
+    /**
+     * Deletes orphaned lease rows. This runs in another transaction than the deletion of reservations, so that a purge
+     * never holds locks in both tables.
+     */
     private static int removeLeases(Session session, List<Long> orphans) throws SQLException {
         List<Long> locked =
                 session.find(SqlStatement.LOCK_LEASES, row -> row.getLong(1), Parameters.of("ids", orphans));

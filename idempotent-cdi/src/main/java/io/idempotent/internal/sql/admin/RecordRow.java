@@ -25,18 +25,18 @@ import io.idempotent.spi.Bytes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A row as operators read it. Of its result, only the kind is read.
+ * A row of the reservation table, as it is read for operators. Only the kind of its outcome is read, not the content.
  *
- * @param state its state column
- * @param attempt its last attempt, in doubt or not
- * @param reconciles whether it is in doubt when its lease expires
- * @param since when it got its state
- * @param heldUntil when the later of its leases expires
- * @param expiresAt when its retention ends
- * @param retentionLeft negative or zero if it has expired
- * @param note the last verdict or decision
- * @param exception the class name of what the call threw and committed, even if that is a replayed exception
- * @param kind the second byte of its outcome; empty if it has none
+ * @param state the value of the state column
+ * @param attempt the last attempt on the row, whether or not it is in doubt
+ * @param reconciles whether the attempt is in doubt once its lease expires
+ * @param since when the row got its current state
+ * @param heldUntil when the later of the original and the renewed lease expires
+ * @param expiresAt when the retention expires
+ * @param retentionLeft the remaining retention; zero or negative if it has expired
+ * @param note the last decision of the reconciler or an operator
+ * @param exception the class name of the exception with which the call was recorded, even if that exception is replayed
+ * @param kind the second byte of the outcome, which encodes its {@link OutcomeKind}; empty if there is no outcome
  */
 public record RecordRow(
         State state,
@@ -72,7 +72,10 @@ public record RecordRow(
                 kind(row.getBytes("outcome_kind")));
     }
 
-    /** By the last byte, because some databases can only cut off the end of a result. */
+    /**
+     * Extracts the outcome's kind from the bytes that the query returned. It takes the last byte, because some
+     * databases cannot select the second byte alone and return the first two.
+     */
     private static Bytes kind(byte @Nullable [] start) {
         return start == null || start.length == 0 ? Bytes.empty() : Bytes.of(new byte[] {start[start.length - 1]});
     }
@@ -81,7 +84,11 @@ public record RecordRow(
         return kind(kind.withoutContent().toArray());
     }
 
-    /** Whether the exception is no result. Once its HTTP response has replaced the outcome, only the operation tells. */
+    /**
+     * Returns whether the recorded exception is a failure, and not an exception that {@code replayOn} lists. The
+     * outcome's kind usually shows that. Once an HTTP response has replaced the outcome, only the operation's
+     * definition does.
+     */
     private boolean isFailure(String type, Optional<Definition> definition) {
         if (kind.equals(REJECTION) || kind.equals(kind(OutcomeKind.CODED_REJECTION))) {
             return false;
@@ -99,13 +106,16 @@ public record RecordRow(
         }
     }
 
-    /** Changes with every step but a question to the reconciler. */
+    /**
+     * Returns the id by which operators refer to the record. It contains the attempt number, state and owner, so it
+     * changes with every step in the record's life, except when the reconciler is merely asked.
+     */
     String id() {
         return fence().row() + "-" + fence().attempt() + "-" + state + "-"
                 + attempt.owner().id();
     }
 
-    /** The row that an id names. */
+    /** Extracts the row's id from a record id that {@link #id} has returned. */
     static long row(String id) {
         try {
             return Long.parseLong(id.substring(0, Math.max(0, id.indexOf('-'))));
@@ -129,9 +139,9 @@ public record RecordRow(
     }
 
     /**
-     * What operators see.
+     * Converts this row to the record that operators see.
      *
-     * @param definition its operation, if this node knows it
+     * @param definition the definition of the row's operation, if this node knows it
      */
     IdempotencyRecord shown(Optional<Definition> definition, boolean showsKeys) {
         Map<String, String> childKeys = new LinkedHashMap<>();
@@ -139,7 +149,8 @@ public record RecordRow(
                 .map(Definition::childKeys)
                 .orElse(List.of())
                 .forEach(name -> childKeys.put(name, attempt.childKey(name)));
-        // A token itself is never stored, only its random number, which tells an operator nothing.
+        // The key of a one-time token is not shown. Only the token's random number is stored, which is of no use to an
+        // operator.
         boolean isToken =
                 definition.filter(known -> known.type() == KeyType.TOKEN).isPresent();
         return new IdempotencyRecord(
@@ -166,7 +177,10 @@ public record RecordRow(
         return attempt;
     }
 
-    /** What is left of its outcome when it is erased. A call that threw must not look like a success afterwards. */
+    /**
+     * Returns the outcome without content that replaces the stored one when the record is erased. If the call threw,
+     * the replacement is a failure, so that the call does not look like a success afterwards.
+     */
     Optional<Bytes> erasedOutcome() {
         OutcomeKind kind = exception.isPresent() ? OutcomeKind.FAILURE : OutcomeKind.GONE;
         return state == State.SUCCEEDED ? Optional.of(kind.withoutContent()) : Optional.empty();

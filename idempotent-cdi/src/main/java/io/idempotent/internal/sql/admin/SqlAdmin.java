@@ -22,7 +22,10 @@ import io.idempotent.internal.sql.SqlStore;
 import io.idempotent.spi.Digest;
 import io.idempotent.spi.IdempotencyStore;
 
-/** What a database offers besides calls. */
+/**
+ * Creates the services that work on a database apart from idempotent calls, such as the purge, reconciliation and the
+ * records for operators.
+ */
 public record SqlAdmin(SqlDatabase database) {
     public static SqlAdmin of(SqlStore store) {
         return new SqlAdmin(store.database());
@@ -40,16 +43,19 @@ public record SqlAdmin(SqlDatabase database) {
         return new SqlOperationNames(database);
     }
 
-    /** Document numbers of the current tenant, drawn in blocks of this size. */
+    /**
+     * Returns a generator of document numbers for the current tenant, which fetches {@code block} numbers from the
+     * database at a time.
+     */
     public DocumentNumbers numbers(Supplier<Optional<String>> tenant, int block) {
         return new SqlDocumentNumbers(database, tenant, block);
     }
 
     /**
-     * The records, for operators.
+     * Returns the service with which operators inspect and change records.
      *
-     * @param inFront the store with its cache, if it has one
-     * @param operations the operations by name; may grow
+     * @param inFront the store that calls use, including its cache if it has one
+     * @param operations the operations by name; more may be added later
      */
     public IdempotencyRecords records(
             IdempotencyStore inFront, Map<String, Operation> operations, EventPublisher events, boolean showsKeys) {
@@ -57,8 +63,9 @@ public record SqlAdmin(SqlDatabase database) {
     }
 
     /**
-     * Distinguishes databases that share one Redis, and is the same on every node. A random id distinguishes two that were created
-     * separately, and the server's name a copy. The id is stored among the document numbers, under a digest that no series has.
+     * Returns an identity that distinguishes databases which share one Redis, and is the same on every node. It
+     * combines a random id, which differs between databases that were created separately, with the server's name, which
+     * differs for a copy. The random id is stored in the table of document numbers, under a digest that no series has.
      */
     public Digest identity() {
         try {
@@ -86,7 +93,9 @@ public record SqlAdmin(SqlDatabase database) {
                 Stream.of(parts).map(CanonicalValue::text).toList());
     }
 
-    /** The shapes that the keys of operations had at the last startup. */
+    /**
+     * Returns the service that detects whether the structure of an operation's key has changed since the last startup.
+     */
     public SqlKeyShapes keyShapes() {
         return new SqlKeyShapes(database);
     }

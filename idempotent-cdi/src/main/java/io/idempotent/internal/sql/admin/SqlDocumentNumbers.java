@@ -24,13 +24,14 @@ import io.idempotent.internal.store.LruMaps;
 import io.idempotent.spi.Digest;
 
 /**
- * Numbers from a row per series that is seeded and advanced in transactions of their own. The row is found by the digest
- * of tenant and name, so that no collation makes one series of two. Thread-safe.
+ * Draws document numbers from a table with one row per series. The row is created and advanced in transactions of their
+ * own. It is found by the digest of the tenant and the series name, so that no collation can merge two series.
+ * Thread-safe.
  */
 public final class SqlDocumentNumbers implements DocumentNumbers {
     private static final String DOMAIN = "document numbers";
 
-    /** A block takes some hundred bytes. */
+    /** The maximum number of series whose unused numbers are cached. A cached block takes a few hundred bytes. */
     private static final int SERIES_IN_MEMORY = 10_000;
 
     private final SqlDatabase database;
@@ -38,8 +39,9 @@ public final class SqlDocumentNumbers implements DocumentNumbers {
     private final int block;
 
     /**
-     * What this process has drawn of each series and not yet given: the last number of each block, by the first one that is left. What a
-     * forgotten series had left is never given: a gap, as after a restart.
+     * The numbers that this process has fetched but not yet handed out, by series. Each block maps its first unused
+     * number to its last number. If a series is evicted, its unused numbers are lost, which leaves a gap as a restart
+     * does.
      */
     private final Map<Digest, NavigableMap<Long, Long>> blocks;
 
@@ -70,13 +72,13 @@ public final class SqlDocumentNumbers implements DocumentNumbers {
         return firstOf(digest, last - block + 1, last);
     }
 
-    /** The smallest number that is left of a series. */
+    /** Takes the smallest cached number of a series. Returns empty if none is cached. */
     private synchronized OptionalLong nextCached(Digest series) {
         Map.Entry<Long, Long> left = blocksOf(series).pollFirstEntry();
         return left == null ? OptionalLong.empty() : OptionalLong.of(firstOf(series, left.getKey(), left.getValue()));
     }
 
-    /** The first number of a block, whose others are for later calls. */
+    /** Returns the first number of a block, and caches the rest of the block for later calls. */
     private synchronized long firstOf(Digest series, long first, long last) {
         if (first < last) {
             blocksOf(series).put(first + 1, last);
@@ -88,7 +90,10 @@ public final class SqlDocumentNumbers implements DocumentNumbers {
         return blocks.computeIfAbsent(series, any -> new TreeMap<>());
     }
 
-    /** The last number of a new block. No lock is held meanwhile: a call that waits for a connection holds up no other one. */
+    /**
+     * Fetches a new block of numbers from the database, and returns its last number. This object's monitor is not held
+     * meanwhile, so a thread that waits for a connection blocks no other thread.
+     */
     @SuppressWarnings("deprecation")
     private long allocateBlock(Digest digest, Optional<String> owner, String series) {
         try {
@@ -116,7 +121,7 @@ public final class SqlDocumentNumbers implements DocumentNumbers {
                 .orElseThrow());
     }
 
-    /** Begins a series, unless another node was faster. */
+    /** Inserts the row of a new series. It does nothing if another node has inserted the row first. */
     static void seed(SqlDatabase database, Digest digest, Optional<String> tenant, String series) throws Exception {
         try {
             database.inNewTransaction(session -> session.update(

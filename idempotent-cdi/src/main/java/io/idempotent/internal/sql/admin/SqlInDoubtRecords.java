@@ -37,8 +37,9 @@ import io.idempotent.spi.Monitoring.InDoubt;
 import io.idempotent.spi.Owner;
 
 /**
- * Records that are in doubt, or whose lease has expired. Whatever changes one is a single update that names the owner and the attempt as read, and
- * looks at the state again, so that any number of nodes can do it and the first one wins.
+ * Finds and settles the records that are in doubt or whose lease has expired. Each change is a single update that
+ * requires the owner and attempt that were read, and checks the state again. So any number of nodes can try the same
+ * change, and the first one wins.
  */
 final class SqlInDoubtRecords implements InDoubtRecords {
     private static final int MAX_UNREADABLE = 100;
@@ -46,8 +47,8 @@ final class SqlInDoubtRecords implements InDoubtRecords {
     private final SqlDatabase database;
 
     /**
-     * Rows that this version cannot read, as those of a later one. They are passed over again and again, and logged once
-     * each; if they are more than anyone would read about, the rest is not.
+     * The ids of the rows that this version cannot read, for example because a later version wrote them. Such a row is
+     * skipped in every scan but logged only once. After {@link #MAX_UNREADABLE} rows, no more are logged.
      */
     private final Set<Long> unreadable = ConcurrentHashMap.newKeySet();
 
@@ -69,7 +70,10 @@ final class SqlInDoubtRecords implements InDoubtRecords {
         };
     }
 
-    /** The failure by its type only, since its message can quote what could not be read. */
+    /**
+     * Logs that a row cannot be read. It names only the exception's class, because the message can quote the row's
+     * data.
+     */
     private static void warnOfUnreadable(long row, Exception failure) {
         Warnings.log(new Problem(
                 Message.UNREADABLE_ROW,
@@ -84,7 +88,10 @@ final class SqlInDoubtRecords implements InDoubtRecords {
         return page.rows().stream().flatMap(Optional::stream).toList();
     }
 
-    /** A failure for one row does not stop the others; the first failure is thrown at the end. */
+    /**
+     * Marks the attempts whose lease has expired, and that need reconciliation, as in doubt. A failure for one row does
+     * not stop the others; the first failure is thrown at the end.
+     */
     @Override
     public void endExpired(int batch, Consumer<InDoubtRecord> ended) throws Exception {
         List<Exception> failures = new ArrayList<>();
@@ -104,7 +111,7 @@ final class SqlInDoubtRecords implements InDoubtRecords {
     private KeysetPage<Optional<InDoubtRecord>> expired(KeysetPage<Optional<InDoubtRecord>> after, int batch)
             throws Exception {
         SqlFunction<ResultSet, InDoubtRecord> reader = row -> {
-            // Fails for a recovery that this version does not know: such a row counts as unreadable.
+            // This throws for a recovery code that this version does not know, so that the row counts as unreadable.
             Row.reconciles(row.getString("recovery"));
             return doubtful(row);
         };
@@ -112,7 +119,10 @@ final class SqlInDoubtRecords implements InDoubtRecords {
                 session, AdminStatement.EXPIRED_LEASES, "lease_until", batch, ifReadable(reader), Parameters.NONE));
     }
 
-    /** Those are left out whose method still holds its row, so that no time is spent on waiting for it. */
+    /**
+     * Marks one page of attempts with expired leases as in doubt. It skips rows that the method's transaction still
+     * locks, to avoid waiting for them.
+     */
     private void end(List<InDoubtRecord> found, Consumer<InDoubtRecord> ended, List<Exception> failures)
             throws Exception {
         List<Long> rows =
@@ -173,7 +183,10 @@ final class SqlInDoubtRecords implements InDoubtRecords {
                 Parameters.of("operation", database.spellings(operation)))));
     }
 
-    /** Reads the last attempt of any row; one that is not in doubt has no time and no reason of it. */
+    /**
+     * Reads the last attempt of a row in any state. If the row is not in doubt, the time and the reason of the doubt
+     * are meaningless.
+     */
     static InDoubtRecord doubtful(ResultSet row) throws SQLException {
         Hold hold = new Hold(
                 new Digest(Bytes.of(row.getBytes("digest"))),

@@ -22,14 +22,19 @@ import io.idempotent.internal.sql.Sql.Locks;
 import io.idempotent.internal.sql.SqlDatabase;
 import io.idempotent.internal.sql.SqlStatement;
 
-/** Reads the rows of periodic jobs. A job reuses one row for each key, which tells of its last run. Thread-safe. */
+/**
+ * Reads the rows of periodic jobs. A job reuses one row for each key, so that row describes its last run. Thread-safe.
+ */
 public final class SqlJobs {
     public static final Comparator<PeriodicJob> URGENT_FIRST =
             Comparator.comparing(PeriodicJob::state).thenComparing(PeriodicJob::operation);
 
     private static final Duration GRACE = Duration.ofMinutes(1);
 
-    /** Startup runs every {@link AdminStatement}, and this one can read the whole table. */
+    /**
+     * Lists the rows of one operation. It is not an {@link AdminStatement}, because startup runs all of those and this
+     * query can read the whole table.
+     */
     private static final Sql OF_OPERATION = Sql.of(Locks.NONE, """
             SELECT {record} WHERE r.operation IN (:operation) ORDER BY r.expires_at, r.id {limit}""");
 
@@ -88,7 +93,7 @@ public final class SqlJobs {
         if (row.state() == Row.State.IN_PROGRESS) {
             return sinceDue.isNegative() ? State.RUNNING : State.OVERDUE;
         }
-        // Only an operator's release leaves a note.
+        // A released row without a note is a failed run. Only operators and the reconciler leave a note.
         boolean hasFailed = row.state() == Row.State.RELEASED && row.note().isEmpty();
         return hasFailed || sinceDue.compareTo(GRACE) > 0 || sinceDue.compareTo(period) > 0
                 ? State.OVERDUE
@@ -96,8 +101,9 @@ public final class SqlJobs {
     }
 
     /**
-     * Returns the expired rows that the purge may lock. A job's row expires just before its next run, which would take
-     * the lock for that of another run. And operators need the row most when the job has stopped.
+     * Filters expired rows down to those that the purge may lock and delete, by leaving out the recent rows of periodic
+     * jobs. A job's row expires just before its next run, which would mistake the purge's lock for another run.
+     * Operators also need the row most when the job has stopped.
      */
     List<Long> purgeable(List<Long> expired) throws Exception {
         if (expired.isEmpty() || periodic().isEmpty()) {

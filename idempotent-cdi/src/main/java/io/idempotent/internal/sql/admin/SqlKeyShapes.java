@@ -21,7 +21,10 @@ import io.idempotent.internal.sql.Row;
 import io.idempotent.internal.sql.Session;
 import io.idempotent.internal.sql.SqlDatabase;
 
-/** Stores a hash of each operation's key shape, as the number of a series of its own. */
+/**
+ * Detects that the structure (the shape) of an operation's key has changed since the last startup. The hash of each
+ * shape is stored in the table of document numbers, as the last number of a series of its own.
+ */
 public final class SqlKeyShapes {
     private final SqlDatabase database;
 
@@ -30,9 +33,10 @@ public final class SqlKeyShapes {
     }
 
     /**
-     * Stores the shapes of operations, and returns the names of those that had another. Never fails.
+     * Stores the key shapes of operations, and returns the names of the operations whose stored shape was different.
+     * After a database error it returns an empty list instead of throwing.
      *
-     * @param shapes by name; sorted, so that nodes that start together do not deadlock
+     * @param shapes the key shapes by operation name; sorted, so that nodes that start together do not deadlock
      */
     public List<String> replace(SortedMap<String, String> shapes) {
         try {
@@ -46,7 +50,8 @@ public final class SqlKeyShapes {
                 return changed;
             });
         } catch (Exception failure) {
-            // A duplicate or a lock means that another node is doing the same.
+            // A duplicate key or a lock conflict only means that another node is storing the shapes, so it is not
+            // logged.
             if (database.fault(failure) == Fault.OTHER) {
                 Warnings.log(
                         new Problem(Message.BACKGROUND_WORK_FAILED, "startup", "The check for changed keys failed."),

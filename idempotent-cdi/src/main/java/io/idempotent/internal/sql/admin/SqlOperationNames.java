@@ -13,9 +13,15 @@ import io.idempotent.internal.sql.Parameters;
 import io.idempotent.internal.sql.RedactedSqlError;
 import io.idempotent.internal.sql.SqlDatabase;
 
-/** Compares the names of the deployed methods with the operations of the newest records. */
+/**
+ * Detects renamed operations, by comparing the names of the deployed methods with the operation names in the newest
+ * records.
+ */
 public final class SqlOperationNames {
-    /** A range of the primary key, so that the cost does not grow with the table. */
+    /**
+     * How many of the highest row ids are examined. Reading a fixed range of the primary key keeps the cost independent
+     * of the table's size.
+     */
     public static final int RECENT_IDS = 10_000;
 
     private final SqlDatabase database;
@@ -27,17 +33,21 @@ public final class SqlOperationNames {
     /**
      * An operation with recent records that still block duplicates.
      *
-     * @param name its name
-     * @param isOfMethod whether one of them is marked as that of an annotated method; those of earlier releases are not
+     * @param name the name of the operation
+     * @param isOfMethod whether one of those records is marked as written by an annotated method; records of earlier
+     *     releases have no such mark
      */
     public record Recent(String name, boolean isOfMethod) {}
 
-    /** From now on the records of these operations are marked as those of annotated methods. */
+    /** Sets which operations are annotated methods, so that their records are marked as such from now on. */
     public void markAsMethods(Set<String> operations) {
         database.markAsMethods(operations);
     }
 
-    /** The operations of the newest records, except the given ones. A failure of the database is logged, and finds none. */
+    /**
+     * Returns the operations that occur in the newest records, except the given ones. After a database failure it logs
+     * a warning and returns an empty list.
+     */
     public List<Recent> recentExcept(Set<String> operations) {
         Set<String> known = operations.stream()
                 .flatMap(name -> database.spellings(name).stream())

@@ -42,16 +42,19 @@ import io.idempotent.spi.Transition;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shows rows to operators and lets them decide. A decision about a call in doubt takes the same path as a reconciler's. Each step
- * reads the row again, compares it with what was seen, and then changes it by an update that names owner and attempt.
- * Thread-safe.
+ * Shows records to operators and applies their decisions. A decision about a call in doubt takes the same path as a
+ * reconciler's decision. Each change reads the row again, checks that it is still what the operator saw, and then runs
+ * an update that requires the same owner and attempt. Thread-safe.
  */
 final class SqlRecords implements IdempotencyRecords {
     private static final System.Logger LOG = System.getLogger("io.idempotent");
 
     private static final int MAX_KEY_VARIANTS = 64;
 
-    /** Its records are no calls. An erased one would leave a secret that everybody knows. */
+    /**
+     * The operation name under which the library stores its secrets. Lookups hide these rows, because they are not
+     * calls, and erasing one would replace the secret with a value that everybody knows.
+     */
     private static final String SECRETS = "idempotent:secret";
 
     private final SqlDatabase database;
@@ -100,7 +103,7 @@ final class SqlRecords implements IdempotencyRecords {
                 .filter(found -> !found.attempt().operation().equals(SECRETS));
     }
 
-    /** The row, if it is still as it was when it got this id. */
+    /** Reads the row that a record id refers to. Returns empty if the row has changed since that id was given out. */
     private Optional<RecordRow> unchanged(String id) {
         return read(RecordRow.row(id)).filter(row -> row.id().equals(id));
     }
@@ -110,7 +113,10 @@ final class SqlRecords implements IdempotencyRecords {
                 Optional.ofNullable(operations.get(row.attempt().operation())).map(Operation::definition), showsKeys);
     }
 
-    /** The parts as they are, and with enum constants in place of strings that can be their names. */
+    /**
+     * Returns the keys that an operator's input may stand for. A string part may be meant as a string or as the name of
+     * an enum constant, so the combinations of both are listed.
+     */
     private static List<List<CanonicalValue>> keyVariants(List<CanonicalValue> parts) {
         List<List<CanonicalValue>> all = List.of(List.of());
         for (CanonicalValue part : parts) {
@@ -135,7 +141,10 @@ final class SqlRecords implements IdempotencyRecords {
         return oldest(State.IN_PROGRESS, most);
     }
 
-    /** The kind of a result does not always tell, so the rows may include replayed exceptions. */
+    /**
+     * Returns the newest failed calls. The query cannot always distinguish a failure from a replayed exception, so this
+     * filters the rows, and reads again with a higher limit if too few remain.
+     */
     @Override
     public List<IdempotencyRecord> failed(int most) {
         for (int limit = most; ; limit = (int) Math.min(Integer.MAX_VALUE, 4L * limit)) {
@@ -190,7 +199,10 @@ final class SqlRecords implements IdempotencyRecords {
                 .isPresent();
     }
 
-    /** The cache would keep the next call away until the lease expires. */
+    /**
+     * Releases a running call in the database, and then in the cache. Otherwise the cache would reject the next call
+     * until the lease expires.
+     */
     private boolean releaseRunning(RecordRow running, String note) {
         if (running.reconciles()) {
             throw new IllegalStateException(
@@ -204,7 +216,10 @@ final class SqlRecords implements IdempotencyRecords {
         return isReleased;
     }
 
-    /** Works while the cache is down, since a success that stays there is not replayed without the database. */
+    /**
+     * Releases a completed call so that it can run again. This also works while the cache is down, because a success
+     * that stays in the cache is never replayed without asking the database.
+     */
     @Override
     public boolean runAgain(String id, String who, String why) {
         String note = note("to run again", who, why);
@@ -217,7 +232,8 @@ final class SqlRecords implements IdempotencyRecords {
         });
         released.map(row -> row.attempt().hold()).ifPresent(hold -> {
             cache.evict(hold);
-            // Its owner may have died between the commit and the cache.
+            // The cache may still show the call as in progress, if its node died after the commit but before it updated
+            // the cache.
             durable.rolledBack(hold);
         });
         return released.isPresent();
@@ -301,7 +317,10 @@ final class SqlRecords implements IdempotencyRecords {
         return operation;
     }
 
-    /** A call about which the reconciler was never asked is due, or may still be running. */
+    /**
+     * Makes a call in doubt due for the reconciler at once. If the reconciler was never asked about the call, nothing
+     * changes, because the call is already due or may still be running.
+     */
     @Override
     public boolean askAgain(String id, String who, String why) {
         String note = note("to be asked about again", who, why);
@@ -313,7 +332,10 @@ final class SqlRecords implements IdempotencyRecords {
                 .isPresent();
     }
 
-    /** That the reconciler was asked since the row was read is no change to an operator. */
+    /**
+     * Applies an operator's decision to a call in doubt. It tries again if the reconciler was asked since the row was
+     * read, because to an operator the record is still unchanged.
+     */
     private boolean settle(RecordRow seen, ReconciliationDecision decision) {
         InDoubtRecord doubt = seen.inDoubt();
         boolean isSettled = orUnavailable(() -> doubts.settle(doubt, decision));
@@ -328,7 +350,8 @@ final class SqlRecords implements IdempotencyRecords {
     }
 
     /**
-     * Takes a step on an unchanged row. The record retains the last decision, and not for ever; the log has all.
+     * Applies an operator's change if the row is unchanged since the operator saw it, and logs the change. The log is
+     * the audit trail, because the record retains only the last decision, and expires.
      *
      * @return the row as it was before, if the step has changed it
      */
@@ -352,7 +375,7 @@ final class SqlRecords implements IdempotencyRecords {
         return Parameters.of("note", Row.text(note, Row.VERDICT_LENGTH));
     }
 
-    /** Prevents log injection. */
+    /** Replaces line breaks and other control characters with spaces, to prevent log injection. */
     private static String oneLine(String text) {
         return text.strip().replaceAll("[\\p{Cntrl}\\u0085\\u2028\\u2029]+", " ");
     }
