@@ -8,9 +8,9 @@ import java.util.function.Supplier;
 
 import io.idempotent.internal.sql.Dialect;
 
-/** The supported databases. */
+/** Lists the supported databases, and selects the dialect for a JDBC product name. */
 public final class Dialects {
-    /** Each by a part of its JDBC product name. */
+    /** The supported databases. Each is recognised by a substring of its JDBC product name. */
     private static final List<Entry> ALL = List.of(
             new Entry("PostgreSQL", PostgresDialect::new),
             new Entry("MariaDB", MariaDbDialect::new),
@@ -18,7 +18,8 @@ public final class Dialects {
             new Entry("H2", H2Dialect::new),
             portable(Vendors.ORACLE, "Oracle"),
             portable(Vendors.SQL_SERVER, "Microsoft SQL Server"),
-            // With a platform after the slash. Db2 for z/OS and for i are other products.
+            // Db2 LUW reports its platform after the slash. The slash excludes Db2 for z/OS and for i, which are other
+            // products.
             portable(Vendors.DB2, "DB2/"),
             portable(Vendors.DERBY, "Apache Derby"),
             portable(Vendors.HSQLDB, "HSQL Database Engine"));
@@ -36,7 +37,7 @@ public final class Dialects {
     }
 
     /**
-     * A new dialect for one database.
+     * Creates a new dialect instance for one database.
      *
      * @param product what {@link java.sql.DatabaseMetaData#getDatabaseProductName()} returns
      * @throws IllegalArgumentException if the database is not supported

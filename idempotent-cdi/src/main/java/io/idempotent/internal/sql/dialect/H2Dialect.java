@@ -20,8 +20,8 @@ import io.idempotent.internal.sql.Undo;
 import io.idempotent.spi.Digest;
 
 /**
- * H2 2.2 and later. Its time stands still within a transaction, so retention counts from the beginning of the
- * transaction that completed.
+ * The dialect for H2 2.2 and later. H2's clock stands still within a transaction, so retention counts from the
+ * beginning of the transaction that completed the call.
  */
 final class H2Dialect extends StandardDialect {
     private static final String NOW = "CAST(FLOOR(EXTRACT(EPOCH FROM CURRENT_TIMESTAMP) * 1000) AS BIGINT)";
@@ -43,15 +43,16 @@ final class H2Dialect extends StandardDialect {
                 .toList();
     }
 
-    /** Not LIMIT, which some compatibility modes reject. */
+    /** Returns H2's placeholders. Rows are limited with FETCH FIRST, because some compatibility modes reject LIMIT. */
     @Override
     public Map<String, String> expressions(Options options) {
         return Map.of("now", NOW, "present", NOW, "limit", "FETCH FIRST :limit ROWS ONLY");
     }
 
     /**
-     * Locks only. The timeout belongs to the session, which goes back to the application's pool. One that is at most twice as long as
-     * ours stays, as H2's default does: each {@code SET} makes all sessions parse their statements again.
+     * Sets only the lock timeout. It is a session setting, so it is restored before the connection returns to the
+     * application's pool. A timeout that is up to twice as long as the wanted one, as H2's default is, stays unchanged,
+     * because each {@code SET} makes all sessions parse their statements again.
      */
     @Override
     public Undo setTimeouts(Connection connection, Options options) throws SQLException {
@@ -63,7 +64,10 @@ final class H2Dialect extends StandardDialect {
         return lockTimeout(connection, 0);
     }
 
-    /** Besides DDL, only a row with the same digest makes an insert wait. */
+    /**
+     * Returns true, or throws if a whole table is locked. Apart from DDL, only a row with the same digest makes an
+     * insert wait on H2.
+     */
     @Override
     @SuppressWarnings("try") // the resource is only there to be closed
     public boolean isLockedByCall(Session session, Digest digest) throws SQLException {
@@ -83,8 +87,9 @@ final class H2Dialect extends StandardDialect {
     }
 
     /**
-     * H2's query timeout ends neither a wait for a lock nor one for the network. It is also expensive: the driver reads it from the
-     * table of all settings, and each change of it makes all sessions parse their statements again.
+     * Sets no query timeout, because H2's ends neither a wait for a lock nor a wait for the network. It is also
+     * expensive: the driver reads it from the table of all settings, and each change makes all sessions parse their
+     * statements again.
      */
     @Override
     public Undo setQueryTimeout(Statement statement, NamedSql sql, Options options) {
@@ -128,7 +133,9 @@ final class H2Dialect extends StandardDialect {
         return query(session.connection(), "SELECT CONCAT_WS('/', DATABASE_PATH(), DATABASE())");
     }
 
-    /** With MODE=Oracle the empty string is NULL. */
+    /**
+     * Returns the Unicode encoding. It escapes the empty string if H2 stores that as NULL, as it does with MODE=Oracle.
+     */
     @Override
     public TextEncoding encoding(Session session) throws SQLException {
         return query(session.connection(), "SELECT COALESCE('', 'null')").isEmpty()

@@ -24,11 +24,15 @@ import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Digest;
 
 /**
- * Claims one chunk of a batch. Its keys are inserted together, without a read that would fix the snapshot of its items. If there are
- * duplicates, one query reads their rows, and the keys that have none are inserted together. Only the rest are claimed one by one.
+ * Claims the keys of one chunk of a batch on MariaDB or MySQL. It first inserts all keys together, without a read that
+ * would fix the snapshot that the items see. If there are duplicates, one query reads their rows, and the keys without
+ * a row are then inserted together. Only the remaining keys are claimed one by one.
  */
 abstract class InnoDbBatch {
-    /** The clock is read once for all rows, since its expression in each of them takes longer to parse. */
+    /**
+     * Reads the database's clock once for all rows of an insert. Repeating the clock expression in each row would take
+     * longer to parse.
+     */
     static final Sql CLOCK = Sql.of(Locks.NONE, "SELECT " + InnoDbDialect.MICROS);
 
     static final Sql INSERT = Sql.of(Locks.SEVERAL, """
@@ -42,16 +46,16 @@ abstract class InnoDbBatch {
             LEFT JOIN {lease} l ON l.reservation_id = r.id AND l.owner = r.owner
             WHERE r.digest IN (:digests)""");
 
-    /** What is known of a key. */
+    /** What the batch has found out about one key so far. */
     sealed interface Status {
         record Inserted(long id) implements Status {}
 
         record Found(Row row) implements Status {}
 
-        /** Its insert has waited for a lock for as long as a claim may. */
+        /** The insert of the key has waited for a lock for as long as a claim may wait. */
         record Locked() implements Status {}
 
-        /** A single claim has to decide. */
+        /** The batch statements could not settle the key, so it must be claimed on its own. */
         record Undecided() implements Status {}
     }
 
@@ -65,7 +69,10 @@ abstract class InnoDbBatch {
         this.session = session;
     }
 
-    /** Inserts keys in their order. One without a status is not inserted: it is a duplicate, or was rolled back with another key. */
+    /**
+     * Inserts the keys in the given order, and returns their statuses. A key without a status was not inserted, because
+     * it is a duplicate or was rolled back together with another key.
+     */
     abstract Map<Digest, Status> insert(List<Claim> claims) throws SQLException;
 
     /** Returns the database's time in microseconds. */
@@ -73,12 +80,12 @@ abstract class InnoDbBatch {
         return session.first(CLOCK, row -> row.getLong(1), Parameters.NONE).orElseThrow();
     }
 
-    /** Returns one row of {@link #INSERT}. */
+    /** Returns the parameters for one row of {@link #INSERT}. */
     static Parameters values(Claim claim, long micros) {
         return ClaimedRow.parameters(claim).and("now", TimeUnit.MICROSECONDS.toMillis(micros));
     }
 
-    /** The replies, up to the first rejection. */
+    /** Claims the keys of a chunk, and returns their replies up to and including the first rejection. */
     final List<Acquisition> run(List<Claim> chunk) throws SQLException {
         if (chunk.size() > 1) {
             if (chunk.stream().noneMatch(Claim::readsFirst)) {
@@ -101,7 +108,7 @@ abstract class InnoDbBatch {
             return;
         }
         if (session.connection().getTransactionIsolation() == Connection.TRANSACTION_SERIALIZABLE) {
-            // The query would lock the gap of each new key.
+            // At SERIALIZABLE the query would lock the index gap of each new key, so the keys are claimed one by one.
             known.putAll(undecided(claims));
             return;
         }
@@ -111,7 +118,10 @@ abstract class InnoDbBatch {
                 .forEach(found -> known.put(found.getKey(), new Status.Found(found.getValue())));
     }
 
-    /** Stops before a key that may be rejected: else two batches could each keep the other from running. */
+    /**
+     * Inserts the next keys that have no row. It stops before a key that may be rejected, because otherwise two
+     * overlapping batches could each block the other.
+     */
     private void insertNext(List<Claim> rest) throws SQLException {
         List<Claim> next = rest.stream()
                 .takeWhile(claim -> isUnknown(claim) || isDone(claim))
@@ -153,7 +163,7 @@ abstract class InnoDbBatch {
         return claims.stream().collect(Collectors.toMap(InnoDbBatch::digest, any -> new Status.Undecided()));
     }
 
-    /** Reads the columns {@code digest} and {@code id}. */
+    /** Reads the status of an inserted key from the columns {@code digest} and {@code id}. */
     static Map.Entry<Digest, Status> inserted(ResultSet row) throws SQLException {
         return Map.entry(digest(row), new Status.Inserted(row.getLong("id")));
     }

@@ -21,18 +21,25 @@ import io.idempotent.spi.Completion;
 import io.idempotent.spi.Hold;
 
 /**
- * Completes a batch with one statement for each chunk, if no item was rolled back. A savepoint usually proves that. If
- * DDL has removed the savepoint, the session's count of rollbacks must be unchanged. It counts failed statements, too.
+ * Completes all items of a batch with one statement per chunk, provided that the database has rolled no item back. A
+ * savepoint from before the first item usually proves that. If DDL has removed the savepoint, the session's rollback
+ * counter must be unchanged instead. That counter also counts failed statements.
  *
- * @param rollbacks that count before the first item
+ * @param rollbacks the session's rollback counter before the first item
  */
 record InnoDbCompleter(InnoDbSavepoint savepoint, long rollbacks) implements Dialect.Completer {
     static final Sql SAME_RESULT = completion(":result");
 
-    /** The results are sent in hex, since MySQL prepares the arguments of ELT as text. */
+    /**
+     * Completes rows that each have a different result. The results are sent in hex, because MySQL prepares the
+     * arguments of ELT as text.
+     */
     static final Sql OWN_RESULTS = completion("UNHEX(ELT(FIELD(id, :ids), :results))");
 
-    /** Within the retention margin the expiry stays, and so does its index. */
+    /**
+     * Builds the update that completes a chunk of rows. If the batch ends within the retention margin, the expiry keeps
+     * its value, so its index is not written.
+     */
     private static Sql completion(String result) {
         return Sql.of(
                 Locks.SEVERAL,
@@ -41,7 +48,10 @@ record InnoDbCompleter(InnoDbSavepoint savepoint, long rollbacks) implements Dia
                         + InnoDbDialect.OWN_ROWS);
     }
 
-    /** Returns empty if the server does not count rollbacks. */
+    /**
+     * Sets the savepoint and reads the rollback counter before the first item. Returns empty if the server does not
+     * count rollbacks.
+     */
     static Optional<Dialect.Completer> begin(Session session) throws SQLException {
         Optional<Long> rollbacks = countRollbacks(session.connection());
         if (rollbacks.isEmpty()) {

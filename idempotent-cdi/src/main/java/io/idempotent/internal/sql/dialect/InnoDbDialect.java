@@ -38,37 +38,52 @@ import io.idempotent.spi.Digest;
 import io.idempotent.spi.Hold;
 
 /**
- * What MariaDB and MySQL share. InnoDB also locks the gaps between rows, so the algorithms find rows by their ids and tell a
- * neighbour's lock from a call's.
+ * The common base of the dialects for MariaDB and MySQL. InnoDB also locks the gaps between rows, so the algorithms
+ * find rows by id, and distinguish a lock of a neighbouring key from a lock of a call with the same key.
  *
- * <p>The insert leaves it to the unique key to say who was first, since neither IGNORE (hides other errors) nor ON DUPLICATE KEY
- * UPDATE (its count of rows depends on the connection) says so for certain.
+ * <p>A plain INSERT and the unique key decide which call was first. INSERT IGNORE would hide other errors, and the row
+ * count of ON DUPLICATE KEY UPDATE depends on the connection's settings.
  */
 abstract class InnoDbDialect extends StandardDialect {
-    /** UTC, since a local time stands for two instants when the clocks are put back. Constant within a statement. */
+    /**
+     * The database's time in microseconds since 1970, which is constant within a statement. It uses UTC, because a
+     * local time is ambiguous when the clocks are put back.
+     */
     static final String MICROS = "TIMESTAMPDIFF(MICROSECOND, '1970-01-01', UTC_TIMESTAMP(6))";
 
     private static final String NOW = "(" + MICROS + " DIV 1000)";
 
-    /** A value may name an earlier column, which is less to parse. */
+    /**
+     * The values for the four time columns of a claim. They refer to {@code reserved_at} instead of repeating the clock
+     * expression, which makes the statement faster to parse.
+     */
     private static final String CLAIM_TIMES = "{now}, reserved_at, reserved_at, reserved_at + :retention";
 
-    /** As {@link SqlStatement#COMPLETE_CLAIM}, but by the row's id: a search by digest would lock a gap. */
+    /**
+     * Does the same as {@link SqlStatement#COMPLETE_CLAIM}, but finds the row by its id, because a search by digest
+     * would lock an index gap.
+     */
     private static final Sql COMPLETE_CLAIM = Sql.of(Locks.SEVERAL, """
             UPDATE {reservation} SET {completed} WHERE id = :id AND owner = :owner""");
 
-    /** The usual completion. It changes no index, and is short, since driver and server parse it at every call. */
+    /**
+     * Completes a claim in the usual case, in which the row lacks only its result. The statement changes no index, and
+     * is kept short because driver and server parse it at every call.
+     */
     private static final Sql SET_RESULT = Sql.of(Locks.SEVERAL, """
             UPDATE {reservation} SET result = :result, handled_at = {present} WHERE id = :id AND owner = :owner""");
 
     /**
-     * Gives an expired lease to an attempt that has none. A search for a lease then locks that one, and not the gap
-     * into which the first leases of other calls go.
+     * Inserts an expired lease row for an attempt that has none. A later search for the lease then locks that row, and
+     * not the index gap into which other calls insert their first leases.
      */
     static final Sql ADD_EXPIRED_LEASE = Sql.of(Locks.SEVERAL, """
             INSERT IGNORE INTO {lease} (reservation_id, owner, lease_until) VALUES (:id, :owner, 0)""");
 
-    /** A small table would otherwise be scanned, and all of it locked. */
+    /**
+     * The reservation table with a hint to use the primary key. Without the hint, a small table would be scanned, which
+     * locks all its rows.
+     */
     static final String TABLE = "{reservation} FORCE INDEX (PRIMARY)";
 
     static final String OWN_ROWS = " WHERE id IN (:ids) AND owner IN (:owners)";
@@ -76,7 +91,10 @@ abstract class InnoDbDialect extends StandardDialect {
     private static final Sql RESULT =
             Sql.of(Locks.NONE, "SELECT result FROM {reservation} WHERE id = :id AND owner = :owner");
 
-    /** A locking read fixes no snapshot for the rest of the caller's transaction. */
+    /**
+     * Reads the results of this transaction's claims. It uses FOR UPDATE, because a locking read fixes no snapshot for
+     * the rest of the caller's transaction.
+     */
     private static final Sql RESULTS = Sql.of(Locks.SEVERAL, "SELECT result FROM " + TABLE + OWN_ROWS + " FOR UPDATE");
 
     private static final Sql CHARSET = Sql.of(Locks.NONE, """
@@ -87,14 +105,14 @@ abstract class InnoDbDialect extends StandardDialect {
     private static final int LOCKED_NOW = 3572;
     private static final int ROW_CHANGED_SINCE_SNAPSHOT = 1020;
 
-    /** For the rest of a statement beside its result. */
+    /** The number of bytes in a packet that are set aside for the rest of a statement that stores a result. */
     private static final int STATEMENT_BYTES = 8192;
 
     private final String idleTimeout;
     final Sql lockRow;
 
     /**
-     * A dialect of one of the two.
+     * Creates the dialect with the two pieces of SQL in which MariaDB and MySQL differ.
      *
      * @param idleTimeout the session variable that ends an idle transaction
      * @param noWait the clause that locks a row, or fails at once
@@ -131,8 +149,9 @@ abstract class InnoDbDialect extends StandardDialect {
     }
 
     /**
-     * In whole seconds. They belong to the session, which goes back to the application's pool: so a process that falls
-     * silent after our last statement, just before the commit, has only the timeout that the server was given.
+     * Sets the lock timeout and the idle timeout, in whole seconds. Both are session settings, which are restored
+     * before the connection returns to the application's pool. So if a process freezes after the library's last
+     * statement and just before the commit, only the server's own idle timeout applies.
      */
     @Override
     public Undo setTimeouts(Connection connection, Options options) throws SQLException {
@@ -144,7 +163,10 @@ abstract class InnoDbDialect extends StandardDialect {
         return Math.max(1, options.lockWait().toSeconds());
     }
 
-    /** Changes variables of the session. User variables hold the old values meanwhile, which saves a query; so calls must not nest. */
+    /**
+     * Changes session variables, and returns an {@link Undo} that restores them. The old values are saved in user
+     * variables, which avoids a query but means that calls of this method must not nest.
+     */
     static Undo set(Connection connection, Map<String, Long> variables) throws SQLException {
         StringJoiner change = new StringJoiner(", ", "SET ", "");
         StringJoiner restore = new StringJoiner(", ", "SET ", "");
@@ -158,19 +180,25 @@ abstract class InnoDbDialect extends StandardDialect {
         return () -> execute(connection, restore.toString());
     }
 
-    /** Before {@code execute()}, MySQL's driver would ask the server whether the session is read-only. */
+    /**
+     * Runs the statement with {@code executeUpdate()}. With {@code execute()}, MySQL's driver would first ask the
+     * server whether the session is read-only.
+     */
     @Override
     public int executeUpdate(PreparedStatement statement) throws SQLException {
         return statement.executeUpdate();
     }
 
-    /** A transaction would take three more round trips. */
+    /** Runs the statement in auto-commit mode, because a transaction would take three more round trips. */
     @Override
     public <T> T writeApart(SqlDatabase database, Session.SqlFunction<Session, T> work) throws Exception {
         return database.inAutoCommit(work);
     }
 
-    /** A statement timeout that ends the wait for a semi-synchronous replica can leave the reply a success. */
+    /**
+     * Inserts the reservation, and throws if that took as long as the statement timeout. When that timeout ends the
+     * wait for a semi-synchronous replica, the server can still report success.
+     */
     @Override
     OptionalLong insertReservation(Session session, Parameters values) throws SQLException {
         long begin = System.nanoTime();
@@ -182,15 +210,20 @@ abstract class InnoDbDialect extends StandardDialect {
         return row;
     }
 
-    /** Most keys are new, and a rejected reservation holds its locks only for a moment. */
+    /**
+     * Skips the read before the insert if nothing is known about the key. Most keys are new, and a rejected reservation
+     * holds its locks only for a moment.
+     */
     @Override
     public boolean readsFirst(KeyHint hint, boolean isClaim, Callable<Boolean> isSerializable) throws Exception {
         return hint != KeyHint.UNKNOWN && super.readsFirst(hint, isClaim, isSerializable);
     }
 
     /**
-     * InnoDB locks the gap beside a row that rejected another one, until the rejected transaction ends. Neighbours of that key
-     * are unclaimed, but must wait. A released row that nobody has locked is no call either.
+     * Tries to lock the key's row without waiting, to find out whether a call holds the key. A lock timeout alone does
+     * not prove that: after a rejected insert, InnoDB locks the gap beside the existing row until that transaction
+     * ends, so inserts of unused neighbouring keys wait, too. Returns false if the key has no row, or a released row
+     * that nobody has locked.
      */
     @Override
     public boolean isLockedByCall(Session session, Digest digest) throws SQLException {
@@ -224,7 +257,10 @@ abstract class InnoDbDialect extends StandardDialect {
         return replies;
     }
 
-    /** The caller's transaction can be long, so nothing in it may lock a gap. */
+    /**
+     * Claims one key on MariaDB or MySQL without locking an index gap. Such a lock would last as long as the caller's
+     * transaction, which can be long.
+     */
     static class InnoDbClaim extends StandardClaim {
         InnoDbClaim(Dialect dialect, Session session, Claim claim) {
             super(dialect, session, claim);
@@ -295,7 +331,10 @@ abstract class InnoDbDialect extends StandardDialect {
                 .and("owners", claims.stream().map(Hold::owner).toList());
     }
 
-    /** By code first: MySQL's driver gives a lock timeout the SQLState of a deadlock. */
+    /**
+     * Classifies an error by its error code before its SQLState, because MySQL's driver gives a lock timeout the
+     * SQLState of a deadlock.
+     */
     @Override
     public Fault fault(SQLException error) {
         return switch (error.getErrorCode()) {
@@ -311,7 +350,10 @@ abstract class InnoDbDialect extends StandardDialect {
         return query(session.connection(), "SELECT CONCAT_WS('/', @@hostname, @@port, DATABASE())");
     }
 
-    /** The script asks for utf8mb4; tables from an administrator's own DDL can have less. */
+    /**
+     * Returns the encoding for the character set of the key column. The schema script uses utf8mb4, but tables from an
+     * administrator's own DDL can have a smaller character set.
+     */
     @Override
     public TextEncoding encoding(Session session) throws SQLException {
         String charset =
@@ -326,7 +368,10 @@ abstract class InnoDbDialect extends StandardDialect {
         };
     }
 
-    /** DDL waits for a metadata lock, whose timeout is not InnoDB's. */
+    /**
+     * Runs DDL with a {@code lock_wait_timeout} of one second. DDL waits for a metadata lock, to which InnoDB's lock
+     * timeout does not apply.
+     */
     @Override
     @SuppressWarnings("try") // the resource is only there to be closed
     public void executeDdl(Connection connection, String ddl) throws SQLException {
@@ -335,7 +380,10 @@ abstract class InnoDbDialect extends StandardDialect {
         }
     }
 
-    /** On the server: both drivers prepare statements in the client by default. */
+    /**
+     * Parses the statement with an explicit PREPARE on the server, because both drivers prepare statements in the
+     * client by default.
+     */
     @Override
     public void parse(Connection connection, String text) throws SQLException {
         try (Statement statement = connection.createStatement()) {
@@ -348,7 +396,10 @@ abstract class InnoDbDialect extends StandardDialect {
         return "'" + text.replace("'", "''") + "'";
     }
 
-    /** Drivers report the version of the handshake, which MariaDB and proxies disguise. */
+    /**
+     * Queries the server for its version. Drivers report the version from the handshake, which MariaDB and proxies
+     * disguise.
+     */
     @Override
     String version(Connection connection) throws SQLException {
         return query(connection, "SELECT VERSION()");
@@ -356,7 +407,7 @@ abstract class InnoDbDialect extends StandardDialect {
 
     @Override
     public Optional<String> compatibleProduct(Session session) throws SQLException {
-        // Vitess may pass the query on to MySQL, but names itself in the handshake.
+        // Check both versions: Vitess may pass the query on to MySQL, but names itself in the handshake.
         Connection connection = session.connection();
         String versions = version(connection) + " " + connection.getMetaData().getDatabaseProductVersion();
         return Stream.of("TiDB", "Vitess")
@@ -374,7 +425,10 @@ abstract class InnoDbDialect extends StandardDialect {
                         + " Switch that off.");
     }
 
-    /** The drivers escape binary values, which can double their size. */
+    /**
+     * Returns a warning if {@code max_allowed_packet} is too small for the largest result. The drivers escape binary
+     * values, which can double their size.
+     */
     @Override
     public Optional<String> resultLimit(Session session, int maxResult) throws SQLException {
         long allowed = Long.parseLong(query(session.connection(), "SELECT @@SESSION.max_allowed_packet"));

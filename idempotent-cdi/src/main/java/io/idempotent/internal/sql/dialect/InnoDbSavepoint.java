@@ -6,11 +6,17 @@ import java.sql.SQLException;
 
 import io.idempotent.internal.sql.Session;
 
-/** Shows whether a batch has stayed in one transaction of the database, since DDL and deadlocks remove savepoints. */
+/**
+ * A savepoint that shows whether a batch has stayed in one database transaction. The savepoint disappears if DDL
+ * commits the transaction or a deadlock rolls it back.
+ */
 record InnoDbSavepoint(String name) {
     private static final int NO_SUCH_SAVEPOINT = 1305;
 
-    /** Counts the savepoints of one transaction, since an item may run another batch. */
+    /**
+     * The key of the transaction resource that numbers the savepoints. Each needs its own name, because an item may run
+     * another batch.
+     */
     private static final String COUNT = InnoDbSavepoint.class.getName();
 
     static InnoDbSavepoint set(Session session) throws SQLException {
@@ -21,7 +27,7 @@ record InnoDbSavepoint(String name) {
         return new InnoDbSavepoint(name);
     }
 
-    /** Returns false if the savepoint is gone. */
+    /** Releases the savepoint. Returns false if the savepoint was already gone. */
     boolean release(Session session) throws SQLException {
         try {
             StandardDialect.execute(session.connection(), "RELEASE SAVEPOINT " + name);

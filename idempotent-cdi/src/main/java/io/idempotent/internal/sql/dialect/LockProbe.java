@@ -18,12 +18,13 @@ import io.idempotent.spi.Fingerprint;
 import io.idempotent.spi.Owner;
 
 /**
- * Tells a locked key from a locked table or a slow database after a statement has timed out. Otherwise a job that is skipped while it
- * is in progress would be lost to a stalled disk. The key counts as locked only if a write with another key succeeds, and the next one with
- * this key times out again. Leaves no row behind.
+ * Finds out whether a statement timed out because its key is locked, or because the table is locked or the database is
+ * slow. Without this probe a stalled disk would look like "in progress", and a job that is skipped in that case would
+ * be lost. The key counts as locked only if a write with another key succeeds, and the next write with this key times
+ * out again. The probe leaves no row behind.
  */
 final class LockProbe {
-    /** Released and expired, so that it stands for no record. */
+    /** Inserts a probe row. The row is released and expired, so it never counts as the record of a call. */
     private static final Sql INSERT = Sql.of(Locks.SEVERAL, """
             INSERT INTO {reservation}
               (digest, owner, fingerprint, tenant_id, operation, key_text, recovery, state, attempt, reserved_at, lease_until, expires_at)
@@ -32,7 +33,10 @@ final class LockProbe {
     private static final Sql DELETE = Sql.of(Locks.SEVERAL, """
             DELETE FROM {reservation} WHERE digest = :digest AND owner = :owner""");
 
-    /** An insert does not wait for a transaction that has only updated the row. */
+    /**
+     * Updates the key's row without changing it, in order to wait for its lock. An insert alone does not wait for a
+     * transaction that has only updated the row.
+     */
     private static final Sql TOUCH = Sql.of(Locks.SEVERAL, """
             UPDATE {reservation} SET asked = asked WHERE digest = :digest""");
 
@@ -40,7 +44,9 @@ final class LockProbe {
 
     private LockProbe() {}
 
-    /** Fails if the write with another key does. */
+    /**
+     * Returns whether a write with this key runs into a lock timeout. Throws if a write with a random other key fails.
+     */
     static boolean isLocked(Dialect dialect, Session session, Digest digest) throws SQLException {
         byte[] other = new byte[Digest.LENGTH];
         ThreadLocalRandom.current().nextBytes(other);

@@ -14,30 +14,33 @@ import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.settings.Warnings;
 import io.idempotent.internal.sql.Undo;
 
-/** What ends the wait of a statement for a lock. SQL has no standard for that. */
+/** The mechanism that limits how long a statement waits for a lock on one database. SQL has no standard for that. */
 sealed interface LockWait {
 
-    /** Limits the waits of the following statements, if the connection has a setting for that. */
+    /** Limits how long the following statements wait for locks, if the connection has a setting for that. */
     default Undo limit(Connection connection, Duration wait) throws SQLException {
         return Undo.NOTHING;
     }
 
-    /** Limits how long one statement runs. Some drivers store the timeout with the connection. */
+    /**
+     * Limits how long one statement runs. The old timeout is restored afterwards, because some drivers store it with
+     * the connection.
+     */
     default Undo limit(Statement statement, int seconds) throws SQLException {
         int before = statement.getQueryTimeout();
         statement.setQueryTimeout(seconds);
         return () -> statement.setQueryTimeout(before);
     }
 
-    /** A setting of the whole database, which the library leaves alone. */
+    /** The lock timeout is a setting of the whole database, which the library does not change. */
     record OfDatabase() implements LockWait {}
 
     /**
-     * A setting of the session, which goes back to the application's pool.
+     * The lock timeout is a session setting, which is restored before the connection returns to the application's pool.
      *
-     * @param query returns the present value
-     * @param command sets the value that is appended to it
-     * @param unit of the value
+     * @param query the query that returns the current timeout
+     * @param command the statement that sets the timeout, once the value is appended to it
+     * @param unit the unit of that value
      */
     record OfSession(String query, String command, Duration unit) implements LockWait {
         @Override
@@ -52,8 +55,9 @@ sealed interface LockWait {
         }
 
         /**
-         * After a lock timeout under XA, Db2's driver rejects all SQL until the rollback, which does not reset the setting. The pool must
-         * then discard the connection, or the application's own transactions would get our timeout.
+         * Restores the timeout, or aborts the connection if that fails. After a lock timeout under XA, Db2's driver
+         * rejects all SQL until the rollback, which does not reset the setting. The pool must then discard the
+         * connection, or the application's own transactions would get the library's timeout.
          */
         private void restore(Connection connection, long value) throws SQLException {
             try {
@@ -69,10 +73,16 @@ sealed interface LockWait {
         }
     }
 
-    /** The statement is cancelled. Its error does not tell a lock from a slow database. */
+    /**
+     * The database has no lock timeout, so a waiting statement is cancelled. The resulting error does not distinguish a
+     * lock from a slow database.
+     */
     enum Cancellation implements LockWait {
         BY_QUERY_TIMEOUT,
-        /** For a driver whose query timeout does not end the wait. */
+        /**
+         * A timer of the library cancels the statement, because the driver's query timeout does not end a wait for a
+         * lock.
+         */
         BY_TIMER {
             @Override
             public Undo limit(Statement statement, int seconds) {
@@ -81,7 +91,10 @@ sealed interface LockWait {
         }
     }
 
-    /** Cancels a statement unless it is closed in time. A later cancellation could hit the application's next statement. */
+    /**
+     * Cancels a statement after a timeout, unless the timer is closed first. It never cancels after it is closed,
+     * because that could hit the application's next statement.
+     */
     final class Timer implements Undo {
         private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
         private final Statement statement;

@@ -14,7 +14,10 @@ import io.idempotent.internal.sql.Sql;
 import io.idempotent.internal.sql.Sql.Locks;
 import io.idempotent.spi.Digest;
 
-/** Inserts all keys or none. With IGNORE, each duplicate would lock a gap, and other errors would be hidden. */
+/**
+ * Inserts the keys of a chunk on MariaDB with one statement, which inserts all of them or none. It avoids INSERT
+ * IGNORE, with which each duplicate would lock an index gap and other errors would be hidden.
+ */
 final class MariaDbBatch extends InnoDbBatch {
     static final Sql INSERT_RETURNING = Sql.of(Locks.SEVERAL, INSERT.template() + " RETURNING digest, id");
 

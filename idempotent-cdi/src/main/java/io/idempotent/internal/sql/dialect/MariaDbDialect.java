@@ -16,7 +16,7 @@ import io.idempotent.internal.sql.SqlDatabase.Options;
 import io.idempotent.internal.sql.SqlStatement;
 import io.idempotent.internal.sql.Undo;
 
-/** MariaDB 10.6 and later, which can set timeouts for a single statement. */
+/** The dialect for MariaDB 10.6 and later, which can set timeouts for a single statement. */
 final class MariaDbDialect extends InnoDbDialect {
 
     MariaDbDialect() {
@@ -36,7 +36,10 @@ final class MariaDbDialect extends InnoDbDialect {
         return expressions;
     }
 
-    /** Not for statements that take several locks: there idle time has to be limited, too. */
+    /**
+     * Prefixes the statement with its own timeouts. Returns empty for a statement that takes several locks, because its
+     * transaction also needs the idle timeout, which is a session setting.
+     */
     @Override
     public Optional<String> withTimeouts(Locks locks, String template) {
         return locks == Locks.SEVERAL ? Optional.empty() : Optional.of(waiting("{lock_seconds}", template));
@@ -51,8 +54,9 @@ final class MariaDbDialect extends InnoDbDialect {
     }
 
     /**
-     * The driver sends its query timeout as a SET STATEMENT, too, and ours replaces that. Without max_statement_time a statement
-     * would wait for a locked table for a day.
+     * Prefixes a statement with a lock timeout and a statement timeout. The driver sends its query timeout as a SET
+     * STATEMENT too, which this prefix replaces. So the prefix must set max_statement_time, or the statement would wait
+     * a day for a locked table.
      */
     private static String waiting(String seconds, String template) {
         return "SET STATEMENT innodb_lock_wait_timeout = " + seconds + ", max_statement_time = {statement_seconds} FOR "
@@ -70,7 +74,7 @@ final class MariaDbDialect extends InnoDbDialect {
                 .toList();
     }
 
-    /** The statements of a claim carry their own timeouts. */
+    /** Changes nothing, because on MariaDB the statements of a claim set their own lock timeouts. */
     @Override
     Undo disableLockWaits(Connection connection) {
         return Undo.NOTHING;

@@ -21,22 +21,33 @@ import io.idempotent.spi.Owner;
 import static io.idempotent.internal.sql.dialect.InnoDbDialect.OWN_ROWS;
 import static io.idempotent.internal.sql.dialect.InnoDbDialect.TABLE;
 
-/** Does what {@link MySqlClaim} does, for many keys: one insert under temporary digests, and one update that sets the real ones. */
+/**
+ * Inserts the keys of a chunk on MySQL in the way that {@link MySqlClaim} inserts one key. One insert writes all rows
+ * under temporary digests, and one update sets the real digests.
+ */
 final class MySqlBatch extends InnoDbBatch {
-    /** Not the driver's generated keys: MariaDB's returns only the first, and MySQL's caches the increment, which clusters change. */
+    /**
+     * Reads the first id of the last insert, and the step between ids. The drivers' generated keys are unreliable:
+     * MariaDB's driver returns only the first, and MySQL's caches the step, which clusters change.
+     */
     private static final Sql LAST_ID =
             Sql.of(Locks.NONE, "SELECT LAST_INSERT_ID(), @@SESSION.auto_increment_increment");
 
     /**
-     * Without IGNORE, a duplicate would undo the rows before it, and leave a gap lock in place of each. No error stays hidden: a key that
-     * is skipped and has no row ends in a single claim. After a lock timeout, LAST_INSERT_ID() is the row that waited.
+     * Gives the temporary rows their real digests, and skips duplicates. Without IGNORE, a duplicate would undo the
+     * rows before it, and leave a gap lock in place of each. IGNORE hides no error for good, because a skipped key
+     * without a row is later claimed on its own. After a lock timeout, LAST_INSERT_ID() is the id of the row that
+     * waited.
      */
     private static final Sql SET_DIGESTS = Sql.of(
             Locks.SEVERAL,
             "UPDATE IGNORE " + TABLE + " SET digest = UNHEX(ELT(FIELD(LAST_INSERT_ID(id), :ids), :digests))"
                     + OWN_ROWS);
 
-    /** The update's count includes skipped rows. A locking read fixes no snapshot. */
+    /**
+     * Reads which rows got their real digest, because the update's row count includes the skipped rows. It uses FOR
+     * UPDATE, because a locking read fixes no snapshot for the caller's transaction.
+     */
     private static final Sql DIGESTS =
             Sql.of(Locks.SEVERAL, "SELECT digest, id FROM " + TABLE + OWN_ROWS + " FOR UPDATE");
 

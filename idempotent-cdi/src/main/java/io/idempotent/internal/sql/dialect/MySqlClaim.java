@@ -18,13 +18,14 @@ import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Digest;
 
 /**
- * Claims a key on MySQL without ever having an insert rejected. At REPEATABLE READ, MySQL undoes such a row and keeps a lock on its
- * place, the end of the primary key, where all first calls insert. Reading first would avoid that for committed rows only, and would fix
- * the snapshot of the method.
+ * Claims a key on MySQL without ever having an insert rejected. At REPEATABLE READ, MySQL undoes a rejected row but
+ * keeps a lock on its place at the end of the primary key, where all first calls insert. Reading first would avoid that
+ * only for committed rows, and would fix the snapshot that the method sees.
  *
- * <p>So the row is inserted under a temporary digest, and an update gives it the real one. If that is rejected, the row is deleted.
- * A rejection also locks the gap before the digest in its index. The temporary digest sorts just before the real one, so no other key
- * lies in that gap. It decreases with time, so neither does the temporary digest of a later duplicate.
+ * <p>So the row is inserted under a temporary digest, and an update gives it the real digest. If the update is
+ * rejected, the row is deleted. That rejection also locks the index gap before the real digest. The temporary digest
+ * sorts just before the real one, so no other key lies in that gap. Temporary digests decrease over time, so that of a
+ * later duplicate lies outside the gap, too.
  */
 final class MySqlClaim extends InnoDbDialect.InnoDbClaim {
     private static final int PREFIX_LENGTH = 16;
@@ -44,7 +45,10 @@ final class MySqlClaim extends InnoDbDialect.InnoDbClaim {
         super(dialect, session, claim);
     }
 
-    /** No retry: the statement has already waited for a second. */
+    /**
+     * Tries the insert only once. A retry is not needed, because a statement that meets a lock has already waited for a
+     * second.
+     */
     @Override
     Insert insert() throws SQLException {
         return insertOnce();
@@ -76,7 +80,10 @@ final class MySqlClaim extends InnoDbDialect.InnoDbClaim {
                 .and("nonce", Bytes.of(nonce()));
     }
 
-    /** Returns the digest that {@link #INSERT} would compute at a time of the database. */
+    /**
+     * Returns a temporary digest of the form that {@link #INSERT} computes, for the given database time in
+     * microseconds.
+     */
     static Bytes temporaryDigest(Digest digest, long micros) {
         return Bytes.of(ByteBuffer.allocate(2 * PREFIX_LENGTH)
                 .put(precedingPrefix(digest).toArray())
@@ -91,7 +98,10 @@ final class MySqlClaim extends InnoDbDialect.InnoDbClaim {
         return nonce;
     }
 
-    /** The first half of the digest, minus one. */
+    /**
+     * Returns the first half of the digest minus one, so that a temporary digest with this prefix sorts just before the
+     * real one.
+     */
     private static Bytes precedingPrefix(Digest digest) {
         byte[] prefix = digest.value().toArray(0, PREFIX_LENGTH);
         int index = PREFIX_LENGTH;

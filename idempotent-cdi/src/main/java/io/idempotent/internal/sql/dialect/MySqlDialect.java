@@ -16,9 +16,11 @@ import io.idempotent.internal.sql.Undo;
 import io.idempotent.spi.Digest;
 
 /**
- * MySQL 8 and later. Its driver reports MariaDB as MySQL, too, so both must understand these statements.
+ * The dialect for MySQL 8 and later. MySQL's driver also reports a MariaDB server as MySQL, so both servers must
+ * understand these statements.
  *
- * <p>MySQL has no timeout for idle transactions. It closes an idle connection, which rolls its transaction back.
+ * <p>MySQL has no timeout for idle transactions. The dialect uses the timeout for idle connections instead, because
+ * closing a connection rolls its transaction back.
  */
 final class MySqlDialect extends InnoDbDialect {
 
@@ -31,13 +33,19 @@ final class MySqlDialect extends InnoDbDialect {
         return new OldestVersion("MySQL", 8, 0);
     }
 
-    /** MySQL has no lock timeout for a single statement, and none below a second. */
+    /**
+     * Sets the session's lock timeout to one second. MySQL has no shorter lock timeout, and none for a single
+     * statement.
+     */
     @Override
     Undo disableLockWaits(Connection connection) throws SQLException {
         return set(connection, Map.of("innodb_lock_wait_timeout", 1L));
     }
 
-    /** Duplicates lock the row of a completed call, too, which holds up no claim. */
+    /**
+     * Returns true if the key's row is locked and no valid record of the key is visible. A lock alone is not enough,
+     * because duplicates also lock the row of a completed call, and that does not make a claim wait.
+     */
     @Override
     public boolean claimWouldWait(Session session, Digest digest) throws SQLException {
         try {

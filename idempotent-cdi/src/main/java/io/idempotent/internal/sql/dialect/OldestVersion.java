@@ -7,7 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The oldest version of a database that has all the SQL of its dialect.
+ * The oldest version of a database that supports all the SQL of its dialect.
  *
  * @param product the name of the database
  * @param major its major version
@@ -21,7 +21,10 @@ record OldestVersion(String product, int major, int minor, Optional<String> exem
         this(product, major, minor, Optional.empty());
     }
 
-    /** A sentence about a version that is older. One that cannot be read counts as new enough. */
+    /**
+     * Returns a sentence that asks for an upgrade if the given version is older than this one. A version that cannot be
+     * parsed counts as new enough.
+     */
     Optional<String> compare(String version) {
         Matcher found = NUMBERS.matcher(version);
         if (!found.find()) {

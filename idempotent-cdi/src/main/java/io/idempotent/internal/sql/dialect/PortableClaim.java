@@ -17,13 +17,14 @@ import io.idempotent.internal.sql.SqlStatement;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Digest;
 
-/**
- * Claims a key like {@link StandardClaim}, but waits for a transaction that holds it, up to the lock timeout.
- */
+/** Claims a key like {@link StandardClaim}, but waits up to the lock timeout if another transaction holds the key. */
 final class PortableClaim {
     private static final int ROUNDS = 5;
 
-    /** How long another transaction will hold the key is not known. */
+    /**
+     * The reply if another transaction holds the key. Its one second is a guess, because nobody knows when that
+     * transaction ends.
+     */
     private static final Acquisition IN_PROGRESS = new Acquisition.InProgress(Duration.ofSeconds(1));
 
     private static final String TRANSACTION_LOST =
@@ -43,8 +44,9 @@ final class PortableClaim {
     }
 
     /**
-     * Only a timeout that has left the transaction intact means "in progress". After {@link Fault#ROLLED_BACK} the connection goes on
-     * without the caller's earlier work, and a caller that skips the call would commit the rest.
+     * Claims the key and returns the reply. A lock timeout means "in progress" only if it has left the transaction
+     * intact. After {@link Fault#ROLLED_BACK} the connection continues without the caller's earlier work, so a caller
+     * that just skipped the call would commit only the rest of its work.
      */
     Acquisition run() throws SQLException {
         try {
@@ -58,7 +60,7 @@ final class PortableClaim {
             if (fault == Fault.LOCKED && dialect.isLockedByCall(session, digest)) {
                 return IN_PROGRESS;
             }
-            // No retry: the probe may have locked the row, which only the caller's rollback frees.
+            // Do not retry: the lock probe may have locked the row, and only the caller's rollback releases that lock.
             throw failure;
         }
     }
@@ -78,7 +80,8 @@ final class PortableClaim {
         if (dialect.read(session, digest).isEmpty()) {
             throw new SQLException("The table has a unique constraint besides those of the schema script");
         }
-        return new Acquisition.InProgress(Duration.ZERO); // other calls keep changing the row
+        // Other calls have changed the row in every round, so ask the caller to retry.
+        return new Acquisition.InProgress(Duration.ZERO);
     }
 
     private boolean insert() throws SQLException {

@@ -42,9 +42,9 @@ import io.idempotent.spi.Owner;
 import io.idempotent.spi.Renewal;
 
 /**
- * Standard SQL and JDBC at READ COMMITTED, for every database that has a {@link Vendor}. It needs a unique constraint, conditional
- * updates, and a transaction that survives a duplicate key. The price is more round trips, and statements that wait for locks
- * instead of skipping them.
+ * The dialect for every database that a {@link Vendor} describes. It uses only standard SQL and JDBC at READ COMMITTED,
+ * and needs a unique constraint, conditional updates, and transactions that survive a duplicate key. It takes more
+ * round trips than the other dialects, and its statements wait for locked rows instead of skipping them.
  */
 final class PortableDialect extends StandardDialect {
     private static final Sql CLOCK = Sql.of(Locks.NONE, "SELECT {clock} {one_row}");
@@ -58,7 +58,10 @@ final class PortableDialect extends StandardDialect {
     private static final Sql READ_LEASE =
             Sql.of(Locks.NONE, "SELECT lease_until - {now} FROM {lease} WHERE reservation_id = :id AND owner = :owner");
 
-    /** Queries, and updates that write a result. Every other statement changes one small row, unless it waits for a lock. */
+    /**
+     * Matches the statements that may be slow without waiting for a lock: queries, and updates that write a result.
+     * Every other statement changes one small row.
+     */
     private static final Pattern MAY_BE_SLOW = Pattern.compile("(?s)SELECT|UPDATE.* result = (?!NULL)");
 
     private static final Map<String, Integer> BINARY_TYPES =
@@ -107,7 +110,10 @@ final class PortableDialect extends StandardDialect {
                 .toList();
     }
 
-    /** Without generated keys: for those, Oracle's driver cuts the table's name out of the text, and takes a quoted schema for it. */
+    /**
+     * Inserts the reservation, and reads its id with a second query. It avoids JDBC's generated keys, for which
+     * Oracle's driver parses the table name out of the statement and mistakes a quoted schema for it.
+     */
     @Override
     OptionalLong insertReservation(Session session, Parameters values) throws SQLException {
         session.update(SqlStatement.RESERVE, values);
@@ -120,7 +126,10 @@ final class PortableDialect extends StandardDialect {
         return sql.names().contains("now") ? Parameters.of("now", now(session)) : Parameters.NONE;
     }
 
-    /** These drivers need the type of a NULL. */
+    /**
+     * Binds a parameter with an explicit type if it is NULL, because these drivers need that type. Strings are bound as
+     * NVARCHAR if the vendor requires it.
+     */
     @Override
     public void bind(PreparedStatement statement, int index, String name, Object value) throws SQLException {
         if (value instanceof Optional<?>) {
@@ -137,7 +146,10 @@ final class PortableDialect extends StandardDialect {
         return vendor.lockWait().limit(statement, seconds(sql.text(), options));
     }
 
-    /** If only a cancellation ends a wait, it comes after the lock wait. */
+    /**
+     * Returns the query timeout for a statement, in seconds. If only a cancellation can end a wait for a lock,
+     * statements that are otherwise fast get the shorter lock wait as their timeout.
+     */
     private int seconds(String text, Options options) {
         return vendor.lockWait() instanceof LockWait.Cancellation
                         && !MAY_BE_SLOW.matcher(text).lookingAt()
@@ -145,7 +157,10 @@ final class PortableDialect extends StandardDialect {
                 : options.statementSeconds();
     }
 
-    /** Read before the statement that uses it, so it is not later than what that statement sees. */
+    /**
+     * Reads the database's time in milliseconds. The time is read before the statement that uses it, so it is never
+     * later than the data that the statement sees.
+     */
     private static long now(Session session) throws SQLException {
         return session.first(CLOCK, PortableDialect::millis, Parameters.NONE).orElseThrow();
     }
@@ -181,15 +196,19 @@ final class PortableDialect extends StandardDialect {
 
     // Algorithms
 
-    /** A rejected insert can lock the row until the caller's transaction ends, and at READ COMMITTED a read fixes no snapshot. */
+    /**
+     * Always reads a key's row before a claim inserts it. A rejected insert can lock the row until the caller's
+     * transaction ends, whereas a read at READ COMMITTED fixes no snapshot and so does no harm.
+     */
     @Override
     public boolean readsFirst(KeyHint hint, boolean isClaim, Callable<Boolean> isSerializable) throws Exception {
         return isClaim || super.readsFirst(hint, isClaim, isSerializable);
     }
 
     /**
-     * In two statements: if reads take locks, a join holds the reservation while it waits for the lease, and deadlocks with a
-     * takeover. Whatever changes the row afterwards checks both again.
+     * Reads the reservation and its lease with two statements. If reads take locks, a join would hold the reservation
+     * while it waits for the lease, and deadlock with a takeover. The two reads need not be consistent, because any
+     * later change of the row checks both again.
      */
     @Override
     public Optional<Row> read(Session session, Digest digest) throws SQLException {
@@ -229,7 +248,7 @@ final class PortableDialect extends StandardDialect {
         return PortableRenewal.renew(session, renewals, now(session));
     }
 
-    /** One row each, so that a purge never holds one lock while it waits for another. */
+    /** Puts each row into a transaction of its own, so that a purge never holds one lock while it waits for another. */
     @Override
     public List<List<Long>> purgeTransactions(List<Long> rows) {
         return rows.stream().map(List::of).toList();
@@ -260,7 +279,10 @@ final class PortableDialect extends StandardDialect {
         }
     }
 
-    /** The URL without its properties, which can contain a password and differ between nodes. */
+    /**
+     * Returns the JDBC URL with the catalog and schema. The URL's properties are left out, because they can contain a
+     * password and can differ between nodes.
+     */
     @Override
     public String serverName(Session session) throws SQLException {
         Connection connection = session.connection();
@@ -290,14 +312,21 @@ final class PortableDialect extends StandardDialect {
                 : super.unsupportedVersion(session);
     }
 
-    /** The version string of some drivers is prose or a code. */
+    /**
+     * Returns the major and minor version from the driver's numbers, because the version string of some drivers is
+     * prose or a code.
+     */
     @Override
     String version(Connection connection) throws SQLException {
         DatabaseMetaData database = connection.getMetaData();
         return database.getDatabaseMajorVersion() + "." + database.getDatabaseMinorVersion();
     }
 
-    /** An older snapshot could miss a first renewal, and read locks that last would make duplicates deadlock. */
+    /**
+     * Returns the vendor's unsafe settings, and reports any isolation level other than READ COMMITTED. At a higher
+     * level, an old snapshot could miss the first renewal of a lease, and lasting read locks would make duplicates
+     * deadlock.
+     */
     @Override
     public List<String> unsafeSettings(Session session) throws SQLException {
         List<String> problems = new ArrayList<>();

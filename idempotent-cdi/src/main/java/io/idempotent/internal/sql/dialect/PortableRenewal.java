@@ -15,9 +15,12 @@ import io.idempotent.internal.sql.Sql.Locks;
 import io.idempotent.spi.Owner;
 import io.idempotent.spi.Renewal;
 
-/** Renews leases without locking reads: one conditional statement for each lease, whose update count decides. */
+/**
+ * Renews leases without locking reads. It sends one conditional statement per lease, whose update count shows whether
+ * the renewal succeeded.
+ */
 final class PortableRenewal {
-    /** Some databases allow 1000 values in a list. */
+    /** The maximum number of ids in one IN list. Some databases allow only 1000 values there. */
     private static final int MAX_VALUES = 500;
 
     private static final Sql UPDATE_LEASE = Sql.of(Locks.SEVERAL, """
@@ -31,7 +34,7 @@ final class PortableRenewal {
     private PortableRenewal() {}
 
     /**
-     * Renews the leases of those that still have their keys.
+     * Renews the leases of the attempts that still own their keys. The other attempts get no entry in the result.
      *
      * @param now the database's time, read in this transaction
      */

@@ -10,11 +10,12 @@ import io.idempotent.internal.sql.SqlStatement;
 import io.idempotent.internal.sql.admin.AdminStatement;
 
 /**
- * The shared statements without GREATEST, LEAST and SKIP LOCKED. The time is the parameter <code>:now</code>, read just before
- * the statement. Numbers are cast, because some databases cannot infer the type of a parameter in arithmetic or in a CASE.
+ * Rewrites the shared statements for {@link PortableDialect}, without GREATEST, LEAST and SKIP LOCKED. The time is the
+ * parameter <code>:now</code>, which is read just before the statement. Numbers are cast, because some databases cannot
+ * infer the type of a parameter in arithmetic or in a CASE.
  */
 final class PortableStatements {
-    /** The later of a time from now and a fixed time. */
+    /** The expiry of a new reservation: the later of now plus the retention, and <code>:min_expiry</code>. */
     private static final String RESERVED_EXPIRY = """
             CASE WHEN {now} + CAST(:retention AS {bigint}) > CAST(:min_expiry AS {bigint})
                  THEN {now} + CAST(:retention AS {bigint}) ELSE CAST(:min_expiry AS {bigint}) END""";
@@ -52,8 +53,9 @@ final class PortableStatements {
     }
 
     /**
-     * Queries that end with <code>{without_locks}</code> or <code>{limit}</code> may see uncommitted rows. They only choose rows
-     * for statements that check their conditions again, or count and list them for operators.
+     * The shared statements that have a different text in this dialect. Queries that end with
+     * <code>{without_locks}</code> or <code>{limit}</code> may see uncommitted rows. That is safe, because they only
+     * choose rows for statements that check their conditions again, or count and list rows for operators.
      */
     static final Map<Sql, String> TEMPLATES = Map.ofEntries(
             Map.entry(SqlStatement.TIME_LEFT, "SELECT CAST(:usable_until AS {bigint}) - {now} AS time_left {one_row}"),
@@ -62,7 +64,8 @@ final class PortableStatements {
                      WHERE l.lease_until < {now}
                        AND NOT EXISTS (SELECT 1 FROM {reservation} r WHERE r.id = l.reservation_id AND r.{unfinished})
                      ORDER BY l.reservation_id {limit}"""),
-            // These two lock nothing and skip nothing. The statement after them waits, up to the lock timeout.
+            // Unlike their originals, the next two queries neither lock rows nor skip locked ones. The statement that
+            // follows them waits instead, up to the lock timeout.
             Map.entry(SqlStatement.UNLOCKED, "SELECT id FROM {reservation} WHERE id IN (:ids) {without_locks}"),
             Map.entry(
                     SqlStatement.LOCK_LEASES,

@@ -18,14 +18,18 @@ import io.idempotent.internal.sql.Sql;
 import io.idempotent.internal.sql.Sql.Locks;
 
 /**
- * Finds the transactions that an error has aborted. It is tested with pgJDBC 42.7, also behind the AWS wrapper 4.3.
- * Startup warns if a driver does not expose the state. Thread-safe.
+ * Finds the transactions that an SQL error has aborted on PostgreSQL. This class is tested with pgJDBC 42.7, also
+ * behind the AWS wrapper 4.3. Startup warns if a driver does not expose the transaction state. Thread-safe.
  */
 final class PostgresAborts {
     private static final String DRIVERS_CONNECTION = "org.postgresql.core.BaseConnection";
     private static final String STATE_GETTER = "getTransactionState";
 
-    /** The session's own row proves that the view is complete. A replica or a YugabyteDB node shows only its own. */
+    /**
+     * Lists the aborted transactions of this database user, plus a row "own" for the current session, which proves that
+     * the list is complete. A replica or a YugabyteDB node shows only its local sessions, so the query returns nothing
+     * there.
+     */
     private static final Sql ABORTED = Sql.of(Locks.NONE, """
             SELECT CASE WHEN state = 'active' THEN 'own' ELSE concat(pid, '/', EXTRACT(EPOCH FROM state_change)) END
             FROM pg_stat_activity
@@ -35,7 +39,10 @@ final class PostgresAborts {
 
     private final Map<Class<?>, Method> stateGetters = new ConcurrentHashMap<>();
 
-    /** Asks the server about the other sessions of this user. */
+    /**
+     * Returns an identifier for each aborted transaction in the other sessions of this database user. Throws if the
+     * server does not show all sessions.
+     */
     static List<String> list(Session session) throws SQLException {
         List<String> found = new ArrayList<>(session.find(ABORTED, row -> row.getString(1), Parameters.NONE));
         if (!found.remove("own")) {
@@ -45,8 +52,9 @@ final class PostgresAborts {
     }
 
     /**
-     * Asks the driver about one connection. A pool's handle is closed before the commit, and not every pool unwraps it.
-     * An array knows the connection behind the handle, which is pgJDBC's or that of a wrapping driver.
+     * Returns a test that asks the driver whether the connection's transaction is aborted. The test cannot use the
+     * pool's handle, which is closed before the commit and which not every pool unwraps. So this creates an SQL array,
+     * whose result set leads to the connection behind the handle: that of pgJDBC or of a wrapping driver.
      */
     BooleanSupplier watch(Connection handle) throws SQLException {
         try (ResultSet none = handle.createArrayOf("int8", new Long[0]).getResultSet()) {
@@ -62,7 +70,8 @@ final class PostgresAborts {
             return connection.getMethod(STATE_GETTER);
         } catch (NoSuchMethodException wrapper) {
             try {
-                // A server may hide its drivers from the application, but not from their wrapper.
+                // Use the wrapper's class loader: a server may hide its drivers from the application, but not from
+                // their wrapper.
                 return Class.forName(DRIVERS_CONNECTION, false, connection.getClassLoader())
                         .getMethod(STATE_GETTER);
             } catch (ReflectiveOperationException other) {

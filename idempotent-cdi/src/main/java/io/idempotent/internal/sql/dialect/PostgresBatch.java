@@ -24,19 +24,21 @@ import io.idempotent.spi.Digest;
 import io.idempotent.spi.Reservation;
 
 /**
- * Claims many keys on PostgreSQL. One statement inserts the new keys of a chunk, and a second one reads the rows of the others. Only
- * a key whose row has to be replaced, and a chunk that meets another transaction, are claimed one by one.
+ * Claims many keys on PostgreSQL. One statement inserts the new keys of a chunk, and a second one reads the rows of the
+ * other keys. Keys are claimed one by one only if their old row has to be replaced, or if another transaction holds a
+ * key of the chunk.
  */
 final class PostgresBatch {
     private static final int CHUNK = 500;
 
     /**
-     * Each of the {@link PostgresClaim#parameters} is an array. Takes the advisory locks in the order of the arrays,
-     * stops at the first one that it does not get, and then inserts nothing: if it went on, two batches could each keep the other from
-     * running.
+     * Inserts the new keys of a chunk. Each of the {@link PostgresClaim#parameters} is an array. The statement takes
+     * the advisory locks in the order of the arrays. At the first lock that it does not get, it stops and inserts
+     * nothing, because otherwise two overlapping batches could each block the other.
      *
-     * <p>In FROM, UNNEST would copy each array into a table first. The subquery around the digests hides their number: if the planner
-     * sees fewer than ten, it prefers a new plan at each execution to its cached one.
+     * <p>UNNEST is in the SELECT list, because in FROM it would first copy each array into a table. The subquery around
+     * the digests hides their number from the planner, which for fewer than ten would plan each execution again instead
+     * of using its cached plan.
      */
     static final Sql CLAIM = Sql.of(
             Locks.SEVERAL,
@@ -59,7 +61,10 @@ final class PostgresBatch {
                     + PostgresClaim.locks("v.lock_number") + ")"
                     + " ON CONFLICT (digest) DO NOTHING RETURNING digest");
 
-    /** OFFSET keeps each read a lookup in the index, as in {@link PostgresStatements#RENEW}. */
+    /**
+     * Reads the rows of many keys with their leases. OFFSET 0 makes the planner look up each row in the index instead
+     * of scanning the table, as in {@link PostgresStatements#RENEW}.
+     */
     static final Sql READ = Sql.of(Locks.NONE, """
             SELECT v.digest, {row_columns}, l.lease_until - {now} AS renewed_left
             FROM UNNEST((SELECT CAST(:digests AS BYTEA[]))) AS v (digest)
@@ -67,23 +72,26 @@ final class PostgresBatch {
             LEFT JOIN LATERAL (SELECT lease_until FROM {lease}
                                WHERE reservation_id = r.id AND owner = r.owner OFFSET 0) AS l ON TRUE""");
 
-    /** Finds the duplicates that take no lock: see {@link PostgresClaim#isDuplicate}. */
+    /**
+     * Reads the rows of the duplicates, for which the insert takes no advisory lock. It returns nothing at
+     * SERIALIZABLE, where duplicates do take locks; see {@link PostgresClaim#isDuplicate}.
+     */
     static final Sql READ_UNLESS_SERIALIZABLE =
             Sql.of(Locks.NONE, READ.template() + " WHERE current_setting('transaction_isolation') <> 'serializable'");
 
     private PostgresBatch() {}
 
     /**
-     * The replies, up to the first rejection.
+     * Claims the keys in their order, and returns their replies up to and including the first rejection.
      *
-     * @param alone claims one key
+     * @param alone claims a single key that the batch statements could not settle
      */
     static List<Acquisition> claim(
             Session session, List<Claim> claims, PostgresLockBudget locks, SqlFunction<Claim, Acquisition> alone)
             throws SQLException {
         Map<Digest, Row> rows = new HashMap<>();
         if (!locks.tryTake(session, claims.size())) {
-            // There may be room for those that are no duplicates.
+            // Duplicates need no locks, so the lock budget may still suffice for the new keys alone.
             rows.putAll(read(session, READ_UNLESS_SERIALIZABLE, claims));
             locks.take(session, claims.size() - rows.size());
         }
@@ -132,7 +140,9 @@ final class PostgresBatch {
         return inserted;
     }
 
-    /** The rows that are not absent. */
+    /**
+     * Reads the rows of the given keys, and leaves out the released or expired rows that a new attempt may take over.
+     */
     private static Map<Digest, Row> read(Session session, Sql query, List<Claim> claims) throws SQLException {
         Map<Digest, Row> rows = new HashMap<>();
         if (!claims.isEmpty()) {

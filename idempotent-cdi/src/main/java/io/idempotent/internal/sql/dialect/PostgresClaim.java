@@ -18,19 +18,21 @@ import io.idempotent.internal.sql.Sql.Locks;
 import io.idempotent.spi.Digest;
 
 /**
- * Claims one key on PostgreSQL. Advisory locks say whether another transaction is working on the key, for whose uncommitted row the
- * insert would wait. They end with the transaction, as the claim does.
+ * Claims one key on PostgreSQL. An insert would wait for another transaction's uncommitted row, so the claim first
+ * tries to take advisory locks on the key, which shows without waiting whether another transaction holds it. The
+ * advisory locks end with the transaction, as the claim does.
  */
 final class PostgresClaim extends StandardClaim {
-    /** The beginning of an insert of claims. */
+    /** The INSERT INTO clause that the statements for a single claim and for a batch share. */
     static final String INSERT_INTO = """
             INSERT INTO {reservation}
               ({call_columns} state, result, attempt, reserved_at, lease_until, handled_at, expires_at)
             """;
 
     /**
-     * PostgreSQL sets up every function call anew at each execution, so this statement
-     * reads the clock once, and leaves the rest of the arithmetic to Java.
+     * Inserts the row of a claim, unless the key is a duplicate or another transaction has its advisory locks.
+     * PostgreSQL sets up every function call again at each execution, so the statement reads the clock only once and
+     * leaves other arithmetic to Java.
      */
     static final Sql INSERT = Sql.of(
             Locks.SEVERAL,
@@ -47,9 +49,10 @@ final class PostgresClaim extends StandardClaim {
     }
 
     /**
-     * Whether this transaction now has the advisory locks of a key. Advisory locks are global to a database, so the exclusive one
-     * includes the table's OID: the same key in another schema is another key. Nodes of earlier releases lock the bare number
-     * exclusively; the shared lock on it excludes them, and no node of this release.
+     * Returns an SQL expression that tries to take the two advisory locks of a key, and is true if it got both.
+     * Advisory locks are global to a database, so the exclusive lock includes the table's OID, which separates equal
+     * keys in different schemas. Nodes of earlier releases lock the bare number exclusively. The shared lock on that
+     * number excludes those nodes, but no node of this release.
      */
     static String locks(String number) {
         return "CASE WHEN pg_try_advisory_xact_lock(CAST(" + number
@@ -57,19 +60,28 @@ final class PostgresClaim extends StandardClaim {
                 + " THEN pg_try_advisory_xact_lock_shared(" + number + ") ELSE FALSE END";
     }
 
-    /** A duplicate needs no lock. Always false at SERIALIZABLE, where the read would conflict with the inserts of other transactions. */
+    /**
+     * Returns an SQL condition that is true if the key has a row that is neither released nor an expired success. Such
+     * a duplicate needs no advisory lock. The condition is always false at SERIALIZABLE, where the read would conflict
+     * with the inserts of other transactions.
+     */
     static String isDuplicate(String digest, String now) {
         return "CASE WHEN current_setting('transaction_isolation') = 'serializable' THEN FALSE"
                 + " ELSE EXISTS (SELECT 1 FROM {reservation} r WHERE r.digest = " + digest
                 + " AND r.state NOT IN ('R', 'C') AND (r.state <> 'S' OR r.expires_at > " + now + ") OFFSET 0) END";
     }
 
-    /** The first eight bytes, as in earlier releases. */
+    /**
+     * Returns the number of a key's advisory lock, which is the first eight bytes of its digest. Nodes of earlier
+     * releases use the same number.
+     */
     static long lockNumber(Digest digest) {
         return ByteBuffer.wrap(digest.value().toArray()).getLong();
     }
 
-    /** With the {@link RetentionMargin}. */
+    /**
+     * Returns the claim's parameters with its lock number, and with the {@link RetentionMargin} added to the retention.
+     */
     static Parameters parameters(Claim claim) {
         return claim.parameters()
                 .and("retention", RetentionMargin.addedTo(claim.reservation().retention()))
@@ -86,7 +98,10 @@ final class PostgresClaim extends StandardClaim {
         return Insert.DONE;
     }
 
-    /** Before the lock of an absent row: of two callers that had one of the two each, neither would run. */
+    /**
+     * Tries to take the key's advisory locks, which must happen before an old row of the key is locked. If one caller
+     * had the advisory locks and another had the row, neither would run.
+     */
     @Override
     boolean lockKey() throws SQLException {
         return lockKey(session, digest);
@@ -97,7 +112,10 @@ final class PostgresClaim extends StandardClaim {
                 .orElseThrow();
     }
 
-    /** No claim has it, since this one has the advisory lock. An owner can still commit after its lease. */
+    /**
+     * Treats a locked row as held by a call only if it is in progress, because its owner can still commit after the
+     * lease has expired. No other claim can hold the row, because this claim has the advisory lock.
+     */
     @Override
     boolean countsAsHeld(Row row) {
         return row.state() == Row.State.IN_PROGRESS;

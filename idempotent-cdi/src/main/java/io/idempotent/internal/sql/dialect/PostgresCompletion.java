@@ -12,9 +12,10 @@ import io.idempotent.internal.sql.Sql.Locks;
 import io.idempotent.internal.sql.SqlStatement;
 
 /**
- * Completes a call in the method's transaction on PostgreSQL. A plain UPDATE is cheapest, but at SERIALIZABLE its search would make
- * calls with different keys conflict. Each transaction can choose its isolation level, so the UPDATE itself checks it and then reads
- * nothing. The upsert of {@link PostgresStatements} follows, and is from then on sent alone. Thread-safe.
+ * Completes a call in the method's transaction on PostgreSQL. A plain UPDATE is cheapest, but at SERIALIZABLE its
+ * search would make calls with different keys conflict. Each transaction can choose its isolation level, so the UPDATE
+ * checks the level itself, and reads and changes nothing at SERIALIZABLE. The upsert of {@link PostgresStatements} then
+ * completes the call. Once that has happened, all later completions skip the UPDATE. Thread-safe.
  */
 final class PostgresCompletion {
     private static final String UNLESS_SERIALIZABLE = " AND current_setting('transaction_isolation') <> 'serializable'";

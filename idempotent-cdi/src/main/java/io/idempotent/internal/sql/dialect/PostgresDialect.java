@@ -41,8 +41,8 @@ import io.idempotent.spi.Renewal;
 import io.idempotent.spi.Reservation;
 
 /**
- * PostgreSQL 12 and later. An error aborts the whole transaction, so no algorithm provokes one: inserts use ON CONFLICT, and
- * claims take an advisory lock instead of meeting an uncommitted row.
+ * The dialect for PostgreSQL 12 and later. Any SQL error aborts the whole transaction there, so no algorithm provokes
+ * one. Inserts use ON CONFLICT, and claims take an advisory lock instead of waiting for an uncommitted row.
  */
 final class PostgresDialect extends StandardDialect {
 
@@ -66,7 +66,10 @@ final class PostgresDialect extends StandardDialect {
         return new OldestVersion("PostgreSQL", 12, 0);
     }
 
-    /** <code>{timeouts}</code> is a condition that sets them for the transaction, before the statement looks for rows. */
+    /**
+     * Returns PostgreSQL's placeholders. <code>{timeouts}</code> is a condition that sets the lock timeout and the idle
+     * timeout for the transaction, before the statement looks for rows.
+     */
     @Override
     public Map<String, String> expressions(Options options) {
         String timeouts =
@@ -112,7 +115,10 @@ final class PostgresDialect extends StandardDialect {
                 PostgresLockBudget.LOCK_TABLE);
     }
 
-    /** Also lists, as arrays. The driver recognises an array of byte arrays by its class only. */
+    /**
+     * Binds a parameter, and binds a list as an SQL array. Binary values must be passed as {@code byte[][]}, because
+     * the driver recognises them only by that class.
+     */
     @Override
     public void bind(PreparedStatement statement, int index, String name, Object value) throws SQLException {
         if (value instanceof List<?> values) {
@@ -122,7 +128,10 @@ final class PostgresDialect extends StandardDialect {
         }
     }
 
-    /** No array is empty, and only those of bytes have NULLs. */
+    /**
+     * Converts a list to an SQL array, whose type follows from the first element. The list is never empty, and only
+     * lists of bytes contain NULLs.
+     */
     private static Array array(Connection connection, List<?> values) throws SQLException {
         Object first = values.get(0);
         if (first instanceof Bytes || first instanceof Optional) {
@@ -162,7 +171,7 @@ final class PostgresDialect extends StandardDialect {
         return locks == Locks.ONE ? Optional.of(template + " AND {timeouts}") : super.withTimeouts(locks, template);
     }
 
-    /** Both end with the transaction. */
+    /** Sets the lock timeout and the idle timeout. Both end with the transaction, so nothing has to be restored. */
     @Override
     public Undo setTimeouts(Connection connection, Options options) throws SQLException {
         execute(
@@ -178,13 +187,16 @@ final class PostgresDialect extends StandardDialect {
         return StatementTimer.SHARED.watch(statement, Duration.ofSeconds(options.statementSeconds()));
     }
 
-    /** The advisory lock keeps claims from waiting. */
+    /** Changes nothing, because the advisory locks already keep claims from waiting for each other. */
     @Override
     Undo disableLockWaits(Connection connection) {
         return Undo.NOTHING;
     }
 
-    /** A row that may not run again has no use for a margin: its completion changes an indexed column anyway. */
+    /**
+     * Adds the {@link RetentionMargin}, except under {@code RECONCILE}. The margin only serves to avoid an index
+     * update, and the completion of such a row changes an indexed column anyway.
+     */
     @Override
     public Duration initialRetention(Reservation reservation) {
         return reservation.recovery() == Recovery.RECONCILE
@@ -197,13 +209,20 @@ final class PostgresDialect extends StandardDialect {
         return Insertion.of(session.insert(SqlStatement.RESERVE, values));
     }
 
-    /** The statement sets its timeouts for its own implicit transaction. */
+    /**
+     * Runs the statement in auto-commit mode. That works because the statement sets the timeouts for its own implicit
+     * transaction.
+     */
     @Override
     public <T> T writeApart(SqlDatabase database, Session.SqlFunction<Session, T> work) throws Exception {
         return database.inAutoCommit(work);
     }
 
-    /** PostgreSQL has no gap locks, so a wait that was not for a table is one for the key. A row without an owner is a call's only if that claims it. */
+    /**
+     * Returns whether a call holds the key, and throws if a whole table is locked. PostgreSQL has no gap locks, so any
+     * other wait was for this key. If the key's row is released or past its retention, it counts as held only if a
+     * claim has the key's advisory lock.
+     */
     @Override
     public boolean isLockedByCall(Session session, Digest digest) throws SQLException {
         session.update(LOCK_FOR_WRITING, Parameters.NONE);
@@ -213,7 +232,10 @@ final class PostgresDialect extends StandardDialect {
         return !hasNoOwner || !PostgresClaim.lockKey(session, digest);
     }
 
-    /** The insert of a duplicate leaves no error and no lock. */
+    /**
+     * Skips the read before the insert if nothing is known about the key. On PostgreSQL the insert of a duplicate
+     * causes no error and leaves no lock.
+     */
     @Override
     public boolean readsFirst(KeyHint hint, boolean isClaim, Callable<Boolean> isSerializable) throws Exception {
         return hint != KeyHint.UNKNOWN && super.readsFirst(hint, isClaim, isSerializable);
@@ -250,7 +272,7 @@ final class PostgresDialect extends StandardDialect {
         return completions.ofClaim(session, completion);
     }
 
-    /** In one round trip. */
+    /** Renews all leases with one statement, and so in one round trip. */
     @Override
     public Map<Owner, Renewal.Answer> renew(Session session, List<Renewal> renewals) throws SQLException {
         return session
@@ -287,13 +309,19 @@ final class PostgresDialect extends StandardDialect {
         }
     }
 
-    /** Both statements run in one implicit transaction, with which the setting ends. It is shorter than a call's lock timeout. */
+    /**
+     * Runs DDL with a lock timeout of 250 ms, which is shorter than a call's lock timeout. The setting and the DDL run
+     * in one implicit transaction, with which the setting ends.
+     */
     @Override
     public void executeDdl(Connection connection, String ddl) throws SQLException {
         execute(connection, "SELECT set_config('lock_timeout', '250', TRUE); " + ddl);
     }
 
-    /** Hardened and hosted servers revoke the function that returns the cluster's identifier. */
+    /**
+     * Returns the server's address, database and schema, and the cluster's identifier if this user may read it.
+     * Hardened and hosted servers revoke the function that returns the identifier.
+     */
     @Override
     public String serverName(Session session) throws SQLException {
         boolean isAllowed = query(
@@ -307,7 +335,10 @@ final class PostgresDialect extends StandardDialect {
                         : "SELECT concat_ws('/', " + ADDRESS + ")");
     }
 
-    /** With {@code preferQueryMode=simple}, the driver writes the values into the statement, and prepares nothing. */
+    /**
+     * Returns whether the driver prepares statements on the server. With {@code preferQueryMode=simple}, it writes the
+     * values into the statement instead, and prepares nothing.
+     */
     @Override
     public boolean canParse(Session session) throws SQLException {
         try (PreparedStatement statement = session.connection().prepareStatement("SELECT current_query(), ?")) {

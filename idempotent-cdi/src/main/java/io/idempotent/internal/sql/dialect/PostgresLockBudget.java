@@ -18,18 +18,25 @@ import io.idempotent.internal.sql.Sql.Locks;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps claims from filling PostgreSQL's lock table, which all applications on a server share. A claim holds two entries until its
- * transaction ends. One transaction may take half of the table, and one node four fifths. Thread-safe.
+ * Keeps claims from filling PostgreSQL's lock table, which all applications on a server share. A claim holds two
+ * entries until its transaction ends. One transaction may take half of the table, and one node may take four fifths.
+ * Thread-safe.
  */
 final class PostgresLockBudget {
     static final Sql LOCK_TABLE = Sql.of(Locks.NONE, """
             SELECT CAST(CURRENT_SETTING('max_locks_per_transaction') AS BIGINT) * CAST(CURRENT_SETTING('max_connections') AS BIGINT),
                    concat_ws('/', inet_server_addr(), inet_server_port())""");
 
-    /** The first claims of a transaction are never rejected, so single calls go on beside large batches. */
+    /**
+     * The number of claims per transaction that are never rejected, so that single calls still work while large batches
+     * use up the budget.
+     */
     private static final int UNCOUNTED = 4;
 
-    /** By server, because the databases of several tenants can share one. */
+    /**
+     * The number of open claims of this node. They are counted per database server, because the databases of several
+     * tenants can share one server.
+     */
     private static final Map<String, AtomicLong> OPEN_CLAIMS = new ConcurrentHashMap<>();
 
     private volatile @Nullable LockTable known;
@@ -44,11 +51,15 @@ final class PostgresLockBudget {
         }
     }
 
-    /** Counts claims until the transaction ends, or throws if there is no room for them. A negative number gives room back. */
+    /**
+     * Counts claims against the budget until the transaction ends, or throws if they exceed it. A negative number
+     * returns claims to the budget.
+     */
     void take(Session session, int claims) throws SQLException {
         if (!tryTake(session, claims)) {
             LockTable table = lockTable(session);
-            known = null; // the retry reads the settings again, which may have been raised
+            // The retry reads the server's settings again, because they may have been raised.
+            known = null;
             throw session.rejection(new Problem(
                     Message.LOCK_TABLE_FULL,
                     "idempotent.datasource",
@@ -75,7 +86,10 @@ final class PostgresLockBudget {
         return true;
     }
 
-    /** A duplicate holds locks only at SERIALIZABLE. Asking for the level costs a round trip, so short transactions do not. */
+    /**
+     * Counts a duplicate against the budget if it may hold locks, which it does only at SERIALIZABLE. Reading the
+     * isolation level costs a round trip, so the first few claims of a transaction are counted without reading it.
+     */
     void takeForDuplicate(Session session) throws SQLException {
         if (taken(session) < UNCOUNTED || isSerializable(session)) {
             take(session, 1);

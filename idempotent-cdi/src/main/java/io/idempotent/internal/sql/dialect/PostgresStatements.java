@@ -9,21 +9,28 @@ import io.idempotent.internal.sql.Sql.Locks;
 import io.idempotent.internal.sql.SqlStatement;
 import io.idempotent.internal.sql.admin.AdminStatement;
 
-/** PostgreSQL's wording of statements. */
+/** The statements and expressions that have their own text on PostgreSQL. */
 final class PostgresStatements {
     /**
-     * The transaction's time: at every isolation level it is not later than what a statement sees, so a renewal that is
-     * too young to be seen was committed after the lease had expired. Not EXTRACT, which computes in slow decimals.
+     * The start time of the transaction, in epoch milliseconds. At every isolation level it is not later than the data
+     * that a statement sees. So if a statement finds a lease expired, any renewal that it cannot see was committed
+     * after the expiry. It uses date_part, because EXTRACT computes with slow decimals.
      */
     static final String NOW = "CAST(FLOOR(date_part('epoch', now()) * 1000) AS BIGINT)";
 
     static final String PRESENT = "CAST(FLOOR(date_part('epoch', clock_timestamp()) * 1000) AS BIGINT)";
 
-    /** In a SELECT list, a NULL has no type without a cast. */
+    /**
+     * The values that describe a call in an insert. The second fingerprint is cast, because it can be NULL, which has
+     * no type in a SELECT list.
+     */
     static final String CALL_VALUES =
             ":digest, :tenant, :operation, :key, :new_owner, :fingerprint, :recovery, <<2:CAST(:second_fingerprint AS BYTEA), :of_method,>>";
 
-    /** OFFSET keeps the planner from copying the clock's functions, which are set up anew at each execution. */
+    /**
+     * Inserts a reservation. OFFSET 0 keeps the planner from copying the clock expression into each column, because
+     * every copy would be set up again at each execution.
+     */
     private static final String RESERVE = """
             INSERT INTO {reservation}
               ({call_columns} state, attempt, reserved_at, lease_until, expires_at)
@@ -33,17 +40,21 @@ final class PostgresStatements {
 
     private static final String UNLESS_PRESENT = " ON CONFLICT (digest) DO NOTHING";
 
-    /** As {@link SqlStatement#RESERVE}. The setting ends with the transaction: the connection goes back to the application's pool. */
+    /**
+     * Inserts a reservation like {@link SqlStatement#RESERVE}, but its commit does not wait for the disk. That setting
+     * ends with the transaction, so the connection returns to the application's pool unchanged.
+     */
     static final Sql RESERVE_ASYNC = Sql.of(
             Locks.ONE, RESERVE + " AND set_config('synchronous_commit', 'off', TRUE) IS NOT NULL" + UNLESS_PRESENT);
 
     /**
-     * The parameters are arrays. Returns the rows that are in progress and still their owner's, and whether their lease
-     * is confirmed.
+     * Renews many leases with one statement, whose parameters are arrays. It returns each reservation that is still in
+     * progress under the same owner, and whether its lease was renewed.
      *
-     * <p>Only reads the reservations, without a lock: a commit point may hold them. A lease row is written only if it still is
-     * as it was seen, which FOR UPDATE looks at again. OFFSET, here and where leases are purged, keeps each read a lookup in
-     * the index, row by row: a join may be planned, and cached, as a read of the whole table while that is small.
+     * <p>The reservations are only read, without a lock, because a method's transaction may have locked them to
+     * complete them. A lease row is written only if it is unchanged since it was read, which FOR UPDATE checks again.
+     * OFFSET 0, here and in the query for orphaned leases, makes the planner look up each row in the index. Otherwise
+     * it may plan a scan of the whole table while the table is small, and cache that plan.
      */
     static final Sql RENEW = Sql.of(Locks.SEVERAL, """
             WITH live AS MATERIALIZED (
@@ -79,8 +90,9 @@ final class PostgresStatements {
             {limit}""";
 
     /**
-     * After migration 3 the index for expired leases holds all rows that may not run again, whatever their state. A completion moves
-     * such a row out of the range that the scan reads. All other rows keep their value, so that the update stays heap-only.
+     * The assignment with which a completion moves a row out of the range that the scan for expired leases reads. After
+     * migration 3, the index for that scan contains all rows that need reconciliation, whatever their state. All other
+     * rows keep their value, so that their update writes no index (a heap-only update).
      */
     private static final String LEASE_ENDED =
             "lease_until = CASE r.recovery WHEN 'A' THEN r.lease_until ELSE r.expires_at END";
@@ -88,7 +100,7 @@ final class PostgresStatements {
     static final String COMPLETE_APART = "UPDATE {reservation} r SET {completed}, " + LEASE_ENDED
             + " WHERE id = :id AND owner = :owner AND {unfinished}";
 
-    /** In an upsert, a column that is read needs its table. */
+    /** The SET clause of a completion in an upsert, where a column that is read must be qualified with its table. */
     private static final String COMPLETED = """
             state = :state, result = :result, failure_note = :failure, handled_at = {present},
             expires_at = LEAST(GREATEST(r.expires_at, {present} + :retention), {present} + :max_retention)""";
@@ -100,12 +112,18 @@ final class PostgresStatements {
 
     private static final String AMEND = upsert("0, :digest", "digest", "result = :result", "r.state = 'S'");
 
-    /** Every record in doubt has a time to be asked at. To say so lets the statement use the index of migration 3. */
+    /**
+     * Counts the records in doubt by operation. Every such record has an {@code ask_at}, but stating that lets the
+     * query use the partial index of migration 3.
+     */
     private static final String OPERATIONS_IN_DOUBT = """
             SELECT operation, COUNT(*) AS records, MIN(doubt_at) AS oldest
             FROM {reservation} WHERE state = 'D' AND ask_at IS NOT NULL GROUP BY operation""";
 
-    /** For the same reason each of the two states has a query of its own, of which only one runs. */
+    /**
+     * Lists the oldest records that are in doubt, or those in progress. Each of the two states has its own subquery, of
+     * which only one runs, so that the query for records in doubt can use the partial index of migration 3.
+     */
     private static final String OLDEST_RECORDS = """
             WITH wanted AS (SELECT CAST(:state AS CHAR(1)) AS state)
             SELECT * FROM (
@@ -114,7 +132,7 @@ final class PostgresStatements {
               SELECT {record} WHERE (SELECT state FROM wanted) = 'P' AND r.state = 'P') AS r
             ORDER BY COALESCE(r.doubt_at, r.reserved_at), r.id {limit}""";
 
-    /** The shared statements that are worded differently. */
+    /** The shared statements that have a different text on PostgreSQL. */
     static final Map<Sql, String> TEMPLATES = Map.of(
             SqlStatement.RESERVE, RESERVE + UNLESS_PRESENT,
             AdminStatement.OLDEST_RECORDS, OLDEST_RECORDS,
@@ -122,16 +140,17 @@ final class PostgresStatements {
             AdminStatement.OPERATIONS_IN_DOUBT, OPERATIONS_IN_DOUBT,
             AdminStatement.ORPHANED_LEASES, ORPHANED_LEASES);
 
-    /** Those that are worded differently only in the caller's transaction. */
+    /** The shared statements that have a different text when they run in the caller's transaction. */
     static final Map<Sql, String> TEMPLATES_IN_CALLERS = Map.of(
             SqlStatement.COMPLETE, COMPLETE, SqlStatement.COMPLETE_CLAIM, COMPLETE_CLAIM, SqlStatement.AMEND, AMEND);
 
     private PostgresStatements() {}
 
     /**
-     * Changes one row in the method's transaction, at every isolation level. Not an UPDATE, whose search would count as a read of the index: at
-     * SERIALIZABLE calls with different keys would fail with serialization errors. If the row is gone, a released one is inserted. It
-     * counts as no change, so that the transaction is rolled back.
+     * Builds an upsert that changes one existing row in the method's transaction, at any isolation level. An UPDATE's
+     * search would count as a read of the index, so at SERIALIZABLE calls with different keys would fail with
+     * serialization errors. If the row is gone, the upsert inserts a released row but reports zero changed rows, so
+     * that the transaction is rolled back.
      */
     private static String upsert(String idAndDigest, String uniqueColumn, String assignments, String condition) {
         return """

@@ -19,26 +19,32 @@ import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Digest;
 
 /**
- * Claims a key in the caller's transaction: the row is inserted there before the method runs, and commits with it or was never
- * there. While that transaction lives, its uncommitted row keeps all other calls away, so there is no lease to renew and
- * nothing to release.
+ * Claims a key in the caller's transaction. The row is inserted before the method runs, and commits or rolls back with
+ * that transaction. Until then the uncommitted row blocks all other calls with the key, so there is no lease to renew
+ * and nothing to release.
  *
- * <p>No statement waits for another transaction: the caller holds a connection, and maybe what the other one needs. An error
- * of the database ends the caller's transaction, which is never retried from within.
+ * <p>No statement waits for another transaction, because the caller holds a connection and may hold locks that the
+ * other transaction needs. A database error ends the caller's transaction, and the claim never retries within it.
  */
 class StandardClaim {
     private static final int ROUNDS = 3;
     private static final int RETRIES = 3;
 
-    /** How long another transaction will hold the key is not known. */
+    /**
+     * The reply if another transaction holds the key. Its one second is a guess, because nobody knows when that
+     * transaction ends.
+     */
     private static final Acquisition IN_PROGRESS = new Acquisition.InProgress(Duration.ofSeconds(1));
 
-    /** What became of the insert. */
+    /** The result of trying to insert the claim's row. */
     enum Insert {
         DONE,
-        /** It was not tried, or changed nothing. There may be a row, or a claim that has yet to commit. */
+        /**
+         * The insert was not tried, or changed nothing. The key may have a row, or another claim that has yet to
+         * commit.
+         */
         SKIPPED,
-        /** A committed row rejected it. */
+        /** The insert was rejected, because the key has a committed row. */
         DUPLICATE,
         LOCKED
     }
@@ -59,7 +65,10 @@ class StandardClaim {
         return runAfter(claim.readsFirst() ? Insert.SKIPPED : insert());
     }
 
-    /** Goes on after the first insert, which may be that of a batch. */
+    /**
+     * Continues the claim after its first insert, which a batch may have sent for many keys at once, and returns the
+     * reply.
+     */
     final Acquisition runAfter(Insert first) throws SQLException {
         boolean tookOver = false;
         for (int round = 0; round < ROUNDS; round++) {
@@ -94,7 +103,8 @@ class StandardClaim {
             } else if (row.isPresent() && isSafeFromPurge(row.get()) && countsAsHeld(row.get())) {
                 return IN_PROGRESS;
             } else if (row.isPresent()) {
-                // A purge may have the row, or have removed it. The next insert tells that from a call.
+                // A purge may have locked or removed the row. Wait briefly; the next insert shows whether a call holds
+                // the key instead.
                 SqlDatabase.pause(round);
             }
         }
@@ -105,7 +115,10 @@ class StandardClaim {
         return row.retentionLeft() > (claim.recurs() ? -SqlStatement.JOB_RETENTION.toMillis() : 0);
     }
 
-    /** Whether the lock on an absent row counts as a call's. Most databases cannot tell a claim's from any other. */
+    /**
+     * Returns whether another transaction's lock on a released or expired row means that a call holds the key. The
+     * default is true, because most databases cannot distinguish a claim's lock from any other.
+     */
     boolean countsAsHeld(Row row) {
         return true;
     }
@@ -114,7 +127,10 @@ class StandardClaim {
         return Acquisition.unavailable(new SQLException(reason));
     }
 
-    /** Locks are also held for moments, for example by a purge. So a lock counts only if it lasts for some milliseconds. */
+    /**
+     * Inserts the row, and retries a few times if the key is locked. Some locks last only a moment, for example those
+     * of a purge, so a lock counts only if it lasts for several milliseconds.
+     */
     Insert insert() throws SQLException {
         Insert insert = insertOnce();
         for (int tries = 0; insert == Insert.LOCKED && tries < RETRIES; tries++) {
@@ -140,12 +156,18 @@ class StandardClaim {
         return session.update(SqlStatement.CLAIM, claim.parameters()) == 1;
     }
 
-    /** Takes whatever the next insert needs besides the row. False if another transaction has it. */
+    /**
+     * Takes any lock on the key that the next insert needs in addition to the row's lock. Returns false if another
+     * transaction has that lock.
+     */
     boolean lockKey() throws SQLException {
         return true;
     }
 
-    /** An absent row gives way to a new one, unless another transaction holds it or has removed it. */
+    /**
+     * Deletes a released or expired row to make room for the claim's row. Returns false if another transaction has
+     * locked or removed the row.
+     */
     private boolean discard(Row row) throws SQLException {
         List<Long> unlocked = session.find(
                 SqlStatement.UNLOCKED,

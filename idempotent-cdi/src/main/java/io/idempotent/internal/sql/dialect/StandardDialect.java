@@ -38,22 +38,28 @@ import io.idempotent.spi.Owner;
 import io.idempotent.spi.Renewal;
 
 /**
- * The algorithms in plain SQL and JDBC, for a database whose transactions go on after a failed statement and that locks rows
- * only. A dialect overrides what its database does differently, or can do better.
+ * The base class of all dialects, which implements the algorithms in plain SQL and JDBC. It assumes a database that
+ * locks only rows, and whose transactions continue after a failed statement. A subclass overrides what its database
+ * does differently, or can do better.
  */
 abstract class StandardDialect implements Dialect {
 
-    /** They change no row, but wait like any write while their table is locked. */
+    /**
+     * Updates that detect a locked table. They change no row, but wait like any other write while their table is
+     * locked.
+     */
     static final List<Sql> EMPTY_WRITES = List.of(
             Sql.of(Locks.NONE, "UPDATE {reservation} SET asked = asked WHERE 1 = 0"),
             Sql.of(Locks.NONE, "UPDATE {lease} SET lease_until = lease_until WHERE 1 = 0"));
 
-    /** With this many of the longest keys, a statement stays below a megabyte. */
+    /**
+     * The maximum number of keys per statement. Even with the longest keys, such a statement stays below a megabyte.
+     */
     private static final int CHUNK = 200;
 
     abstract OldestVersion oldestVersion();
 
-    /** The placeholders that this dialect adds or replaces. */
+    /** Returns the placeholders that this dialect adds or replaces, with their SQL text. */
     abstract Map<String, String> expressions(Options options);
 
     @Override
@@ -95,7 +101,10 @@ abstract class StandardDialect implements Dialect {
         return locks == Locks.NONE ? Optional.of(template) : Optional.empty();
     }
 
-    /** Some drivers store the timeout with the connection. */
+    /**
+     * Sets the JDBC query timeout. The old value is restored afterwards, because some drivers store it with the
+     * connection.
+     */
     @Override
     public Undo setQueryTimeout(Statement statement, NamedSql sql, Options options) throws SQLException {
         int before = statement.getQueryTimeout();
@@ -103,7 +112,7 @@ abstract class StandardDialect implements Dialect {
         return () -> statement.setQueryTimeout(before);
     }
 
-    /** The unique constraint decides who was first. */
+    /** Inserts the reservation, and lets the unique constraint reject it if another call with the key was first. */
     @Override
     public Insertion reserve(Session session, Parameters values) throws SQLException {
         try {
@@ -120,7 +129,7 @@ abstract class StandardDialect implements Dialect {
         return session.insert(SqlStatement.RESERVE, values);
     }
 
-    /** Fails if a table is locked. */
+    /** Throws if the reservation table or the lease table is locked as a whole. */
     static void requireWritableTables(Session session) throws SQLException {
         for (Sql write : EMPTY_WRITES) {
             session.update(write, Parameters.NONE);
@@ -143,7 +152,7 @@ abstract class StandardDialect implements Dialect {
         }
     }
 
-    /** {@link #claimAll}, once lock waits are disabled. */
+    /** Does the work of {@link #claimAll}, which has already disabled lock waits. */
     List<Acquisition> claimInOrder(Session session, List<Claim> claims) throws SQLException {
         return untilRejected(claims, claim -> newClaim(session, claim).run());
     }
@@ -157,7 +166,7 @@ abstract class StandardDialect implements Dialect {
         return replies;
     }
 
-    /** Whether a batch goes on after these replies. */
+    /** Returns whether a batch may claim its next key, which it may unless the last reply was a rejection. */
     static boolean shouldContinue(List<Acquisition> replies) {
         return replies.isEmpty()
                 || replies.get(replies.size() - 1) instanceof Acquisition.Acquired
@@ -188,7 +197,10 @@ abstract class StandardDialect implements Dialect {
         return false;
     }
 
-    /** Returns an element for each claim that still has its row. */
+    /**
+     * Returns what the current transaction sees of each attempt's completion. An attempt whose row is gone has no
+     * element in the list.
+     */
     List<Written> findCompletions(Session session, List<Hold> chunk) throws SQLException {
         return session.find(
                 SqlStatement.RESULTS,
@@ -224,7 +236,7 @@ abstract class StandardDialect implements Dialect {
                 .toList();
     }
 
-    /** The statements of the dialect's algorithms that are no {@link SqlStatement}. */
+    /** Returns the statements that this dialect sends in addition to the shared ones, such as {@link SqlStatement}. */
     List<Sql> ownStatements() {
         return StandardRenewal.STATEMENTS;
     }
@@ -234,7 +246,9 @@ abstract class StandardDialect implements Dialect {
         return Optional.empty();
     }
 
-    /** Some drivers contact the server only when they are asked for metadata. */
+    /**
+     * Prepares the statement and asks for its parameter metadata, because some drivers contact the server only then.
+     */
     @Override
     public void parse(Connection connection, String text) throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(text)) {
@@ -261,14 +275,14 @@ abstract class StandardDialect implements Dialect {
         return Optional.empty();
     }
 
-    /** Sends a statement that names no table. */
+    /** Sends SQL text as it is, without parameters and without qualifying table names. */
     static void execute(Connection connection, String text) throws SQLException {
         try (Statement statement = connection.createStatement()) {
             statement.execute(text);
         }
     }
 
-    /** The one value of a query that names no table. */
+    /** Sends a query as it is, without qualifying table names, and returns its single value. */
     static String query(Connection connection, String text) throws SQLException {
         try (Statement statement = connection.createStatement();
                 ResultSet found = statement.executeQuery(text)) {

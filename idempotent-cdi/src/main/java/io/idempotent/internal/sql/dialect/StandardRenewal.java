@@ -25,7 +25,9 @@ import io.idempotent.spi.Renewal;
 
 /** Renews leases in several plain statements: read, lock the lease rows that exist, then update or insert. */
 final class StandardRenewal {
-    /** Ignores owners, so it is safe only for rows that this transaction has locked. */
+    /**
+     * Extends lease rows without checking their owners, so it is safe only for rows that this transaction has locked.
+     */
     private static final Sql EXTEND_LEASES = Sql.of(Locks.SEVERAL, """
             UPDATE {lease} SET lease_until = {now} + :lease WHERE reservation_id IN (:ids)""");
 
@@ -68,7 +70,10 @@ final class StandardRenewal {
         return replies;
     }
 
-    /** Of those that are in progress and still belong to who asks: whose lease row there is, if any. */
+    /**
+     * Reads the reservations of the renewals that are still in progress. The result maps the current owner of each
+     * reservation to the owner of its lease row, or to empty if it has no lease row.
+     */
     static Map<Owner, Optional<Owner>> leases(Session session, List<Renewal> renewals) throws SQLException {
         Map<Owner, Optional<Owner>> leases = new HashMap<>();
         session.find(
@@ -91,7 +96,7 @@ final class StandardRenewal {
                 : Set.copyOf(session.find(SqlStatement.LOCK_LEASES, row -> row.getLong(1), Parameters.of("ids", rows)));
     }
 
-    /** One statement per length of lease. */
+    /** Extends existing lease rows, with one statement for each distinct lease duration. */
     private static void extend(Session session, List<Renewal> own) throws SQLException {
         Map<Duration, List<Long>> byLease = own.stream()
                 .collect(Collectors.groupingBy(

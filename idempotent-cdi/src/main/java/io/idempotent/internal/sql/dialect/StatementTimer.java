@@ -18,16 +18,17 @@ import io.idempotent.internal.sql.RedactedSqlError;
 import io.idempotent.internal.sql.Undo;
 
 /**
- * Cancels statements that take too long, in place of a driver's timer whose thread wakes up for every statement. This one's thread
- * polls, and ends after a while without statements, so nothing has to stop it. Thread-safe.
+ * Cancels statements that take too long. It replaces the driver's timer, whose thread wakes up for every statement. The
+ * thread of this timer polls instead, and ends after a while without statements, so nothing has to stop it.
+ * Thread-safe.
  */
 final class StatementTimer {
-    /** A statement is cancelled at most this late. */
+    /** The polling interval. A statement is cancelled at most this long after its timeout. */
     private static final Duration PERIOD = Duration.ofMillis(200);
 
     private static final int IDLE_PERIODS = 10;
 
-    /** One thread serves the databases of all tenants. */
+    /** The timer that all databases share, so that one thread serves all tenants. */
     static final StatementTimer SHARED = new StatementTimer("statement-timer");
 
     private final String threadName;
@@ -39,7 +40,10 @@ final class StatementTimer {
         this.threadName = threadName;
     }
 
-    /** Replaces the query timeout, which a pool may have set, until the result is closed. */
+    /**
+     * Watches a statement until the returned {@link Undo} is closed, and cancels it after the timeout. Any query
+     * timeout that the pool has set is switched off meanwhile.
+     */
     Undo watch(Statement statement, Duration timeout) throws SQLException {
         Execution execution = new Execution(statement, timeout);
         running.add(execution);
@@ -57,7 +61,8 @@ final class StatementTimer {
         if (hasThread.compareAndSet(false, true)) {
             try {
                 Thread thread = new DaemonThreads(threadName).newThread(this::poll);
-                thread.setContextClassLoader(null); // it can outlive the application that starts it
+                // The thread can outlive the application that starts it, so it must not hold that class loader.
+                thread.setContextClassLoader(null);
                 thread.start();
             } catch (RuntimeException | Error noThread) {
                 hasThread.set(false);
@@ -77,7 +82,8 @@ final class StatementTimer {
         } finally {
             hasThread.set(false);
             if (!running.isEmpty()) {
-                startUnlessRunning(); // for a statement that began while this thread was ending
+                // A statement began while this thread was ending, and needs a new thread.
+                startUnlessRunning();
             }
         }
     }
@@ -87,7 +93,10 @@ final class StatementTimer {
         private final long deadline;
         private final int timeoutOfPool;
 
-        /** Keeps a cancellation from reaching the connection's next statement. */
+        /**
+         * Keeps {@code close} from returning during a cancellation, which could otherwise hit the connection's next
+         * statement.
+         */
         private final Lock cancelling = new ReentrantLock();
 
         private volatile boolean isCancelled;
@@ -101,7 +110,10 @@ final class StatementTimer {
             }
         }
 
-        /** Again in each period: a driver ignores the cancellation of a statement that it has not sent yet. */
+        /**
+         * Cancels the statement if it is past its deadline. This repeats at each poll, because a driver ignores the
+         * cancellation of a statement that it has not sent yet.
+         */
         void cancelIfLate() {
             if (System.nanoTime() - deadline < 0) {
                 return;
@@ -119,7 +131,10 @@ final class StatementTimer {
             }
         }
 
-        /** A commit that is cancelled while it waits for a synchronous standby reports success, though a failover would lose it. */
+        /**
+         * Stops watching the statement, and throws if it was cancelled in auto-commit mode. A commit that is cancelled
+         * while it waits for a synchronous standby reports success, although a failover would lose it.
+         */
         @Override
         public void close() throws SQLException {
             cancelling.lock();

@@ -12,19 +12,22 @@ import io.idempotent.internal.sql.Dialect.Fault;
 import io.idempotent.internal.sql.TextEncoding;
 
 /**
- * What {@link PortableDialect} needs to know about one database. No vendor has a statement or an algorithm of the protocol to itself.
+ * Describes one database product for {@link PortableDialect}. A vendor supplies only expressions, error codes and
+ * settings; all vendors share the same statements and algorithms.
  *
- * @param folder of its DDL script
- * @param oldest its name, and the oldest supported version
+ * @param folder the resource folder of the schema script
+ * @param oldest the product's name and its oldest supported version
  * @param isTested whether the project's tests have run on the real server
  * @param syntax the expressions that no standard covers
- * @param errors what its errors mean; the first match counts, and all others are {@link Fault#OTHER}
- * @param lockWait what limits the wait for a lock
- * @param encoding which strings the tables of its script store
+ * @param errors the meanings of error codes; the first match counts, and an error without a match is
+ *     {@link Fault#OTHER}
+ * @param lockWait the mechanism that limits the wait for a lock
+ * @param encoding the encoding for the tables that the schema script creates
  * @param notUnicode a query that returns a row if the database has a smaller character set, so that only ASCII is safe
- * @param stringType the JDBC type with which its driver sends any character
- * @param tableOwner a query for the schema of a table, by its name and the current schema, if that name can be a synonym
- * @param unsafeSettings what fails startup
+ * @param stringType the JDBC type with which the driver can send any character
+ * @param tableOwner a query that finds a table's schema from its name and the current schema; present only if the name
+ *     can be a synonym
+ * @param unsafeSettings the database settings that fail startup
  */
 record Vendor(
         String folder,
@@ -40,15 +43,17 @@ record Vendor(
         List<Setting> unsafeSettings) {
 
     /**
-     * Parts of statements.
+     * The SQL fragments that differ between vendors.
      *
-     * @param clock the present time, as a timestamp in UTC or as milliseconds since 1970
+     * @param clock an expression for the current time, as a timestamp in UTC or as milliseconds since 1970
      * @param oneRow the FROM clause of a query without a table
      * @param bigint the type of 64-bit integers
-     * @param outcomeKind binary data that ends with the second byte of {@code r.result}
-     * @param lacksOutcomeKind whether that byte differs from a parameter; always true if the database cannot compare it
-     * @param withoutLocks ends a query that must not wait for writers and may see uncommitted rows; empty if queries never wait
-     * @param transactionId identifies the present transaction
+     * @param outcomeKind an expression for binary data that ends with the second byte of {@code r.result}
+     * @param lacksOutcomeKind a condition that this byte differs from <code>:outcome_kind</code>; always true if the
+     *     database cannot compare the byte
+     * @param withoutLocks the suffix for a query that must not wait for writers and may see uncommitted rows; empty if
+     *     queries never wait
+     * @param transactionId an expression that identifies the current transaction, if the database has one
      */
     record Syntax(
             String clock,
@@ -59,7 +64,10 @@ record Vendor(
             String withoutLocks,
             Optional<String> transactionId) {
 
-        /** For a database whose readers see old versions of rows, and that can compare a part of a result. */
+        /**
+         * Creates the syntax for a database whose queries never wait for writers, and that can compare one byte of a
+         * stored result.
+         */
         Syntax(String clock, String oneRow, String bigint, String outcomeKind) {
             this(clock, oneRow, bigint, outcomeKind, outcomeKind + " <> :outcome_kind", "", Optional.empty());
         }
@@ -69,7 +77,7 @@ record Vendor(
         }
     }
 
-    /** The meaning of some errors. */
+    /** Maps the database errors that match a predicate to a {@link Fault}. */
     record Code(Fault fault, Predicate<SQLException> matches) {
         static Code numbers(Fault fault, Integer... numbers) {
             return new Code(fault, error -> List.of(numbers).contains(error.getErrorCode()));
@@ -86,10 +94,10 @@ record Vendor(
     }
 
     /**
-     * A setting under which the protocol is not safe.
+     * A database setting that makes idempotent calls unsafe.
      *
      * @param query returns a row if the setting is in force
-     * @param problem a sentence with the remedy
+     * @param problem a sentence that describes the problem and its remedy
      */
     record Setting(String query, String problem) {}
 }

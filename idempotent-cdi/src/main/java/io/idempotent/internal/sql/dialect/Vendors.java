@@ -17,9 +17,12 @@ import static io.idempotent.internal.sql.Dialect.Fault.LOCKED;
 import static io.idempotent.internal.sql.Dialect.Fault.ROLLED_BACK;
 import static io.idempotent.internal.sql.Dialect.Fault.TRANSIENT;
 
-/** The databases of the {@link PortableDialect}. */
+/** Describes each database product that the {@link PortableDialect} supports. */
 final class Vendors {
-    /** INSERT, UPDATE and DELETE have no lock timeout, except ORA-02049 in XA transactions. ORA-01013 is the query timeout. */
+    /**
+     * Describes Oracle. Its INSERT, UPDATE and DELETE have no lock timeout, except for ORA-02049 in XA transactions. So
+     * the query timeout ends a wait, and its error ORA-01013 counts as a lock timeout.
+     */
     static final Vendor ORACLE = new Vendor(
             "oracle",
             new OldestVersion("Oracle", 19, 0),
@@ -44,7 +47,10 @@ final class Vendors {
                     WHERE name = ? AND (owner = ? OR precedence = 3) ORDER BY precedence"""),
             List.of());
 
-    /** Version 15 is SQL Server 2019. Azure SQL Database and Managed Instance, editions 5 and 8, report 12. */
+    /**
+     * Describes SQL Server 2019, which is version 15, and later. Azure SQL Database and Managed Instance (engine
+     * editions 5 and 8) report version 12, so they are exempt from the version check.
+     */
     static final Vendor SQL_SERVER = new Vendor(
             "sqlserver",
             new OldestVersion(
@@ -75,7 +81,10 @@ final class Vendors {
                             "NOCOUNT is on, so the driver does not report whether a statement changed a row. Run"
                                     + " SET NOCOUNT OFF as the datasource's initialization SQL.")));
 
-    /** For Linux, Unix and Windows. SQLCODE -911 is a lock timeout with reason 68, and a deadlock otherwise; -913 can be either. */
+    /**
+     * Describes Db2 for Linux, Unix and Windows. SQLCODE -911 is a lock timeout if its reason code is 68, and a
+     * deadlock otherwise. SQLCODE -913 can be either.
+     */
     static final Vendor DB2 = new Vendor(
             "db2",
             new OldestVersion("Db2 LUW", 11, 5),
@@ -99,7 +108,11 @@ final class Vendors {
                     "cur_commit is not on, so lease renewal would wait for other transactions. Run"
                             + " UPDATE DB CFG USING cur_commit ON, and restart the database.")));
 
-    /** Its own clock shows local time only, so the script declares a function. It can neither compare a BLOB nor skip its first byte. */
+    /**
+     * Describes Derby. Its clock shows only local time, so the schema script declares the function
+     * {@code idempotent_clock}. Derby can neither compare a BLOB nor skip its first byte, so the kind of an outcome is
+     * checked in Java.
+     */
     static final Vendor DERBY = new Vendor(
             "derby",
             new OldestVersion("Derby", 10, 15),
@@ -123,7 +136,10 @@ final class Vendors {
             Optional.empty(),
             List.of());
 
-    /** A statement that waits for a lock ignores its query timeout. 40502 is a cancelled statement. */
+    /**
+     * Describes HSQLDB. A statement that waits for a lock ignores its query timeout there, so a timer cancels it.
+     * SQLState 40502 reports the cancelled statement.
+     */
     static final Vendor HSQLDB = new Vendor(
             "hsqldb",
             new OldestVersion("HSQLDB", 2, 7),
