@@ -11,12 +11,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A column, as the statements need it or as a table has it.
+ * Describes a column, either as the library's statements need it or as an existing table has it.
  *
- * @param name its name in lower case
- * @param kind what it holds, whatever the database calls that
- * @param length its length; zero for any
- * @param nullable whether it accepts NULL
+ * @param name the column's name in lower case
+ * @param kind the kind of data, independent of the database's type name
+ * @param length the maximum length; zero if it is unlimited or does not matter
+ * @param nullable whether the column accepts NULL
  */
 record Column(String name, Kind kind, int length, boolean nullable) {
     private static final int LOCATOR_LENGTH = 4000;
@@ -53,7 +53,7 @@ record Column(String name, Kind kind, int length, boolean nullable) {
         return new Column(name, kind, length, true);
     }
 
-    /** The columns of a result, by name. */
+    /** Returns the columns of a result set by their lower-case names. */
     static Map<String, Column> of(ResultSetMetaData result) throws SQLException {
         Map<String, Column> columns = new HashMap<>();
         for (int i = 1; i <= result.getColumnCount(); i++) {
@@ -69,13 +69,19 @@ record Column(String name, Kind kind, int length, boolean nullable) {
         return columns;
     }
 
-    /** Some drivers report the size of a BLOB's locator. */
+    /**
+     * Returns a column's length, or zero if it is unknown. For a BLOB some drivers report the size of its locator,
+     * which is ignored.
+     */
     private static int length(ResultSetMetaData result, int column) throws SQLException {
         int length = result.getPrecision(column);
         return result.getColumnType(column) == Types.BLOB && length == LOCATOR_LENGTH ? 0 : Math.max(0, length);
     }
 
-    /** What is wrong with this column in a table, in words that follow its name. */
+    /**
+     * Compares this expected column with a table's actual columns. Returns the difference as a phrase that follows the
+     * column's name, for example "is missing", or empty if the column fits.
+     */
     Optional<String> differenceIn(Map<String, Column> table) {
         Column actual = table.get(name);
         if (actual == null) {

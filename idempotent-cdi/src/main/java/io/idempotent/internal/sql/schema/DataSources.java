@@ -14,7 +14,10 @@ final class DataSources {
 
     private DataSources() {}
 
-    /** By a JNDI name, the {@code @Named} value of a bean, or {@code default} for the one bean. */
+    /**
+     * Looks up a datasource by a JNDI name or the {@code @Named} value of a bean. The name {@code default} selects the
+     * only DataSource bean.
+     */
     static Optional<DataSource> find(ServerLookup server, String name) {
         if (name.startsWith("java:") || name.contains("/")) {
             return server.jndi(DataSource.class, name);
@@ -22,12 +25,15 @@ final class DataSources {
         return name.equals("default") ? server.bean(DataSource.class) : server.bean(DataSource.class, name);
     }
 
-    /** Whether the application itself may define the name. Payara binds a WAR's names only after CDI has started. */
+    /**
+     * Returns whether the application itself may define this JNDI name, so that it may not be bound yet. Payara binds a
+     * WAR's names only after CDI has started.
+     */
     static boolean mayBeBoundLater(String name) {
         return isOfApplication(name) || name.startsWith("java:global/");
     }
 
-    /** Whether a name is in one of the application's own JNDI namespaces. */
+    /** Returns whether a name is in one of the application's own JNDI namespaces. */
     static boolean isOfApplication(String name) {
         return OF_APPLICATION.matcher(name).lookingAt();
     }

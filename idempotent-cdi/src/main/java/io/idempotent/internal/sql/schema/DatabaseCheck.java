@@ -21,9 +21,12 @@ import io.idempotent.internal.sql.Sql;
 import io.idempotent.internal.sql.SqlDatabase;
 import io.idempotent.internal.sql.Statements;
 
-/** Checks at startup that the database can run everything that the store sends later. Needs the tables, and commits no change. */
+/**
+ * Checks at startup that the database can run every statement that the store sends later. The tables must exist, and
+ * the checks commit no change.
+ */
 final class DatabaseCheck {
-    /** The SQLState classes of syntax errors and missing privileges, and of unsupported features. */
+    /** Matches the SQLStates of syntax errors, missing privileges and unsupported features. */
     private static final Pattern REJECTED = Pattern.compile("42...|0A...");
 
     private static final String CHECK_DATABASE = "Check your database with io.idempotent.testkit.CheckDatabase.";
@@ -38,7 +41,10 @@ final class DatabaseCheck {
         this.dialect = database.dialect();
     }
 
-    /** Warns if the project's tests have not run on this product. Needs no table, so that it can explain why creating them fails. */
+    /**
+     * Warns if the project's tests have not run on this database product. The check needs no table, so it can run first
+     * and explain why creating the tables fails.
+     */
     void warnIfUntested() {
         dialect.untested().ifPresent(text -> warn(Message.UNTESTED_DIALECT, "idempotent.datasource", text));
         try {
@@ -51,14 +57,15 @@ final class DatabaseCheck {
                                     + " transactions differ. "
                                     + CHECK_DATABASE));
         } catch (Exception failure) {
-            // The next check reports a database that does not respond.
+            // No warning is needed here, because the next check reports a database that does not respond.
             RedactedSqlError.log(System.Logger.Level.DEBUG, "The database's version could not be read", failure);
         }
     }
 
     /**
-     * Reports warnings, and returns what makes the database unusable, one sentence each. The statements decide, not the version:
-     * proxies and compatible products report versions of their own.
+     * Checks the database's statements and settings, reports warnings, and returns one sentence for each problem that
+     * makes the database unusable. An old version alone is only a warning, because proxies and compatible products
+     * report versions of their own; what counts is whether the statements are accepted.
      *
      * @param maxResult the size of the largest result that is stored, in bytes
      */
@@ -95,8 +102,9 @@ final class DatabaseCheck {
     }
 
     /**
-     * The checks that write rows and roll them back. They need a datasource that takes part in transactions. Only on an untested
-     * database is every error a problem: elsewhere the statements are known to work.
+     * Runs the checks that write rows and roll them back, and returns the problems that they find. They need a
+     * datasource that takes part in transactions. An unexpected SQL error is a problem only on an untested database. On
+     * the others it is a warning, because the statements are known to work there.
      */
     List<String> problemsInTransactions() {
         try {
@@ -129,7 +137,11 @@ final class DatabaseCheck {
         }
     }
 
-    /** Releases did not validate these keys, and an application works without them until two nodes insert the same row at once. */
+    /**
+     * Warns if the lease table or the series table lacks its primary key. This does not fail startup, because earlier
+     * releases did not validate these keys, and an application works without them until two nodes insert the same row
+     * at once.
+     */
     private void warnOfMissingKeys() {
         try {
             database.read(session ->
@@ -145,7 +157,11 @@ final class DatabaseCheck {
         }
     }
 
-    /** An untested driver may parse nothing on the server, or reject statements that work. */
+    /**
+     * Returns whether the statements must be checked by running them instead of only parsing them. That is needed if
+     * the driver cannot parse alone, or is untested and so may parse nothing on the server or reject statements that
+     * work.
+     */
     private boolean runsStatements(Session session) throws SQLException {
         return isUntested() || !dialect.canParse(session);
     }
@@ -154,7 +170,11 @@ final class DatabaseCheck {
         return dialect.untested().isPresent();
     }
 
-    /** An application that draws no document numbers works without their statements, and a server may not allow parsing alone. */
+    /**
+     * Makes the database parse every statement, and returns a sentence about the first one that it rejects as invalid
+     * or forbidden. Other errors cause only a warning, because a server may not allow parsing without running. So do
+     * errors in the statements for document numbers, which an application may never use.
+     */
     private Optional<String> rejectedStatement(Session session) {
         Optional<String> unchecked = Optional.empty();
         for (Sql statement : dialect.statements()) {

@@ -13,14 +13,18 @@ import io.idempotent.internal.settings.ServerLookup;
 import io.idempotent.internal.sql.RedactedSqlError;
 
 /**
- * Where a datasource leads. Two datasources with equal locations share their database.
+ * Identifies the database to which a datasource connects. Two datasources with equal locations share their database.
  *
- * @param product its name and version
- * @param url without parameters. Not for messages: some drivers have credentials elsewhere in it
- * @param catalog empty if the product has none
+ * @param product the name and version of the database product
+ * @param url the JDBC URL without parameters. Never put it into a message, because some drivers have credentials in
+ *     other parts of the URL
+ * @param catalog the connection's catalog; empty if the product has none
  */
 public record DatabaseLocation(String product, String url, String catalog) {
-    /** Connects to a datasource, outside of a transaction. Empty if there is none, or it does not respond. */
+    /**
+     * Connects to a datasource and returns its location. Call it outside any transaction. Returns empty if the
+     * datasource does not exist or does not respond.
+     */
     public static Optional<DatabaseLocation> of(ServerLookup server, String datasource) {
         try {
             Optional<DataSource> source = DataSources.find(server, datasource);

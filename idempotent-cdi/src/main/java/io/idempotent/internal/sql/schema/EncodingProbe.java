@@ -16,7 +16,10 @@ import io.idempotent.internal.sql.SqlStatement;
 import io.idempotent.internal.sql.Text;
 import io.idempotent.spi.Reservation;
 
-/** Reads a non-ASCII key, tenant and operation back. A connection or a column can have a smaller character set than the database reports. */
+/**
+ * Checks that a non-ASCII key, tenant and operation name can be written and read back unchanged. A connection or a
+ * column can have a smaller character set than the database reports.
+ */
 final class EncodingProbe {
     private static final String SAMPLE = "\u00e9\u0141\u044f\u65e5\ud83d\ude00";
     private static final Sql READ_KEY =
@@ -24,7 +27,10 @@ final class EncodingProbe {
 
     private EncodingProbe() {}
 
-    /** False also if the database rejects the key. Any other cause of that error fails the next check, too. */
+    /**
+     * Returns whether the sample text is read back unchanged, and false if the database rejects the insert. If that
+     * error has another cause than the character set, the next startup check fails, too.
+     */
     static boolean comesBackUnchanged(SqlDatabase database) throws Exception {
         Text text = Row.text(SAMPLE, Row.KEY_LENGTH);
         Parameters values = Probe.values(Probe.reservation())

@@ -20,13 +20,17 @@ import io.idempotent.internal.sql.SqlDatabase;
 import io.idempotent.internal.sql.TableNames;
 
 /**
- * Decides which schema the statements name, so that the schema in which a tenant has left a connection does not matter. Never moves
- * records, and never picks one of several schemas: the others may have records, too.
+ * Decides with which schema the statements qualify the library's tables, so that it does not matter to which schema a
+ * tenant has switched a connection. It never moves records. It never chooses among several schemas that have the
+ * tables, because each of them may contain records.
  */
 public final class HomeSchema {
     private static final String SETTING = "idempotent.sql.schema-name";
 
-    /** Other characters have a meaning in templates or in SQL. */
+    /**
+     * Matches the schema names that can be used safely in a statement. Other characters have a meaning in templates or
+     * in SQL.
+     */
     private static final Pattern QUOTABLE = Pattern.compile("[\\p{L}\\p{N}_$ .@-]+");
 
     private static final int MAX_NAMED = 5;
@@ -36,7 +40,7 @@ public final class HomeSchema {
     private final boolean hasTenants;
     private final Consumer<Problem> warnings;
 
-    /** The setting names a schema that does not exist, or not yet. */
+    /** Reports that {@code idempotent.sql.schema-name} names a schema that does not exist, or not yet. */
     static final class MissingSchemaException extends SQLException {
         private static final long serialVersionUID = 1L;
 
@@ -47,11 +51,11 @@ public final class HomeSchema {
     }
 
     /**
-     * Nothing is decided yet.
+     * Creates an instance without accessing the database. The schema is decided in {@link #applyTo}.
      *
-     * @param configured the schema that the setting names
-     * @param hasTenants whether the application has a TenantResolver. Without one, tables that its connections do not find are
-     *     another application's
+     * @param configured the value of {@code idempotent.sql.schema-name}, if it is set
+     * @param hasTenants whether the application has a TenantResolver. Without one, tables outside the connection's
+     *     default schema are taken to belong to another application
      */
     public HomeSchema(Dialect dialect, Optional<String> configured, boolean hasTenants, Consumer<Problem> warnings) {
         this.dialect = dialect;
@@ -60,7 +64,10 @@ public final class HomeSchema {
         this.warnings = warnings;
     }
 
-    /** Qualifies a database's statements if the schema is known. Call it again after the tables may have been created. */
+    /**
+     * Makes a database's statements use qualified table names, if the schema is configured or can be detected. Call it
+     * again after the tables may have been created.
+     */
     public void applyTo(SqlDatabase database) throws SQLException {
         if (database.tableNames().schema().isEmpty()) {
             try (Connection connection = database.source().getConnection()) {
@@ -70,7 +77,10 @@ public final class HomeSchema {
         }
     }
 
-    /** The tables of a schema, whose name may be written in another case. */
+    /**
+     * Returns the table names qualified with the given schema, whose name may differ in case from the database's
+     * spelling. Throws {@link MissingSchemaException} if the schema does not exist.
+     */
     static TableNames named(Connection connection, String name) throws SQLException {
         DatabaseMetaData metadata = connection.getMetaData();
         List<String> all = metadata.supportsSchemasInDataManipulation()
@@ -96,7 +106,11 @@ public final class HomeSchema {
         return names;
     }
 
-    /** Not if schemas are databases: a routing datasource may lead to other servers. */
+    /**
+     * Looks for the one schema that has the library's tables, and returns unqualified names if there is no such schema.
+     * It detects nothing if the product treats schemas as databases, because a routing datasource may then lead to
+     * other servers.
+     */
     private TableNames detected(Connection connection) throws SQLException {
         DatabaseMetaData metadata = connection.getMetaData();
         List<String> schemas = metadata.supportsSchemasInDataManipulation() ? schemasWithTables(connection) : List.of();

@@ -19,19 +19,22 @@ import io.idempotent.spi.Fingerprint;
 import io.idempotent.spi.Owner;
 import io.idempotent.spi.Reservation;
 
-/** What the checks that write rows have in common. */
+/** Helper methods for the startup checks that write test rows. */
 final class Probe {
     static final Duration SHORT = Duration.ofMinutes(1);
 
     private Probe() {}
 
-    /** Repeats checks that the database has rolled back because of other transactions, which says nothing about the datasource. */
+    /**
+     * Runs checks, and retries them if the database rolls them back because of other transactions. Such a rollback says
+     * nothing about the datasource.
+     */
     static <T> T retrying(SqlDatabase database, Callable<T> checks) throws Exception {
         return database.retrying(
                 failure -> Set.of(Fault.TRANSIENT, Fault.ROLLED_BACK).contains(database.fault(failure)), checks);
     }
 
-    /** For a key that no call has. */
+    /** Returns a reservation for a random key that no real call has. */
     static Reservation reservation() {
         byte[] digest = new byte[Digest.LENGTH];
         new SecureRandom().nextBytes(digest);
@@ -44,7 +47,7 @@ final class Probe {
                 new Reservation.Origin(Optional.empty(), "enlistment probe", "probe"));
     }
 
-    /** The parameters of {@link SqlStatement#RESERVE}. */
+    /** Returns the parameters of {@link SqlStatement#RESERVE} for a reservation. */
     static Parameters values(Reservation reservation) {
         return Row.parameters(reservation).and("min_expiry", 0L);
     }

@@ -15,15 +15,19 @@ import io.idempotent.internal.sql.TableNames;
 import io.idempotent.spi.Reservation;
 
 /**
- * Inserts one key twice, reads the first row, and rolls back. The transaction must keep that row when it meets the duplicate. Otherwise
- * a replay in the caller's transaction would let it commit with a part of its work.
+ * Checks at startup that the database rejects a duplicate key without ending the transaction. The probe inserts one key
+ * twice, reads the first row, and rolls back. If the duplicate undid that row, a replay in the caller's transaction
+ * would let the caller commit only a part of its work.
  */
 final class ReservationProbe {
     private static final Duration LONG_AGO = Duration.ofDays(365);
 
     private ReservationProbe() {}
 
-    /** What is wrong and how to fix it; empty if all is well. Throws if the probe proves neither. */
+    /**
+     * Runs the probe, and returns a description of the problem with its remedy, or empty if there is none. Throws if
+     * another error keeps the probe from deciding.
+     */
     static Optional<String> problem(SqlDatabase database) throws Exception {
         return DryRun.rolledBack(database, session -> problem(database, session));
     }
@@ -47,7 +51,11 @@ final class ReservationProbe {
         }
     }
 
-    /** Some databases store the largest value of a column in place of one that does not fit. As a time, that is in 1970. */
+    /**
+     * Returns a problem if the new row has expired long ago, which shows that its time columns are too small. Some
+     * databases silently store a column's largest value in place of one that does not fit, and as a time that value
+     * lies in 1970.
+     */
     private static Optional<String> cutTimes(Row row) {
         return Math.min(row.leaseLeft(), row.retentionLeft()) > -LONG_AGO.toMillis()
                 ? Optional.empty()
@@ -56,7 +64,10 @@ final class ReservationProbe {
                                 + ".lease_until and expires_at the 64-bit type that they have in schema.sql.");
     }
 
-    /** SQLState class 25 is an invalid transaction state. */
+    /**
+     * Returns whether the error shows that the transaction was aborted. SQLState class 25 means an invalid transaction
+     * state.
+     */
     private static boolean isOfEndedTransaction(SQLException failure) {
         return String.valueOf(failure.getSQLState()).startsWith("25");
     }

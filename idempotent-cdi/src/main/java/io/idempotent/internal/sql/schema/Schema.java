@@ -28,8 +28,8 @@ import io.idempotent.internal.sql.SqlDatabase;
 import io.idempotent.internal.sql.TableNames;
 
 /**
- * Creates, migrates or validates the tables, and tells the database which {@link Migration}s it has. Used at startup, outside any
- * transaction: some databases commit whenever a table is created.
+ * Creates, migrates or validates the tables, and reports to the {@link SqlDatabase} which {@link Migration}s have run.
+ * It is used at startup and outside any transaction, because some databases commit whenever a table is created.
  */
 public final class Schema {
     private static final String FIRST_SCRIPT = "schema.sql";
@@ -39,7 +39,10 @@ public final class Schema {
 
     private static final int TRIES = 4;
 
-    /** Between two tries, so that the calls that queued behind the first one get through. */
+    /**
+     * The pause between two tries to change the tables. It lets the calls proceed that have queued behind the DDL of
+     * the previous try.
+     */
     private static final Duration PAUSE = Duration.ofMillis(250);
 
     private final SqlDatabase database;
@@ -48,17 +51,19 @@ public final class Schema {
     private final Consumer<Problem> warnings;
 
     /**
-     * The tables of a database.
+     * Creates an instance that manages the tables of one database.
      *
      * @param database the database
      * @param maxResult the size of the largest result that is stored, in bytes
-     * @param warnings takes each migration that has not run
+     * @param warnings receives a warning for each migration that has not run
      */
     public Schema(SqlDatabase database, int maxResult, Consumer<Problem> warnings) {
         this(database, maxResult, 0, warnings);
     }
 
-    /** The overhead is how many bytes encryption adds to a result. */
+    /**
+     * Creates an instance that also allows for {@code overhead}, the number of bytes that encryption adds to a result.
+     */
     Schema(SqlDatabase database, int maxResult, int overhead, Consumer<Problem> warnings) {
         this.database = database;
         this.maxResult = maxResult;
@@ -67,7 +72,7 @@ public final class Schema {
     }
 
     /**
-     * The tables of a database, for results of any size and without warnings.
+     * Creates an instance that does not check the size of the result column, and reports no warnings.
      *
      * @param database the database
      */
@@ -76,10 +81,11 @@ public final class Schema {
     }
 
     /**
-     * Creates or checks the tables. A migration that has not run is no problem: the library works without it.
+     * Creates or checks the tables. A migration that has not run causes only a warning, because the library works
+     * without it.
      *
-     * @param mode what to do
-     * @return what is wrong, one sentence each; empty if the tables can be used
+     * @param mode whether to create the tables, only validate them, or do neither
+     * @return one sentence for each problem; empty if the tables can be used
      */
     public List<String> apply(SchemaMode mode) {
         try (Connection connection = database.source().getConnection()) {
@@ -130,7 +136,10 @@ public final class Schema {
         database.useOnly(found);
     }
 
-    /** Returns the last failure, which matters only if something is missing afterwards. */
+    /**
+     * Creates missing tables and runs pending migrations, with a few retries. Returns the last error if all tries
+     * failed. That error matters only if something is still missing afterwards.
+     */
     private Optional<SQLException> create(Connection connection, Tables tables) throws InterruptedException {
         for (int tries = 1; ; tries++) {
             try {
@@ -145,14 +154,15 @@ public final class Schema {
         }
     }
 
-    @SuppressWarnings("try") // The lock is only held.
+    @SuppressWarnings("try") // the resource is only there to be closed
     private void createOnce(Connection connection, Tables tables) throws SQLException, InterruptedException {
         List<String> pending = pending(connection, tables);
         if (pending.isEmpty()) {
             return;
         }
         if (!connection.getAutoCommit()) {
-            // Nothing would commit the lock. Some databases commit a new table by themselves.
+            // Without auto-commit, nothing would commit the row of the schema lock. So only run the CREATE statements,
+            // which some databases commit by themselves.
             run(
                     connection,
                     pending.stream()
@@ -160,7 +170,7 @@ public final class Schema {
                             .toList());
             throw new SQLException("outside a transaction, the datasource's connections are not in auto-commit mode");
         }
-        // The lock is a row of this table.
+        // Create the series table first, because the schema lock is a row in it.
         run(
                 connection,
                 pending.stream()
@@ -178,8 +188,9 @@ public final class Schema {
     }
 
     /**
-     * The statements whose effect is missing. IF NOT EXISTS is not enough: such a statement still waits for all open transactions,
-     * and it looks in the current schema only, where a new table would hide the one that has the records.
+     * Returns the DDL statements for the tables, indexes, functions and migrations that are missing. IF NOT EXISTS is
+     * not enough, because such a statement still waits for all open transactions. It also looks only in the current
+     * schema, where a new table would hide the existing one that has the records.
      */
     private List<String> pending(Connection connection, Tables tables) throws SQLException {
         List<String> pending = new ArrayList<>();
@@ -191,7 +202,8 @@ public final class Schema {
             }
             String name = creates.group(2);
             boolean exists = switch (creates.group(1)) {
-                // A second look could differ from the first, since ALTER TABLE can hide a table for a moment.
+                // Reuse the first check of the reservation table. A second one could differ, because ALTER TABLE can
+                // hide a table for a moment.
                 case "TABLE" -> name.equals(TableNames.RESERVATION) ? !isNew : tables.exists(name);
                 case "INDEX" -> tables.hasIndex(name);
                 default -> hasFunction(connection, name);
@@ -219,12 +231,19 @@ public final class Schema {
         }
     }
 
-    /** A database has no script for a migration that is older than its dialect. */
+    /**
+     * Returns whether the dialect has a script for a migration. A dialect that was added after the migration has none,
+     * because its first script already includes the change.
+     */
     private boolean hasScript(Migration migration) {
         return Schema.class.getResource("/" + path(migration.script())) != null;
     }
 
-    /** Existing tables get no index that their script lacked: building it blocks writers, and older nodes may need the original. */
+    /**
+     * Returns the path of the dialect's original schema script, against which existing tables are checked. Those tables
+     * must not get indexes that only the current script has, because building an index blocks writers, and older nodes
+     * may need the original indexes.
+     */
     private String originalScript() {
         String original = "io/idempotent/internal/sql/" + database.dialect().name() + "/" + FIRST_SCRIPT;
         return Schema.class.getResource("/" + original) != null ? original : path(FIRST_SCRIPT);
@@ -234,7 +253,7 @@ public final class Schema {
         return "io/idempotent/sql/" + database.dialect().name() + "/" + script;
     }
 
-    /** The statements of a script, as an application's own migration tool would run them. */
+    /** Reads a script and splits it into statements, as an application's own migration tool would. */
     private List<String> statements(String path) {
         try (InputStream resource = Schema.class.getResourceAsStream("/" + path)) {
             String text =

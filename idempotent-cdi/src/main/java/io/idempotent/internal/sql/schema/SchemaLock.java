@@ -15,13 +15,17 @@ import io.idempotent.internal.sql.TableNames;
 import io.idempotent.spi.Digest;
 
 /**
- * Lets one node at a time change the tables. The lock is a committed row among the document numbers, under a digest that no series
- * has: a row lock would not survive the commits that some databases make around DDL.
+ * Lets one node at a time change the tables. The lock is a committed row in the table of document numbers, under a
+ * digest that no series has. A row lock would not work, because some databases commit around DDL, which would release
+ * it.
  */
 final class SchemaLock implements AutoCloseable {
     private static final Duration POLL = Duration.ofMillis(50);
 
-    /** A holder that is seen for this long counts as crashed. Each step under the lock is safe to repeat. */
+    /**
+     * The time after which a node that still holds the lock counts as crashed, so that its lock is removed. That is
+     * safe because each step under the lock can be repeated.
+     */
     static final Duration ABANDONED_AFTER = Duration.ofSeconds(30);
 
     private static final String INSERT =
@@ -39,10 +43,10 @@ final class SchemaLock implements AutoCloseable {
     }
 
     /**
-     * Waits for the lock.
+     * Waits for the lock and takes it.
      *
-     * @param connection in auto-commit mode
-     * @param abandonedAfter how long to wait for one holder
+     * @param connection a connection in auto-commit mode
+     * @param abandonedAfter how long to wait for one holder before its lock is removed
      */
     static SchemaLock acquire(Connection connection, TableNames tables, Duration abandonedAfter)
             throws SQLException, InterruptedException {
@@ -54,7 +58,8 @@ final class SchemaLock implements AutoCloseable {
                 return lock;
             } catch (SQLException failure) {
                 OptionalLong holder = lock.holder();
-                // Once, the holder may just have left. Twice, the insert fails for another reason.
+                // If no holder is found once, it may just have released the lock. If none is found twice in a row, the
+                // insert fails for another reason.
                 if (holder.isEmpty() && wasUnlocked) {
                     throw failure;
                 }
@@ -77,7 +82,10 @@ final class SchemaLock implements AutoCloseable {
         }
     }
 
-    /** For the thread that starts the application, which has nothing to do until the tables are ready. */
+    /**
+     * Blocks the calling thread for the given time. That is acceptable for the thread that starts the application,
+     * which has nothing to do until the tables are ready.
+     */
     static void pause(Duration time) throws InterruptedException {
         LockSupport.parkNanos(time.toNanos());
         if (Thread.interrupted()) {

@@ -18,25 +18,35 @@ import io.idempotent.internal.sql.TableNames;
 import io.idempotent.internal.tx.ContainerTransactions;
 import io.idempotent.internal.tx.OwnTransactions;
 
-/** What the application's migrations may still have to do for the library. Finding it out changes nothing in the database. */
+/**
+ * The state of the library's tables, which shows whether the application's own migration tool may still have to create
+ * or change them. Determining the state changes nothing in the database.
+ */
 public enum SchemaState {
-    /** The datasource has a JNDI name of the application, which some servers bind late in the deployment. */
+    /**
+     * The datasource is not bound yet. It has a JNDI name that the application may define, and some servers bind such
+     * names late in the deployment.
+     */
     UNBOUND,
 
-    /** A table does not exist. */
+    /** At least one of the library's tables, or the configured schema, does not exist. */
     MISSING,
 
     /** The tables exist, but differ from the current scripts. */
     OUTDATED,
 
-    /** Nothing is left to migrate, or something is wrong that no migration fixes. Opening the database tells which. */
+    /**
+     * Nothing is left to migrate, or there is a problem that no migration fixes. Such a problem is reported when the
+     * database is opened.
+     */
     SETTLED;
 
     /**
-     * Inspects the tables, outside of the caller's transaction, which a query of a missing table could abort.
+     * Inspects the tables and returns their state. The caller's transaction is suspended meanwhile, because a query on
+     * a missing table could abort it.
      *
      * @param server where to look for the datasource
-     * @param datasource its name
+     * @param datasource the name of the datasource
      * @param settings the application's settings
      * @param dialects returns the dialect for a JDBC product name
      * @return the state

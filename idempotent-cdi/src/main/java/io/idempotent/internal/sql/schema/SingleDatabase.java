@@ -16,8 +16,9 @@ import io.idempotent.internal.sql.SqlFailures;
 import io.idempotent.internal.sql.TableNames;
 
 /**
- * The route of an application without TenantDatabases. Warns when a connection leads to another database than the one that startup
- * has checked. It compares what drivers know without a round trip.
+ * The {@link Route} of an application without {@code TenantDatabases}, which is expected to use one database. It warns
+ * if a connection leads to another database than the one that startup has checked. It compares the URL and the catalog,
+ * which drivers usually know without a round trip.
  */
 final class SingleDatabase implements Route {
     private static final Problem SECOND_DATABASE = new Problem(
@@ -36,7 +37,10 @@ final class SingleDatabase implements Route {
     private final Optional<Address> first;
     private final AtomicBoolean hasWarned = new AtomicBoolean();
 
-    /** Without the URL's parameters, which can hold a password that changes. */
+    /**
+     * Identifies the database of a connection. The URL is stored without its parameters, which can contain a password
+     * that changes.
+     */
     private record Address(String url, String catalog) {}
 
     private SingleDatabase(
@@ -48,7 +52,10 @@ final class SingleDatabase implements Route {
         this.first = address(connection);
     }
 
-    /** From now on the connections of a database are compared with one that the calling thread gets now. */
+    /**
+     * Installs this route on a database. All later connections are compared with the one that the calling thread gets
+     * now.
+     */
     static void watch(SqlDatabase database, boolean isSchemaConfigured, Consumer<Problem> warnings)
             throws SQLException {
         try (Connection connection = database.source().getConnection()) {
@@ -68,7 +75,8 @@ final class SingleDatabase implements Route {
         }
         if (address(connection).filter(other -> !other.equals(first.get())).isPresent()) {
             if (!isSchemaConfigured) {
-                // The schema was found in the first database, and says nothing about this one.
+                // The schema was detected in the first database, and may not exist in this one. So stop qualifying the
+                // table names.
                 database.useTables(TableNames.UNQUALIFIED);
             }
             if (hasWarned.compareAndSet(false, true)) {
@@ -77,7 +85,10 @@ final class SingleDatabase implements Route {
         }
     }
 
-    /** Some databases call a schema a catalog, so the catalog may change if the setting names the schema. */
+    /**
+     * Returns the URL and catalog of a connection, or empty if they cannot be read. The catalog is ignored if a schema
+     * is configured, because some databases call a schema a catalog, and tenants may then switch it.
+     */
     private Optional<Address> address(Connection connection) throws SQLException {
         try {
             String url = String.valueOf(connection.getMetaData().getURL());
@@ -88,11 +99,12 @@ final class SingleDatabase implements Route {
             return Optional.of(new Address(
                     url.substring(0, end), isSchemaConfigured ? "" : String.valueOf(connection.getCatalog())));
         } catch (SQLException broken) {
-            // A driver may ask the server for the catalog, which reports a rollback or a failover only once.
+            // A driver may ask the server for the catalog. The server reports a rollback or a failover only once, so
+            // such an error must not be swallowed.
             if (SqlFailures.isLockConflict(broken) || SqlFailures.isOutage(broken)) {
                 throw broken;
             }
-            return Optional.empty(); // the statement that follows reports it
+            return Optional.empty(); // the next statement on this connection reports the error
         }
     }
 }

@@ -41,8 +41,8 @@ import io.idempotent.spi.Reservation;
 import io.idempotent.spi.TenantResolver;
 
 /**
- * Opens the application's database at start and finds out whether it can be the authoritative store: what is rolled back must be gone,
- * what is committed must be there. Without that, a reservation would protect nothing.
+ * Opens the application's database at startup and checks that it can be the authoritative store. A row that is rolled
+ * back must be gone, and a row that is committed must be visible. Otherwise a reservation would protect nothing.
  */
 public final class SqlBackend {
     private static final String NOT_VISIBLE =
@@ -52,14 +52,14 @@ public final class SqlBackend {
     private SqlBackend() {}
 
     /**
-     * Opens a database.
+     * Opens and checks the database of an application that has only one.
      *
      * @param server where to look for the datasource
      * @param datasource a JNDI name, the {@code @Named} value of a DataSource bean, or {@code default} for the one bean
      * @param settings the application's settings
      * @param dialects returns the dialect for a JDBC product name
-     * @param problems receives the reasons why there is no store
-     * @return the store, unless there is a problem
+     * @param problems receives the reasons why the database cannot be used
+     * @return the store, or empty if there is a problem
      */
     public static Optional<SqlStore> open(
             ServerLookup server,
@@ -77,10 +77,11 @@ public final class SqlBackend {
     }
 
     /**
-     * Opens one of the databases behind a routing datasource: the one that the calling thread reaches.
+     * Opens and checks one of the databases behind a routing datasource, namely the one that the calling thread
+     * reaches.
      *
-     * @param route how other threads reach it
-     * @param warnings receives what does not keep it from being used
+     * @param route the route by which other threads reach this database
+     * @param warnings receives the findings that do not prevent the use of the database
      */
     public static Optional<SqlStore> openRouted(
             ServerLookup server,
@@ -96,7 +97,7 @@ public final class SqlBackend {
         });
     }
 
-    /** Looks the datasource up, and returns what is wrong if there is none. */
+    /** Looks the datasource up, and returns an error message if it does not exist. */
     public static Optional<String> missingDatasource(ServerLookup server, String datasource) {
         return DataSources.find(server, datasource).isPresent() ? Optional.empty() : Optional.of(notFound(datasource));
     }
@@ -133,8 +134,8 @@ public final class SqlBackend {
             return found.isEmpty() ? Optional.of(new SqlStore(database)) : Optional.empty();
         };
         try {
-            // A bean that starts before the library, as a @Startup singleton, makes the first call in its own
-            // transaction.
+            // The thread may be in a transaction, which is then suspended. That happens if a bean that starts before
+            // the library, for example a @Startup singleton, makes the first idempotent call.
             return registry.get().getTransactionStatus() == Status.STATUS_NO_TRANSACTION
                     ? opening.call()
                     : new OwnTransactions(transactions.get()).suspending(opening);
@@ -145,7 +146,10 @@ public final class SqlBackend {
         }
     }
 
-    /** Also finds the schema of the tables. Warns of that only if the database is usable, since a failed try is repeated. */
+    /**
+     * Finds the schema of the tables, runs the startup checks, and returns the problems. Warnings about the schema are
+     * logged only if the database is usable, because a failed try is repeated and would log them again.
+     */
     private static List<String> prepareSingle(SqlDatabase database, ServerLookup server, Settings settings)
             throws SQLException {
         Findings findings = new Findings(settings);
@@ -165,12 +169,15 @@ public final class SqlBackend {
         return problems;
     }
 
-    /** Looks at the tables, the pool and the driver, and returns what is wrong. */
+    /**
+     * Checks the tables, the pool and the driver, and returns the problems. If there are none, it also detects the
+     * optional features of the pool and the driver.
+     */
     private static List<String> prepare(SqlDatabase database, Settings settings, Consumer<Problem> warnings) {
         int overhead = OutcomeCipher.overhead(settings.encryption());
         List<String> problems = problems(database, settings.schema(), settings.maxResult(), overhead, warnings);
         if (problems.isEmpty()) {
-            // After the probes, which must ask the pool itself.
+            // This must come after the checks above, which have to get their connections from the pool itself.
             if (PayaraPool.isBehind(database.source())) {
                 database.findPayaraPool();
             }
@@ -180,7 +187,10 @@ public final class SqlBackend {
         return problems;
     }
 
-    /** What makes the database unusable, one sentence each. Each check relies on those before it. */
+    /**
+     * Runs the startup checks, and returns one sentence for each problem that makes the database unusable. It stops at
+     * the first check that fails, because each check relies on those before it.
+     */
     public static List<String> problems(
             SqlDatabase database, SchemaMode schema, int maxResult, Consumer<Problem> warnings) {
         return problems(database, schema, maxResult, 0, warnings);
@@ -202,9 +212,9 @@ public final class SqlBackend {
     }
 
     /**
-     * Whether the transaction manager controls the datasource. Leaves nothing behind.
+     * Checks that the transaction manager controls the datasource's connections. The check leaves no row behind.
      *
-     * @return what is wrong and what to do about it; empty when all is well
+     * @return a description of the problem with its remedy; empty if there is none
      */
     static Optional<String> enlistmentProblem(SqlDatabase database) {
         try {
@@ -236,7 +246,10 @@ public final class SqlBackend {
                         + " connections are enlisted and not read-only.");
     }
 
-    /** Some pools report it for enlisted connections, too: for the first one of a transaction, or for a later one. */
+    /**
+     * Returns whether connections report auto-commit mode although they are enlisted in a transaction. Some pools do
+     * that for the first connection of a transaction and others for a later one, so two are checked.
+     */
     private static boolean reportsAutoCommit(SqlDatabase database) throws Exception {
         return database.apart(() -> {
             boolean first = database.inCallersTransaction(Session::isAutoCommit);
@@ -270,7 +283,7 @@ public final class SqlBackend {
         return session.update(SqlStatement.RESERVE, Probe.values(probe));
     }
 
-    /** Whether there was something to remove. */
+    /** Deletes the row of a probe, and returns whether that row existed. */
     private static boolean remove(SqlDatabase database, Digest digest) throws Exception {
         Optional<Row> row = database.inNewTransaction(
                 session -> session.first(SqlStatement.READ, Row::read, Parameters.of("digest", digest)));

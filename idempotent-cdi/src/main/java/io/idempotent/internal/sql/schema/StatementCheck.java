@@ -33,15 +33,16 @@ import io.idempotent.spi.Reservation;
 import static io.idempotent.internal.sql.schema.Probe.SHORT;
 
 /**
- * Runs every shared statement, a reservation and a claim once, with parameters of the types that they get later. That shows what parsing does not: missing privileges, values
- * that the driver cannot bind, and statements that a driver sends only when they are executed. It changes no row but its own, in
- * transactions that roll back.
+ * Runs every shared statement, a reservation and a claim once, with parameters of the types that real calls use. That
+ * reveals problems that parsing does not: missing privileges, values that the driver cannot bind, and errors in
+ * statements that a driver sends only when they are executed. The check changes only its own rows, in transactions that
+ * are rolled back.
  */
 public final class StatementCheck {
-    /** Ids begin at 1. */
+    /** An id that matches no row, because ids begin at 1. */
     private static final long NO_ROW = 0;
 
-    /** A page that begins at this time is empty. */
+    /** A time in the far future, so that a query for the rows after it finds none. */
     private static final long NEVER = Long.MAX_VALUE / 2;
 
     private static final Bytes RESULT = Bytes.of(new byte[] {0, 0});
@@ -51,16 +52,17 @@ public final class StatementCheck {
     private final SqlDatabase database;
     private final Dialect dialect;
 
-    /** A check of a database that has the tables. */
+    /** Creates a check for a database that already has the library's tables. */
     public StatementCheck(SqlDatabase database) {
         this.database = database;
         this.dialect = database.dialect();
     }
 
     /**
-     * Runs the statements.
+     * Runs the statements, and rolls their changes back.
      *
-     * @throws Exception the first failure; an {@link SQLException} names the step, and has the state and code of the database's error
+     * @throws Exception the first failure; an {@link SQLException} names the step, and has the state and code of the
+     *     database's error
      */
     public void run() throws Exception {
         DryRun.rolledBack(database, session -> {
@@ -93,7 +95,10 @@ public final class StatementCheck {
         }
     }
 
-    /** The first renewal inserts a lease, and the second one updates it. */
+    /**
+     * Reserves a key, renews its lease, and reads its record. It renews twice, because the first renewal inserts a
+     * lease row and the second one updates it.
+     */
     private void reserve(Session session) throws SQLException {
         Reservation call = Probe.reservation();
         require(dialect.reserve(session, Probe.values(call)) instanceof Insertion.Inserted);
@@ -124,7 +129,10 @@ public final class StatementCheck {
                 && clear(batch.get(1)) instanceof Acquisition.Acquired);
     }
 
-    /** Throws the database's error, which tells whether another try can succeed. */
+    /**
+     * Returns the reply, or throws the database error that it contains. The caller needs that error to decide whether
+     * another try can succeed.
+     */
     private static Acquisition clear(Acquisition reply) throws SQLException {
         if (reply instanceof Acquisition.Refused refused
                 && refused.cause().orElse(null) instanceof SQLException error) {
@@ -153,12 +161,18 @@ public final class StatementCheck {
         }
     }
 
-    /** For a query that no parameter keeps from reading the whole table. */
+    /**
+     * Adds a condition that is always false to a query, which would otherwise read the whole table whatever its
+     * parameters are.
+     */
     private Sql withoutRows(Sql query) {
         return Sql.of(query.locks(), dialect.template(query).replaceFirst("WHERE ", "WHERE 1 = 0 AND "));
     }
 
-    /** A value for every parameter. They match no row but that of this call. */
+    /**
+     * Returns a sample value for every parameter of the shared statements. The values match no row except that of the
+     * given probe.
+     */
     private static Parameters samples(Reservation call) {
         return Probe.values(call)
                 .and("id", NO_ROW)

@@ -31,10 +31,10 @@ import static io.idempotent.internal.sql.schema.Column.text;
 /** Inspects the tables that the statements of a connection would use, in whichever schema the database finds them. */
 final class Tables {
 
-    /** What is stored around a result: its kind, and the ids of trace and span. */
+    /** The number of bytes that are stored in addition to a result: its kind, and the ids of the trace and the span. */
     private static final int ENVELOPE = 26;
 
-    /** The columns of the reservation table. */
+    /** The columns that the reservation table must have. */
     private static final List<Column> RESERVATIONS = List.of(
             number("id"),
             binary("digest", Digest.LENGTH),
@@ -58,16 +58,16 @@ final class Tables {
             number("ask_at").optional(),
             text("verdict_note", Row.VERDICT_LENGTH).optional());
 
-    /** The columns that migrations add to it. */
+    /** The columns that migrations add to the reservation table. */
     private static final List<Column> MIGRATED = List.of(
             binary("fingerprint_by_name", Fingerprint.LENGTH).optional(),
             number("of_method").optional());
 
-    /** The columns of the lease table. */
+    /** The columns that the lease table must have. */
     private static final List<Column> LEASES =
             List.of(number("reservation_id"), binary("owner", Row.OWNER_LENGTH), number("lease_until"));
 
-    /** The columns of the table of document numbers. */
+    /** The columns that the table of document numbers must have. */
     private static final List<Column> NUMBERS = List.of(
             binary("digest", Digest.LENGTH),
             text("tenant_id", Row.TENANT_LENGTH),
@@ -85,7 +85,8 @@ final class Tables {
     }
 
     /**
-     * How the tables differ from those of migration 1, one sentence each.
+     * Returns one sentence for each way in which the tables differ from the first version of the schema. Later
+     * migrations are checked separately.
      *
      * @param overhead how many bytes encryption adds to a result
      * @param ifMissing the remedy for a table that does not exist
@@ -104,7 +105,10 @@ final class Tables {
         return problems;
     }
 
-    /** The key columns of the two small tables that no unique index covers, as table and column. */
+    /**
+     * Returns the key columns of the lease table and the series table that have no unique index, in the form
+     * {@code table.column}.
+     */
     List<String> withoutPrimaryKey() throws SQLException {
         List<String> columns = new ArrayList<>();
         for (Map.Entry<String, String> key : List.of(Map.entry(LEASE, "reservation_id"), Map.entry(SERIES, "digest"))) {
@@ -115,7 +119,10 @@ final class Tables {
         return columns;
     }
 
-    /** What the tables lack of a migration; empty if it has run. */
+    /**
+     * Returns one sentence for each column of a migration that is missing or does not fit. The list is empty if the
+     * migration has run.
+     */
     List<String> differences(Migration migration) throws SQLException {
         return differences(
                 RESERVATION,
@@ -142,7 +149,10 @@ final class Tables {
                 .toList();
     }
 
-    /** Some databases cut a longer value without an error, and duplicates would get a part of the result. */
+    /**
+     * Returns a problem if the result column is too short for the largest result. Some databases cut a longer value
+     * without an error, so that duplicates would get only a part of the result.
+     */
     private Optional<String> shortResult(int maxResult, int envelope) throws SQLException {
         return Optional.ofNullable(columns(RESERVATION).get("result"))
                 .filter(result -> result.isShorterThan(maxResult + envelope))
@@ -153,7 +163,10 @@ final class Tables {
                                 + (result.length() - envelope));
     }
 
-    /** Also true for a table that this user may not read: one that is created in another schema would hide it. */
+    /**
+     * Returns whether a table exists, even if this user may not read it. Otherwise a second table would be created in
+     * another schema, and would hide the records of the first.
+     */
     boolean exists(String table) throws SQLException {
         if (dialect.schemaOf(connection, names.of(table)).isPresent()) {
             return true;
@@ -169,12 +182,12 @@ final class Tables {
         }
     }
 
-    /** Whether the reservation table has an index. */
+    /** Returns whether the reservation table exists and has an index with this name. */
     boolean hasIndex(String name) throws SQLException {
         return exists(RESERVATION) && indexes(RESERVATION, false).containsKey(name);
     }
 
-    /** Whether the reservation table has the columns of a migration, whether or not they fit. */
+    /** Returns whether the reservation table has all columns of a migration. Their types are not checked. */
     boolean hasColumnsOf(Migration migration) throws SQLException {
         return exists(RESERVATION) && columns(RESERVATION).keySet().containsAll(migration.columns());
     }
@@ -186,7 +199,7 @@ final class Tables {
         }
     }
 
-    /** The columns of each index of a table, all in lower case. */
+    /** Returns the column names of each index of a table, by index name. All names are in lower case. */
     private Map<String, List<String>> indexes(String name, boolean onlyUnique) throws SQLException {
         boolean upper = connection.getMetaData().storesUpperCaseIdentifiers();
         String table = upper ? name.toUpperCase(Locale.ROOT) : name;
@@ -203,14 +216,20 @@ final class Tables {
         return columnsOfIndex;
     }
 
-    /** Some drivers call a schema a catalog. */
+    /**
+     * Returns the catalog for metadata queries. That is the schema of the tables if the driver calls a schema a
+     * catalog.
+     */
     private @Nullable String catalog() throws SQLException {
         return names.schema().isEmpty() || connection.getMetaData().supportsSchemasInDataManipulation()
                 ? connection.getCatalog()
                 : names.schema().get();
     }
 
-    /** With a search path, the table need not be in the connection's current schema. */
+    /**
+     * Returns the schema that contains the tables, for metadata queries. With a search path, that need not be the
+     * connection's current schema.
+     */
     private @Nullable String schema() throws SQLException {
         Optional<String> found =
                 names.schema().isPresent() ? names.schema() : dialect.schemaOf(connection, RESERVATION);
