@@ -9,8 +9,9 @@ import jakarta.transaction.TransactionSynchronizationRegistry;
 import io.idempotent.internal.tx.JtaTransaction;
 
 /**
- * Watches one connection until the caller's transaction ends. If an error has aborted that transaction, the database would roll back, its
- * driver would report success, and Redis would store an effect that is not there.
+ * Fails the caller's transaction if an SQL error has aborted it. Otherwise the database would roll back at the commit,
+ * its driver would report success, and Redis would store a success whose effect does not exist. One instance watches
+ * one connection until the transaction ends.
  */
 final class AbortWatch {
     private static final String ABORTED =
@@ -25,16 +26,21 @@ final class AbortWatch {
         this.registry = registry;
     }
 
-    /** Fails the transaction, now or before its commit, if it is aborted. Each call adds a check, behind the synchronizations that are registered so far. */
+    /**
+     * Throws if an SQL error has aborted the transaction, and registers the same check to run before the commit. Each
+     * call registers another check, which runs after the synchronizations that are registered so far.
+     */
     void preventSilentRollback() {
         if (isAborted.getAsBoolean()) {
-            // Not logged: the method may just have thrown that exception.
+            // This is not logged, because the idempotent method may just have thrown the SQLException itself.
             throw new IllegalStateException(ABORTED);
         }
         new JtaTransaction(registry, registry.getTransactionKey()).beforeCommit(this::requireNotAborted);
     }
 
-    /** Fails a commit that has begun, if the transaction is aborted. */
+    /**
+     * Logs and throws if an SQL error has aborted the transaction. It is called during the commit, which then fails.
+     */
     void requireNotAborted() {
         if (isAborted.getAsBoolean()) {
             throw SqlDatabase.logged(ABORTED);

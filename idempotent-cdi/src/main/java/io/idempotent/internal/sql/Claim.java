@@ -7,23 +7,24 @@ import io.idempotent.spi.Completion;
 import io.idempotent.spi.Reservation;
 
 /**
- * A request to claim a key in the caller's transaction.
+ * A request to claim a key, which means to insert its row in the caller's transaction before the method runs.
  *
- * @param reservation who asks for what
+ * @param reservation the key, and the attempt that asks for it
  * @param presumed how the record is completed if the transaction commits without another completion
- * @param readsFirst see {@link Dialect#readsFirst}
- * @param recurs whether the key has a period, so that a transaction that changes its row is taken for another run
+ * @param readsFirst whether the key's row is read before the insert is tried; see {@link Dialect#readsFirst}
+ * @param recurs whether the key belongs to a periodic job, so that another transaction that changes its row counts as
+ *     another run of the job
  * @param onRowFound runs if the key turns out to have a row
  */
 public record Claim(
         Reservation reservation, Completion presumed, boolean readsFirst, boolean recurs, Runnable onRowFound) {
 
-    /** For a key without a period. */
+    /** Creates a claim for a key that does not belong to a periodic job. */
     public Claim(Reservation reservation, Completion presumed, boolean readsFirst, Runnable onRowFound) {
         this(reservation, presumed, readsFirst, false, onRowFound);
     }
 
-    /** The parameters of {@link SqlStatement#CLAIM}. */
+    /** Returns the parameters of {@link SqlStatement#CLAIM}. */
     public Parameters parameters() {
         return Row.parameters(reservation)
                 .and("state", presumed.outcome().isPresent() ? State.SUCCEEDED : State.RELEASED_BY_COMMIT)

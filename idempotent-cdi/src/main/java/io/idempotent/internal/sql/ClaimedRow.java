@@ -8,7 +8,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.idempotent.internal.sql.Row.State;
 
-/** The row that a claim has inserted with {@link #parameters}, stored with its transaction. */
+/**
+ * Remembers the row that a claim has inserted with {@link #parameters}, so that the completion can update the row by
+ * its id. It is stored as a resource of the caller's transaction.
+ */
 public final class ClaimedRow {
     private final long id;
     private final Claim claim;
@@ -21,14 +24,14 @@ public final class ClaimedRow {
         this.sentAt = sentAt;
     }
 
-    /** Those of the claim, with the {@link RetentionMargin}. */
+    /** Returns the claim's parameters for the insert, with the {@link RetentionMargin} added to the retention. */
     public static Parameters parameters(Claim claim) {
         return claim.parameters()
                 .and("retention", RetentionMargin.addedTo(claim.reservation().retention()));
     }
 
     /**
-     * Stores the row under its owner.
+     * Remembers an inserted row in the current transaction, under the owner of the claim.
      *
      * @param sentAt {@link System#nanoTime} before the insert was sent
      */
@@ -40,7 +43,10 @@ public final class ClaimedRow {
         return id;
     }
 
-    /** Whether the row already has the state and the retention that a completion asks for. True only at the first call. */
+    /**
+     * Returns whether the row already has the state and the retention that a completion asks for, so that only the
+     * result has to be written. Only the first call can return true, because the completion changes the row.
+     */
     public boolean lacksOnlyResult(Parameters completion) {
         Duration retention = claim.reservation().retention();
         return isUnchanged.getAndSet(false)

@@ -29,57 +29,75 @@ import io.idempotent.spi.Renewal;
 import io.idempotent.spi.Reservation;
 
 /**
- * Everything that the store leaves to a database: wording, timeouts, binding, errors, and the algorithms that depend on how
- * it locks. One instance serves one database. Thread-safe.
+ * Everything in the SQL store that differs between database products: the text of statements, timeouts, parameter
+ * binding, error codes, and the algorithms that depend on how the database locks. One instance serves one database.
+ * Thread-safe.
  */
 public interface Dialect {
 
-    /** What a database error means. Of several errors in one failure, the one listed first counts. */
+    /**
+     * Classifies a database error. If one failure contains several errors, the constant that is declared first wins.
+     */
     enum Fault {
-        /** A unique value exists already. */
+        /** A unique constraint rejected the row, because its value exists already. */
         DUPLICATE,
-        /** The database asks to try again in a new transaction. */
+        /** The statement may succeed if it is retried in a new transaction, for example after a deadlock. */
         TRANSIENT,
-        /** A lock timeout that has rolled back the whole transaction. In the caller's transaction it never means "in progress". */
+        /**
+         * A lock timeout has rolled back the whole transaction. In the caller's transaction this must never be reported
+         * as "in progress", because the caller's earlier work is lost.
+         */
         ROLLED_BACK,
         /** Another transaction held a row for longer than the lock timeout. Only the statement has failed. */
         LOCKED,
-        /** Anything else. Never to be read as one of the others. */
+        /** Any other error. Callers must never treat it as one of the kinds above. */
         OTHER;
 
-        /** For a transaction of the library, which is rolled back after either kind. */
+        /**
+         * Returns whether a statement waited too long for a lock. Use it only for the library's own transactions, which
+         * are rolled back after both kinds of lock timeout.
+         */
         public boolean isLockTimeout() {
             return this == LOCKED || this == ROLLED_BACK;
         }
     }
 
-    /** The folder of the schema scripts. */
+    /** Returns the name of the resource folder that contains the schema scripts of this database. */
     String name();
 
     // Statements
 
     /**
-     * The values of all placeholders but the tables. Shared statements use <code>{now}</code> (milliseconds since 1970, constant in a
-     * statement and not later than what it sees), <code>{present}</code> (the same, as late as the database can tell) and
-     * <code>{limit}</code> (at most as many rows as <code>:limit</code> says).
+     * Returns the SQL text for each placeholder in the statement templates, except for the table names.
+     *
+     * <p>The shared statements use three placeholders. <code>{now}</code> is the database's time in milliseconds since
+     * 1970; it is constant within a statement, and not later than the data that the statement sees.
+     * <code>{present}</code> has the same unit, but is the latest time that the database can report.
+     * <code>{limit}</code> limits a query to <code>:limit</code> rows.
      */
     Map<String, String> placeholders(Options options);
 
-    /** The template of a statement in a transaction of the library. */
+    /** Returns the template of a statement that runs in one of the library's own transactions. */
     String template(Sql statement);
 
-    /** The same in the caller's transaction, where it must not wait for calls with other keys. */
+    /**
+     * Returns the template of a statement that runs in the caller's transaction, where it must not wait for calls with
+     * other keys.
+     */
     String templateInCallers(Sql statement);
 
-    /** Binds {@link Bytes}, a number, a string, or an empty {@link Optional} for NULL. */
+    /** Binds one parameter. The value is {@link Bytes}, a number, a string, or an empty {@link Optional} for NULL. */
     void bind(PreparedStatement statement, int index, String name, Object value) throws SQLException;
 
-    /** The values of the parameters that the dialect's own expressions have added to a statement. */
+    /** Returns values for the parameters that the dialect's own placeholders have added to a statement. */
     default Parameters parameters(Session session, NamedSql sql) throws SQLException {
         return Parameters.NONE;
     }
 
-    /** Runs a statement that changes rows, and returns how many. Some statements return that number, in no row or one. */
+    /**
+     * Runs a statement that changes rows, and returns how many it changed. Some statements report that number in a
+     * result set, in which no row means zero.
+     */
     default int executeUpdate(PreparedStatement statement) throws SQLException {
         if (!statement.execute()) {
             return statement.getUpdateCount();
@@ -93,12 +111,15 @@ public interface Dialect {
 
     // Timeouts
 
-    /** The template in a form that needs no {@link #setTimeouts} before it, if there is one. That saves round trips. */
+    /**
+     * Returns a form of the template that needs no call of {@link #setTimeouts} before it, which saves round trips.
+     * Returns empty if the dialect has no such form.
+     */
     Optional<String> withTimeouts(Locks locks, String template);
 
     /**
-     * Limits how long the following statements wait for locks and, if the database can, how long the transaction keeps its
-     * locks while it is idle. Only called in a transaction of the library.
+     * Limits how long the following statements wait for locks. If the database supports it, this also limits how long
+     * an idle transaction keeps its locks. It is called only in the library's own transactions.
      */
     Undo setTimeouts(Connection connection, Options options) throws SQLException;
 
@@ -107,27 +128,35 @@ public interface Dialect {
 
     // Algorithms
 
-    /** Reads the row of a key with its lease. */
+    /** Reads the row of a key together with its renewed lease. Returns empty if the key has no row. */
     default Optional<Row> read(Session session, Digest digest) throws SQLException {
         return session.first(SqlStatement.READ, Row::read, Parameters.of("digest", digest));
     }
 
-    /** The retention with which a row is inserted. It may include the {@link RetentionMargin}. */
+    /** Returns the retention with which a new row is inserted. It may include the {@link RetentionMargin}. */
     default Duration initialRetention(Reservation reservation) {
         return reservation.retention();
     }
 
-    /** Inserts a reservation with the parameters of {@link SqlStatement#RESERVE}, in a transaction of the library. */
+    /**
+     * Inserts a reservation with the parameters of {@link SqlStatement#RESERVE}, in one of the library's own
+     * transactions.
+     */
     Insertion reserve(Session session, Parameters values) throws SQLException;
 
-    /** Commits one statement, such as {@link #reserve}, in auto-commit mode if its timeouts work there. */
+    /**
+     * Runs and commits a single statement, for example {@link #reserve}, outside the caller's transaction. A dialect
+     * uses auto-commit mode for this if its timeouts work in that mode.
+     */
     default <T> T writeApart(SqlDatabase database, Session.SqlFunction<Session, T> work) throws Exception {
         return database.inNewTransaction(work);
     }
 
     /**
-     * Whether to read a key before inserting it. A duplicate then takes one round trip and no lock, and a first call takes one more.
-     * But a claim's read can fix the snapshot of its method, and at SERIALIZABLE a read of a new key can fail the commits of others.
+     * Returns whether a key's row should be read before the insert is tried. With the read, a duplicate call takes one
+     * round trip and no lock, but a first call takes one more round trip. The read has two more drawbacks. For a claim,
+     * it can fix the snapshot that the idempotent method then sees. At SERIALIZABLE, the read of a new key can make
+     * other transactions fail at their commit.
      */
     default boolean readsFirst(KeyHint hint, boolean isClaim, Callable<Boolean> isSerializable) throws Exception {
         return switch (hint) {
@@ -138,57 +167,73 @@ public interface Dialect {
         };
     }
 
-    /** {@link SqlStatement#RESERVE} with a commit that does not wait for the disk, if a transaction can choose that. */
+    /**
+     * Returns a variant of {@link SqlStatement#RESERVE} whose commit does not wait for the disk. Returns empty if the
+     * database does not let a single transaction choose that.
+     */
     default Optional<Sql> asyncReserve() {
         return Optional.empty();
     }
 
     /**
-     * After a write has met a lock: whether a call with this key holds it. False if it is a neighbour's, or is seen to have ended.
+     * Finds out, after a write has run into a lock, whether a call with the same key holds that lock. Returns false if
+     * the lock belongs to a neighbouring key, or has ended in the meantime.
      *
-     * @throws SQLException also if the whole table is locked
+     * @throws SQLException if the database fails, or if the whole table is locked
      */
     boolean isLockedByCall(Session session, Digest digest) throws SQLException;
 
-    /** Claims a key in the caller's transaction. It waits for another one not at all, or up to the lock timeout. */
+    /**
+     * Claims a key by inserting its row in the caller's transaction. If another transaction holds the key, a dialect
+     * either does not wait at all or waits up to the lock timeout.
+     */
     Acquisition claim(Session session, Claim claim) throws SQLException;
 
-    /** Claims different keys in their order. The replies end with the first one that is neither acquired nor succeeded. */
+    /**
+     * Claims several different keys in the given order, and returns one reply per key. It stops after the first reply
+     * that is neither acquired nor succeeded, so the list can be shorter than the claims.
+     */
     List<Acquisition> claimAll(Session session, List<Claim> claims) throws SQLException;
 
     /**
-     * Completes a reservation.
+     * Writes the outcome of a call into its reserved row.
      *
      * @param completion the parameters of {@link SqlStatement#COMPLETE}
-     * @return whether the row was this owner's, and in progress
+     * @return whether the row still belonged to this owner and was in progress
      */
     boolean complete(Session session, Parameters completion) throws SQLException;
 
     /**
-     * Completes a claim in the transaction that made it.
+     * Writes the outcome of a call into its claimed row, in the transaction that inserted the row.
      *
      * @param completion the parameters of {@link SqlStatement#COMPLETE_CLAIM}
-     * @return whether the row was this owner's
+     * @return whether the row belonged to this owner
      */
     boolean completeClaim(Session session, Hold hold, Parameters completion) throws SQLException;
 
-    /** Begins a batch whose claims are completed together, if the database can show a rollback without them. */
+    /**
+     * Begins a batch whose claims are all completed together after its last item. Returns empty if the database cannot
+     * reveal a rollback without one completion statement per item.
+     */
     default Optional<Completer> deferCompletions(Session session) throws SQLException {
         return Optional.empty();
     }
 
-    /** Sets a savepoint, if that is cheap. The function releases it, and returns false if it was gone. */
+    /**
+     * Sets a savepoint, and returns a function that releases it. That function returns false if the savepoint was
+     * already gone. Returns empty if the dialect has no cheap savepoints.
+     */
     default Optional<Session.SqlFunction<Session, Boolean>> setSavepoint(Session session) throws SQLException {
         return Optional.empty();
     }
 
     /** Completes the claims of a batch after its last item. */
     interface Completer {
-        /** Stores successes. Returns false if the database may have rolled an item back. */
+        /** Stores the outcomes of the successful items. Returns false if the database may have rolled an item back. */
         boolean complete(Session session, Map<Hold, Completion> completions) throws SQLException;
     }
 
-    /** Looks for a completion in the transaction that wrote it. */
+    /** Checks whether the current transaction still sees the completion that it wrote for an attempt. */
     default Written findCompletion(Session session, Hold hold) throws SQLException {
         return read(session, hold.digest())
                 .filter(row -> row.isCompletedBy(hold))
@@ -196,31 +241,39 @@ public interface Dialect {
                 .orElse(Written.ABSENT);
     }
 
-    /** Returns true if the transaction sees only the claim of one of its completions. */
+    /**
+     * Returns true if the row of one of these attempts has lost its completion, so that the current transaction sees
+     * only the provisional outcome that the claim inserted.
+     */
     boolean hasProvisional(Session session, List<Hold> completed) throws SQLException;
 
-    /** Renews leases in a transaction of the library. An owner without an entry in the result has lost its key. */
+    /**
+     * Renews leases in one of the library's own transactions. An owner without an entry in the result has lost its key.
+     */
     Map<Owner, Renewal.Answer> renew(Session session, List<Renewal> renewals) throws SQLException;
 
-    /** Divides the ids of a purge's batch into those that are deleted in one transaction. */
+    /** Splits the row ids of one purge batch into groups. Each group is deleted in a transaction of its own. */
     default List<List<Long>> purgeTransactions(List<Long> rows) {
         return List.of(rows);
     }
 
     /**
-     * If an error aborts the whole transaction on this database: a test for that state, which needs no round trip and is valid
-     * until the transaction ends.
+     * Returns a test for whether an SQL error has aborted the connection's transaction. The test needs no round trip,
+     * and is valid until the transaction ends. Returns empty if errors do not abort transactions on this database.
      */
     Optional<BooleanSupplier> watchForAbort(Connection connection) throws SQLException;
 
-    /** Names the aborted transactions of all sessions of this user. Throws if the server does not show them. */
+    /**
+     * Returns an identifier for each aborted transaction in any session of this database user. Throws if the server
+     * does not expose them.
+     */
     default List<String> abortedTransactions(Session session) throws SQLException {
         throw new SQLFeatureNotSupportedException();
     }
 
     /**
-     * Returns a value that changes with each commit and rollback, but not with a rollback to a savepoint. It may be
-     * empty while the transaction has no writes.
+     * Returns an id of the current transaction. The id changes with each commit and rollback, but not with a rollback
+     * to a savepoint. The result may be empty while the transaction has written nothing.
      */
     default Optional<String> transactionId(Session session) throws SQLException {
         return Optional.empty();
@@ -233,48 +286,63 @@ public interface Dialect {
 
     // Startup
 
-    /** The schema in which statements find a table; empty if there is no such table, or if that is always the connection's schema. */
+    /**
+     * Returns the schema in which the connection's statements find a table. Returns empty if the table does not exist,
+     * or if this database always looks in the connection's current schema.
+     */
     Optional<String> schemaOf(Connection connection, String table) throws SQLException;
 
     /**
-     * Runs DDL on a connection in auto-commit mode. It waits for open transactions only briefly, because the calls of all nodes
-     * queue behind it.
+     * Runs DDL on a connection in auto-commit mode. The DDL waits only briefly for open transactions, because the calls
+     * of all nodes queue behind it.
      */
     void executeDdl(Connection connection, String ddl) throws SQLException;
 
-    /** What the server calls itself and this database. A copy elsewhere has another name. */
+    /**
+     * Returns a name that identifies the server and this database. A copy of the database on another server has another
+     * name.
+     */
     String serverName(Session session) throws SQLException;
 
-    /** Which strings the tables can store. */
+    /** Returns the encoding that fits strings into the character set of the tables. */
     TextEncoding encoding(Session session) throws SQLException;
 
-    /** Every statement that the store sends to this database after startup. */
+    /** Returns every statement that the store sends to this database after startup, so that startup can check them. */
     List<Sql> statements();
 
-    /** Has the database parse a statement without running it. */
+    /** Makes the database parse a statement without running it, and throws if the database rejects it. */
     void parse(Connection connection, String text) throws SQLException;
 
-    /** A sentence that names the server's version and the oldest supported one, if the server is older. */
+    /**
+     * Returns a sentence that names the server's version and the oldest supported one. Returns empty if the server is
+     * new enough.
+     */
     Optional<String> unsupportedVersion(Session session) throws SQLException;
 
-    /** A sentence for the log, if the project's tests have not run on this product. */
+    /** Returns a warning for the log if the project's tests have not run on this database product. */
     default Optional<String> untested() {
         return Optional.empty();
     }
 
-    /** Whether the driver can {@link #parse} a statement without running it. */
+    /** Returns whether the driver can {@link #parse} a statement without running it. */
     default boolean canParse(Session session) throws SQLException {
         return true;
     }
 
-    /** The server's real name, if it is a known product that reports the name of this dialect's database. */
+    /**
+     * Returns the real name of the product if the server is a known compatible product that only reports the name of
+     * this dialect's database.
+     */
     default Optional<String> compatibleProduct(Session session) throws SQLException {
         return Optional.empty();
     }
 
-    /** Settings of the database under which the protocol is not safe, one sentence each, with the remedy. */
+    /** Returns one sentence, including the remedy, for each database setting that makes idempotent calls unsafe. */
     List<String> unsafeSettings(Session session) throws SQLException;
 
-    /** A sentence with the remedy, if a setting of the database rejects some results up to this size. */
+    /**
+     * Returns a warning with the remedy if a database setting would reject some results of up to {@code maxResult}
+     * bytes.
+     */
     Optional<String> resultLimit(Session session, int maxResult) throws SQLException;
 }

@@ -13,10 +13,13 @@ import io.idempotent.internal.sql.Session.SqlFunction;
 public final class DryRun {
     private DryRun() {}
 
-    /** Its own class, so that no rollback by the database is mistaken for it. */
+    /**
+     * Is thrown after the work has finished, to roll the transaction back. It is a separate class so that a real
+     * database error is never mistaken for it.
+     */
     private static final class Finished extends SQLException {}
 
-    /** Runs work in a transaction of the library, and rolls that back. */
+    /** Runs work in a new transaction, rolls that transaction back, and returns the work's result. */
     public static <T> T rolledBack(SqlDatabase database, SqlFunction<Session, T> work) throws Exception {
         Deque<T> results = new ArrayDeque<>();
         try {
@@ -26,7 +29,10 @@ public final class DryRun {
         }
     }
 
-    /** The same for work that takes its connections itself. */
+    /**
+     * Runs work that obtains its own connections in a new transaction, rolls that transaction back, and returns the
+     * work's result.
+     */
     public static <T> T rolledBack(SqlDatabase database, Callable<T> work) throws Exception {
         Deque<T> results = new ArrayDeque<>();
         try {

@@ -17,7 +17,8 @@ import io.idempotent.internal.store.LruMaps;
 import io.idempotent.internal.store.MisconfiguredStoreException;
 
 /**
- * Logs the database errors that make calls unavailable: each cause once a minute, however many calls it hits. Thread-safe.
+ * Logs the database errors that make calls fail as unavailable. Each cause is logged at most once a minute, however
+ * many calls it affects. Thread-safe.
  */
 final class FailureLog {
     static final Duration INTERVAL = Duration.ofMinutes(1);
@@ -25,7 +26,10 @@ final class FailureLog {
     private static final int MAX_CAUSES = 100;
     private static final String PLACE = "idempotent.datasource";
 
-    /** How pools word that a transaction has no room for another resource. They give it no SQLState. */
+    /**
+     * Matches the messages with which pools report that a transaction cannot enlist another datasource. These errors
+     * have no SQLState.
+     */
     private static final Pattern NOT_ENLISTED = Pattern.compile("(?i)enlist|non-XA");
 
     private static final Problem NEEDS_XA = new Problem(
@@ -41,13 +45,19 @@ final class FailureLog {
         this.ticker = ticker;
     }
 
-    /** Logs a failure if it is due, and returns it in a form that quotes no data. */
+    /**
+     * Logs a failure, unless its cause was logged within the last minute. Returns the failure in a form whose message
+     * quotes no data.
+     */
     Exception report(Exception failure) {
         report(failure, "Its own log has the details");
         return RedactedSqlError.redact(failure);
     }
 
-    /** For a caller's transaction that gets no connection. A pool's message is never about rows, so it may be shown. */
+    /**
+     * Logs that the caller's transaction got no connection from the pool, and returns the exception to throw. The
+     * exception quotes the pool's message, which is safe because that message never contains row data.
+     */
     IllegalStateException noConnection(SQLException failure, boolean isTransactionOpen) {
         List<SQLException> errors = RedactedSqlError.databaseErrors(failure);
         String text = "The transaction gets no connection of idempotent.datasource ("
@@ -74,7 +84,7 @@ final class FailureLog {
         return new IllegalStateException(text);
     }
 
-    /** Logs why the library rejects a step, if that is due, and returns what to throw. */
+    /** Logs why the library rejects a step, at most once a minute, and returns the exception to throw. */
     IllegalStateException rejection(Problem problem) {
         log(problem);
         return new IllegalStateException(problem.text());
@@ -91,7 +101,8 @@ final class FailureLog {
         if (errors.isEmpty()) {
             return;
         }
-        // Pools wrap the driver's error in one without a state; errors of the cleanup come after it.
+        // Use the first error with an SQLState. Pools wrap the driver's error in an exception without one, and errors
+        // of the cleanup come later in the list.
         SQLException error = errors.stream()
                 .filter(one -> one.getSQLState() != null)
                 .findFirst()

@@ -14,8 +14,9 @@ import io.idempotent.spi.Completion;
 import io.idempotent.spi.Hold;
 
 /**
- * What a claim has inserted with a {@link RetentionMargin}, stored with its transaction. If that row already is what the completion
- * would make it, the commit point needs neither a statement nor a connection.
+ * Remembers that a claim has inserted its row with a {@link RetentionMargin}. If the row already contains what the
+ * completion would write, completing the call needs neither a statement nor a connection. An instance is stored as a
+ * resource of the caller's transaction.
  */
 public final class FreshClaim {
     private final Claim claim;
@@ -30,8 +31,9 @@ public final class FreshClaim {
     }
 
     /**
-     * Notes the claims that one statement has inserted. Without an {@link AbortWatch} it notes none: then only the completion's
-     * statement finds out whether the transaction was rolled back.
+     * Remembers the claims that one statement has inserted. It remembers nothing if the database has no
+     * {@link AbortWatch}, because then only the completion's statement can find out whether the transaction was rolled
+     * back.
      *
      * @param sentAt {@link System#nanoTime} before the statement was sent
      */
@@ -44,7 +46,7 @@ public final class FreshClaim {
         }
     }
 
-    /** The claim of an attempt, if the calling thread's transaction has made it and can still commit. */
+    /** Returns the claim of an attempt, if the calling thread's transaction has made it and can still commit. */
     static Optional<FreshClaim> of(Hold hold, TransactionSynchronizationRegistry registry) {
         return registry.getTransactionStatus() == Status.STATUS_ACTIVE
                         && registry.getResource(hold.owner()) instanceof FreshClaim fresh
@@ -56,7 +58,10 @@ public final class FreshClaim {
         return watch;
     }
 
-    /** Whether the row has this outcome, and is retained for as long as the completion asks. True only at the first call. */
+    /**
+     * Returns whether the inserted row already has the completion's outcome and retention, so that no update is needed.
+     * Only the first call can return true, because a completion may change the row.
+     */
     boolean covers(Completion completion) {
         return isUnchanged.getAndSet(false)
                 && completion.outcome().isPresent()

@@ -5,16 +5,19 @@ package io.idempotent.internal.sql;
 import java.sql.SQLException;
 import java.util.OptionalLong;
 
-/** The result of inserting a reservation. After each of them the transaction can go on. */
+/** The result of inserting a reservation. The transaction stays usable in all three cases. */
 public sealed interface Insertion {
 
-    /** The row is there now, with this id. */
+    /** The row was inserted and got this id. */
     record Inserted(long id) implements Insertion {}
 
-    /** Nothing was inserted, and the database reported no error: the digest has a row. */
+    /** Nothing was inserted and the database reported no error, because the key already has a row. */
     record Skipped() implements Insertion {}
 
-    /** A unique constraint rejected the row. It was the digest's if a read finds the digest: constraints can have any name. */
+    /**
+     * A unique constraint rejected the row. Constraints can have any name, so the caller must read the key's row to
+     * confirm that the key was the duplicate.
+     */
     record Rejected(SQLException error) implements Insertion {}
 
     static Insertion of(OptionalLong id) {

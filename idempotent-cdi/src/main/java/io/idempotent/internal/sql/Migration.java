@@ -6,9 +6,9 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The changes to the tables since the first release, in their order. A released script never changes. A migration only adds
- * what older nodes can ignore, and the library works without it. The tables themselves show whether it has run, so that it does not
- * matter which tool ran it.
+ * The changes to the tables since the first release, in their order. A released script never changes. A migration only
+ * adds what older nodes can ignore, and the library also works without it. The library inspects the tables to see
+ * whether a migration has run, so it does not matter which tool ran it.
  */
 public enum Migration {
     FINGERPRINT_BY_NAME(
@@ -18,7 +18,7 @@ public enum Migration {
 
     private final int number;
 
-    @SuppressWarnings("ImmutableEnumChecker") // an immutable list of strings
+    @SuppressWarnings("ImmutableEnumChecker") // the list and its strings are immutable
     private final List<String> columns;
 
     private final String withoutIt;
@@ -40,12 +40,12 @@ public enum Migration {
         return "migration-" + number + ".sql";
     }
 
-    /** What it adds to the reservation table. */
+    /** Returns the names of the columns that this migration adds to the reservation table. */
     public List<String> columns() {
         return columns;
     }
 
-    /** What happens until it has run. */
+    /** Returns the part of a warning that describes what goes wrong until this migration has run. */
     public String withoutIt() {
         return withoutIt;
     }

@@ -11,11 +11,14 @@ import java.util.regex.Pattern;
  * A statement whose named parameters are replaced by JDBC's question marks.
  *
  * @param text the statement for JDBC
- * @param names the name of each question mark
+ * @param names the parameter name for each question mark, in order
  * @param offsets the index of each question mark in the text
  */
 public record NamedSql(String text, List<String> names, List<Integer> offsets) {
-    /** A colon within quotes, for example in a schema's name, begins no parameter. */
+    /**
+     * Matches a named parameter or a quoted text. Quoted text is skipped, because a colon in it, for example in a
+     * schema name, does not begin a parameter.
+     */
     private static final Pattern QUOTED_OR_PARAMETER = Pattern.compile("(['\"`]).*?\\1|:([a-z_]+)");
 
     static NamedSql parse(String sql) {
@@ -33,7 +36,10 @@ public record NamedSql(String text, List<String> names, List<Integer> offsets) {
         return new NamedSql(found.appendTail(text).toString(), List.copyOf(names), List.copyOf(offsets));
     }
 
-    /** The text with one question mark for each element of a list. No list may be empty. */
+    /**
+     * Returns the statement text, in which each list parameter is expanded to one question mark per element. No list
+     * may be empty.
+     */
     String textFor(Parameters parameters) {
         if (!parameters.hasList()) {
             return text;
@@ -49,7 +55,10 @@ public record NamedSql(String text, List<String> names, List<Integer> offsets) {
         return expanded;
     }
 
-    /** The text of an {@code INSERT … VALUES} with that many rows. Its row ends at its last parenthesis. */
+    /**
+     * Returns the text of an {@code INSERT … VALUES} with its row of values repeated for the given number of rows. The
+     * row must end at the last parenthesis of the statement.
+     */
     String textForRows(int rows) {
         int end = text.lastIndexOf(')') + 1;
         String row = text.substring(text.lastIndexOf("VALUES") + "VALUES".length(), end);

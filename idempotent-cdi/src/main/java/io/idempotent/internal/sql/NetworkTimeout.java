@@ -7,18 +7,27 @@ import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
 import java.time.Duration;
 
-/** Limits the wait for a reply. A query timeout cannot do that: it needs the server, or a second connection to it. */
+/**
+ * Limits how long a connection waits for a reply from the database. A query timeout cannot do that if the server is
+ * unreachable, because it needs the server or a second connection to cancel the statement.
+ */
 final class NetworkTimeout {
     private final int millis;
 
-    /** A driver is asked only once: GlassFish logs a stack trace for each call that a driver does not support. */
+    /**
+     * Is true once the driver has rejected network timeouts, so that it is not asked again. GlassFish logs a stack
+     * trace for each call that a driver does not support.
+     */
     private volatile boolean isUnsupported;
 
     NetworkTimeout(Duration timeout) {
         this.millis = (int) Math.min(Integer.MAX_VALUE, timeout.toMillis());
     }
 
-    /** Sets it, unless the connection has a shorter one or does not support any. */
+    /**
+     * Sets the network timeout on a connection, unless the connection already has a shorter one or supports none.
+     * Closing the returned {@link Undo} restores the previous value.
+     */
     Undo set(Connection connection) {
         if (isUnsupported) {
             return Undo.NOTHING;
@@ -34,14 +43,17 @@ final class NetworkTimeout {
             isUnsupported = true;
             return Undo.NOTHING;
         } catch (SQLException failure) {
-            // A connection that is broken fails again at the first statement.
+            // The error can be ignored here, because a broken connection fails again at its first statement.
             isUnsupported = RedactedSqlError.databaseErrors(failure).stream()
                     .anyMatch(SQLFeatureNotSupportedException.class::isInstance);
             return Undo.NOTHING;
         }
     }
 
-    /** A timeout closes the connection. A second error about that would hide the first one in the log. */
+    /**
+     * Restores the previous timeout, unless the connection is closed, as it is after a timeout. An error about the
+     * closed connection would hide the original error in the log.
+     */
     private static void restore(Connection connection, int millis) throws SQLException {
         if (!connection.isClosed()) {
             connection.setNetworkTimeout(Runnable::run, millis);

@@ -7,7 +7,9 @@ import java.util.Objects;
 
 import org.jspecify.annotations.Nullable;
 
-/** The values of a statement's parameters, by name. A statement may use a name several times, or not at all. Immutable. */
+/**
+ * The values of a statement's parameters, by name. A statement may use a name several times, or not at all. Immutable.
+ */
 public final class Parameters {
     public static final Parameters NONE = new Parameters("", "", null);
 
@@ -15,7 +17,10 @@ public final class Parameters {
     private final Object value;
     private final @Nullable Parameters others;
 
-    /** Bound as one SQL array. A plain {@link List} is bound element by element, for {@code IN (:ids)}. */
+    /**
+     * A list that is bound as one SQL array. In contrast, a plain {@link List} is bound element by element, for example
+     * in {@code IN (:ids)}.
+     */
     public record Array(List<?> elements) {}
 
     private Parameters(String name, Object value, @Nullable Parameters others) {
@@ -28,7 +33,9 @@ public final class Parameters {
         return NONE.and(name, value);
     }
 
-    /** Adds or replaces a value. An empty {@link java.util.Optional} is NULL. */
+    /**
+     * Returns these parameters with one value added or replaced. An empty {@link java.util.Optional} stands for NULL.
+     */
     public Parameters and(String name, Object value) {
         return new Parameters(name, value, this);
     }
@@ -37,7 +44,10 @@ public final class Parameters {
         return more.others == null ? this : and(more.others).and(more.name, more.value);
     }
 
-    /** Turns rows with the same names into one {@link Array} for each name. */
+    /**
+     * Combines the parameters of several rows into one {@link Array} per parameter name. All rows must have the same
+     * names.
+     */
     public static Parameters arrays(List<Parameters> rows) {
         Parameters arrays = NONE;
         for (Parameters each = rows.get(0); each.others != null; each = each.others) {

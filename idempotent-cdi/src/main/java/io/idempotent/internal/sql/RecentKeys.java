@@ -9,21 +9,30 @@ import io.idempotent.internal.store.LruMaps;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Digest;
 
-/** Refines a hint by the keys that this node has seen recently. Thread-safe. */
+/**
+ * Remembers the keys that this node has seen recently, to improve the {@link KeyHint} that predicts whether a call is a
+ * duplicate. Thread-safe.
+ */
 final class RecentKeys {
     private static final int MAX_KEYS = 10_000;
 
     private final Map<Digest, Boolean> hasRow = LruMaps.create(MAX_KEYS);
     private volatile boolean lastWasDuplicate;
 
-    /** Duplicates come in runs, for example while a consumer reads a topic again. */
+    /**
+     * Turns an unknown hint into {@code REPEATED} if this node has seen the key, or if its last reservation was a
+     * duplicate. Duplicates often come in a series, for example while a consumer reads a topic again.
+     */
     KeyHint forReservation(Digest digest, KeyHint hint) {
         return hint == KeyHint.UNKNOWN && (hasRow.putIfAbsent(digest, false) != null || lastWasDuplicate)
                 ? KeyHint.REPEATED
                 : hint;
     }
 
-    /** Only a committed row counts: a claim that read before the commit would take a snapshot without it. */
+    /**
+     * Returns {@code REPEATED} only if this node knows that the key has a committed row. That hint makes a claim read
+     * first, and a read before the commit would give the transaction a snapshot without the row.
+     */
     KeyHint forClaim(Digest digest, KeyHint hint) {
         return hasRow.getOrDefault(digest, false) ? KeyHint.REPEATED : hint;
     }

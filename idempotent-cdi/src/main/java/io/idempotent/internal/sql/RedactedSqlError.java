@@ -14,21 +14,24 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 
 /**
- * Stands in for an error of the database: the databases, and triggers, quote the values of a row or a statement in their
- * messages, in errors of almost any kind, and no message of ours may contain a key. It reports where it came from, what it
- * was and its codes.
+ * Replaces a database error whose message could contain data. Databases and triggers quote the values of a row or a
+ * statement in almost any kind of error, and no message of the library may contain a key. The replacement has the stack
+ * trace, class name, SQLState and error code of the original.
  */
 public final class RedactedSqlError extends Exception {
-    /** Connections, logins, catalogs, names and privileges, resources, shutdown: about no row. */
+    /**
+     * The SQLState classes whose messages contain no row data: errors of connections, authentication, catalogs, names
+     * and privileges, resources, and shutdown.
+     */
     private static final Set<String> STATES_WITHOUT_DATA = Set.of("08", "28", "3D", "42", "53", "57");
 
     private static final int CLASS = 2;
     private static final int MAX_CAUSES = 64;
 
-    /** A syntax error, whose message can quote the statement with its values. */
+    /** The SQLState of a syntax error, whose message can quote the statement with its values. */
     private static final String SYNTAX_ERROR = "42000";
 
-    /** A server can be set up to append the parameters of a statement to any error. */
+    /** Marks a message that lists parameter values. A server can be configured to append them to any error. */
     private static final String FIRST_PARAMETER = "$1 = ";
 
     private RedactedSqlError(SQLException error) {
@@ -37,7 +40,10 @@ public final class RedactedSqlError extends Exception {
         setStackTrace(error.getStackTrace());
     }
 
-    /** The failure itself, or what stands in for it. */
+    /**
+     * Returns a {@code RedactedSqlError} if the failure contains a database error that could quote data, and otherwise
+     * the failure itself.
+     */
     public static Exception redact(Exception failure) {
         Optional<SQLException> quoting = databaseErrors(failure).stream()
                 .filter(RedactedSqlError::canQuote)
@@ -45,12 +51,12 @@ public final class RedactedSqlError extends Exception {
         return quoting.<Exception>map(RedactedSqlError::new).orElse(failure);
     }
 
-    /** Logs a failure, without a message that could quote data. */
+    /** Logs a failure after removing any database message that could quote data. */
     public static void log(System.Logger.Level level, String message, Exception failure) {
         System.getLogger("io.idempotent").log(level, message, redact(failure));
     }
 
-    /** A step whose failures are logged. */
+    /** Runs a step, and redacts any exception that it throws, so that the caller can log the exception safely. */
     public static <T> T redacting(Callable<T> step) throws Exception {
         try {
             return step.call();
@@ -68,8 +74,9 @@ public final class RedactedSqlError extends Exception {
     }
 
     /**
-     * All database errors in a failure, the outermost first. Servers wrap an error several times over, transaction managers
-     * attach it as suppressed, drivers chain it; a chain can be circular.
+     * Returns all {@link SQLException}s in a failure, the outermost first. It follows causes, suppressed exceptions and
+     * next exceptions, because servers, transaction managers and drivers each nest errors in their own way. Circular
+     * chains are handled.
      */
     public static List<SQLException> databaseErrors(Throwable failure) {
         return all(failure).stream()

@@ -5,8 +5,9 @@ package io.idempotent.internal.sql;
 import java.time.Duration;
 
 /**
- * Retention counts from the completion. A dialect may insert a row with an expiry that is later by this margin: a completion within the
- * margin then leaves the indexed expiry as it is. A later one moves it.
+ * A small extra retention that a dialect may add when it inserts a row. Retention counts from the completion of a call,
+ * so a completion normally has to move the row's expiry, which is an indexed column. A call that completes within the
+ * margin can leave the expiry and its index unchanged.
  */
 public final class RetentionMargin {
     private static final int SHARE = 100;

@@ -6,17 +6,20 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.concurrent.Callable;
 
-/** How a thread reaches one database through a datasource that may route to several. Thread-safe. */
+/**
+ * Leads a thread to one particular database, through a datasource that may route to several, for example one per
+ * tenant. Thread-safe.
+ */
 public interface Route {
-    /** Wherever the datasource leads the calling thread. */
+    /** The route that switches nothing, and uses whichever database the datasource gives the calling thread. */
     Route DIRECT = new Route() {};
 
-    /** Runs a task where the datasource leads to one database. */
+    /** Runs a task while the calling thread is switched to one particular database. */
     interface Switch {
         <T> T call(Callable<T> task) throws Exception;
     }
 
-    /** The route of threads that are switched to a database for each piece of work. */
+    /** Returns a route that switches the calling thread to its database for each piece of work. */
     static Route through(Switch toDatabase) {
         return new Route() {
             @Override
@@ -32,22 +35,25 @@ public interface Route {
         };
     }
 
-    /** Work that takes a connection, and closes it. */
+    /** Work that obtains a connection and closes it before it returns. */
     @FunctionalInterface
     interface Work<T> {
         T call() throws SQLException;
     }
 
-    /** Runs work on the calling thread, whose connections meanwhile are those of this route's database. */
+    /** Runs work on the calling thread. All connections that the work obtains lead to this route's database. */
     default <T> T follow(Work<T> work) throws SQLException {
         return work.call();
     }
 
-    /** False if the database depends on what the application has set in the thread. */
+    /**
+     * Returns whether all threads reach the same database. Returns false if the database depends on state that the
+     * application has set on the thread.
+     */
     default boolean isFixed() {
         return true;
     }
 
-    /** Sees each connection before the first statement. */
+    /** Lets the route inspect each connection before its first statement is sent. */
     default void arrivedAt(Connection connection) throws SQLException {}
 }

@@ -21,18 +21,18 @@ import io.idempotent.spi.Owner;
 import io.idempotent.spi.Reservation;
 
 /**
- * A reservation as it was read, and how values are stored in its columns.
+ * A row of the reservation table, as it was read. The static methods convert between Java values and column values.
  *
- * @param fence its id and attempt
+ * @param fence the fencing token, which consists of the row's id and attempt number
  * @param owner the owner of the last attempt
- * @param fingerprint what must not change under the key
+ * @param fingerprint the hash of the payload, which a retry with the same key must match
  * @param secondFingerprint see {@link Reservation#secondFingerprint}
  * @param reconciles whether the attempt is in doubt when its lease expires
- * @param state the state
- * @param leaseLeft milliseconds until the later of both leases ends, which counts to the end of its millisecond; negative when
- *     over
- * @param isRenewed whether there is a second lease
- * @param retentionLeft milliseconds until it may be removed
+ * @param state the value of the state column
+ * @param leaseLeft milliseconds until the original lease and the renewed one have both expired; the lease is still
+ *     valid at zero, and has expired if this is negative
+ * @param isRenewed whether the attempt has a renewed lease in the lease table
+ * @param retentionLeft milliseconds until the row may be removed
  * @param outcome the stored outcome; empty until there is one
  */
 public record Row(
@@ -80,7 +80,7 @@ public record Row(
                 Optional.ofNullable(row.getBytes("result")).map(Bytes::of));
     }
 
-    /** The same row with the milliseconds that are left of its renewed lease. */
+    /** Returns a copy of this row that has a renewed lease with the given number of milliseconds left. */
     public Row renewed(long left) {
         return new Row(
                 fence,
@@ -95,7 +95,11 @@ public record Row(
                 outcome);
     }
 
-    /** Whether acquire may take the row over, as far as the reader could see. */
+    /**
+     * Returns whether the row counts as absent, so that a new attempt may take its key over. That is the case if the
+     * row is released, is past its retention, or has an expired lease and needs no reconciliation. The row may have
+     * changed since it was read.
+     */
     public boolean absent() {
         return switch (state) {
             case RELEASED, RELEASED_BY_COMMIT -> true;
@@ -109,12 +113,18 @@ public record Row(
         return owner.equals(hold.owner()) && state.committed();
     }
 
-    /** Whether its lease has expired, and it must be reconciled before it runs again, as far as the reader could see. */
+    /**
+     * Returns whether the lease has expired and the attempt must be reconciled before the call may run again. The row
+     * may have changed since it was read.
+     */
     boolean expiredIntoDoubt() {
         return state == State.IN_PROGRESS && leaseLeft < 0 && reconciles;
     }
 
-    /** What the next attempt on an absent row must know about the child keys of the earlier ones. */
+    /**
+     * Returns the payload with which earlier attempts have used, or may have used, child keys. The attempt that takes
+     * this row over needs it, because the receiver of those keys may have seen that payload.
+     */
     Optional<ChildKeyUse> childKeyUse() {
         if (state == State.SUCCEEDED || retentionLeft <= 0 || fingerprint.equals(Fingerprint.NONE)) {
             return Optional.empty();
@@ -129,42 +139,45 @@ public record Row(
         return Duration.ofMillis(Math.max(0, leaseLeft));
     }
 
-    /** Without the margin that the row may have. */
+    /** Returns the remaining retention, minus the {@link RetentionMargin} that the row may have been inserted with. */
     Duration remainingRetention() {
         Duration left = Duration.ofMillis(retentionLeft);
         return left.minus(RetentionMargin.of(left));
     }
 
-    /** The reply to another attempt, while the row is not absent. */
+    /** Returns the reply to another attempt with the same key. Call it only if the row is not {@link #absent}. */
     public Acquisition replyTo(Reservation reservation) {
         return matches(reservation) ? replyToDuplicate() : Acquisition.Refused.MISMATCH;
     }
 
-    /** Whether a call is a retry of the one that has the row. */
+    /** Returns whether a new call has the same fingerprint as this row, and so is a retry of the row's call. */
     boolean matches(Reservation reservation) {
         return reservation.matches(fingerprint, secondFingerprint);
     }
 
-    /** The same for an attempt whose fingerprint matches. */
+    /** Returns the reply to another attempt whose fingerprint matches this row: in doubt, succeeded or in progress. */
     Acquisition replyToDuplicate() {
         if (state == State.IN_DOUBT || expiredIntoDoubt()) {
             return Acquisition.Refused.IN_DOUBT;
         }
         if (state == State.SUCCEEDED) {
-            // Some databases store an empty value as NULL.
+            // A missing outcome counts as an empty one, because some databases store an empty value as NULL.
             return new Acquisition.Succeeded(outcome.orElseGet(Bytes::empty), remainingRetention());
         }
         return new Acquisition.InProgress(remainingLease());
     }
 
-    /** Changes the row, unless it has changed since it was read. */
+    /** Runs a statement that updates or deletes this row. Returns false if the row has changed since it was read. */
     public boolean change(Session session, SqlStatement statement, Parameters values) throws SQLException {
         return change(session, statement, values.and(asRead()), isRenewed);
     }
 
     /**
-     * Every transaction locks the reservation before its lease: two orders would deadlock. Dropping the lease waits for a renewal that
-     * is under way. It is skipped if there is none, because a DELETE that finds nothing can lock a gap.
+     * Runs a statement that updates or deletes one reservation, and returns whether it affected the row.
+     *
+     * <p>If the attempt has a renewed lease, this first locks the reservation and then deletes the expired lease, which
+     * waits for a renewal that is under way. Every transaction must lock in that order to avoid deadlocks. Without a
+     * renewed lease both steps are skipped, because a DELETE that finds nothing can lock an index gap.
      */
     public static boolean change(Session session, SqlStatement statement, Parameters row, boolean isRenewed)
             throws SQLException {
@@ -177,17 +190,20 @@ public record Row(
         return session.update(statement, row) == 1;
     }
 
-    /** The parameters that find this row while it is unchanged. */
+    /** Returns the id, attempt and owner as parameters, which match this row only while they are unchanged. */
     public Parameters asRead() {
         return fence.parameters().and("owner", owner);
     }
 
-    // How values are stored in columns.
+    // The following members convert values to and from their columns.
 
-    /** Stored as 1 if the operation is an annotated method, else as 0. */
+    /**
+     * The value for the column {@code of_method}. It is bound as 1 if the operation is an annotated method, and as 0
+     * otherwise.
+     */
     record OfMethod(String operation) {}
 
-    /** The parameters of a new attempt. */
+    /** Returns the parameters with which the row of a new attempt is written. */
     public static Parameters parameters(Reservation reservation) {
         Reservation.Origin origin = reservation.origin();
         return Parameters.of("digest", reservation.digest())
@@ -203,13 +219,16 @@ public record Row(
                 .and("retention", reservation.retention());
     }
 
-    /** The parameters that find the row of an attempt. A claim has neither <code>:id</code> nor <code>:attempt</code>. */
+    /**
+     * Returns the parameters that identify the row of an attempt. For a claim, which has no fencing token,
+     * <code>:id</code> and <code>:attempt</code> are missing.
+     */
     public static Parameters parameters(Hold hold) {
         Parameters row = hold.fence().isPresent() ? FencingToken.of(hold).parameters() : Parameters.NONE;
         return row.and("digest", hold.digest()).and("owner", hold.owner());
     }
 
-    /** A value as its column stores it: bytes, a number, or a string. */
+    /** Converts a value to the form that its column stores: bytes, a number, or a string. */
     static Object sanitized(Object value) {
         if (value instanceof Digest digest) {
             return digest.value();
@@ -229,7 +248,10 @@ public record Row(
         return value instanceof Doubt reason ? reason(reason) : value;
     }
 
-    /** Every tenant gets a prefix, so that none, whatever its name, equals "no tenant". */
+    /**
+     * Returns the value of the tenant column. Every tenant name gets a prefix, so that no name can equal the marker for
+     * "no tenant".
+     */
     public static Text tenant(Optional<String> tenant) {
         return text(tenant.map(name -> TENANT + name).orElse(NO_TENANT), TENANT_LENGTH);
     }
@@ -243,14 +265,15 @@ public record Row(
                 tenant(string(row, "tenant_id")), string(row, "operation"), string(row, "key_text"));
     }
 
-    /** Reads a column that was written as {@link #text} and is not NULL. */
+    /** Reads and decodes a column that was written with {@link #text}. The column must not be NULL. */
     public static String string(ResultSet row, String column) throws SQLException {
         return TextEncoding.decode(row.getString(column));
     }
 
     /**
-     * Text for people to read: what a database may reject (NUL, halves of a surrogate pair) is replaced and the rest is
-     * cut, since a reservation must not fail because of it.
+     * Prepares a string for a column that only people read. Characters that a database may reject, such as NUL or half
+     * of a surrogate pair, are replaced, and the string is cut to the column's length. A reservation must not fail
+     * because of such a string.
      */
     public static Text text(String text, int length) {
         if (text.length() <= length && isPlain(text)) {
@@ -264,7 +287,10 @@ public record Row(
         return new Text(sanitized.toString(), length);
     }
 
-    /** Whether it has neither control characters nor surrogates. A loop, since each call passes here three times. */
+    /**
+     * Returns whether the string has neither control characters nor surrogates. It uses a loop for speed, because it
+     * runs three times for each idempotent call.
+     */
     private static boolean isPlain(String text) {
         for (int i = 0; i < text.length(); i++) {
             if (!storable(text.charAt(i))) {
@@ -291,14 +317,17 @@ public record Row(
     }
 
     /**
-     * What a row's {@code recovery} column says. It is the reservation's own: another version of the application must not
-     * run again what this one asked to be reconciled.
+     * Returns the code for the {@code recovery} column. Each row stores its own recovery mode, so that another version
+     * of the application does not rerun a call that this version wanted reconciled.
      */
     private static String recovery(Recovery recovery) {
         return recovery == Recovery.RECONCILE ? "D" : "A";
     }
 
-    /** Whether an attempt is in doubt when its lease has expired. An unknown code, of a later version, is never guessed at. */
+    /**
+     * Returns whether the code in the {@code recovery} column means that an attempt is in doubt once its lease has
+     * expired. Throws for an unknown code, which a later version may have written, instead of guessing.
+     */
     public static boolean reconciles(String recovery) {
         return switch (recovery) {
             case "D" -> true;
@@ -307,7 +336,7 @@ public record Row(
         };
     }
 
-    /** What a row's {@code doubt_reason} column says. */
+    /** Returns the code for the {@code doubt_reason} column. */
     private static String reason(Doubt reason) {
         return switch (reason) {
             case FAILED -> "F";
@@ -316,7 +345,10 @@ public record Row(
         };
     }
 
-    /** The reason is only displayed, so an unknown or missing code reads as an expired lease. */
+    /**
+     * Parses the {@code doubt_reason} column. The reason is only displayed, so an unknown or missing code is read as an
+     * expired lease.
+     */
     public static Doubt reason(String code) {
         return switch (String.valueOf(code)) {
             case "F" -> Doubt.FAILED;
@@ -325,20 +357,23 @@ public record Row(
         };
     }
 
-    /** Rounded up: a lease is never shorter than asked for. */
+    /** Converts a duration to milliseconds. It rounds up, so that a lease is never shorter than requested. */
     private static long millis(Duration duration) {
         return duration.plusNanos(ALMOST_A_MILLISECOND).toMillis();
     }
 
-    /** What a row's {@code state} column says. */
+    /** The values of the {@code state} column. */
     public enum State {
         IN_PROGRESS("P"),
         SUCCEEDED("S"),
-        /** Released by an attempt that left no effect. */
+        /** The key was released by an attempt that had no effect. */
         RELEASED("R"),
-        /** Released by the commit of an attempt that is to run again: done for its owner, absent for all others. */
+        /**
+         * The attempt has committed, but the call may run again. The row counts as completed for its owner, and as
+         * absent for all other attempts.
+         */
         RELEASED_BY_COMMIT("C"),
-        /** It is not known whether its attempt had its effect. */
+        /** It is not known whether the row's attempt had its effect. */
         IN_DOUBT("D");
 
         private final String code;
@@ -347,13 +382,16 @@ public record Row(
             this.code = code;
         }
 
-        /** As it is bound to a statement. */
+        /** Returns the one-letter code, which is what a statement binds for the state column. */
         @Override
         public String toString() {
             return code;
         }
 
-        /** An unknown code, of a later version, is never guessed at. */
+        /**
+         * Parses the state column. Throws for an unknown code, which a later version may have written, instead of
+         * guessing.
+         */
         public static State of(String code) {
             for (State state : values()) {
                 if (state.code.equals(code)) {
@@ -363,7 +401,7 @@ public record Row(
             throw new IllegalStateException("Unknown state of a reservation: " + code);
         }
 
-        /** Whether the commit point of the row's owner is in force. */
+        /** Returns whether the row's owner has completed the call, whether or not its outcome is retained. */
         boolean committed() {
             return this == SUCCEEDED || this == RELEASED_BY_COMMIT;
         }
@@ -374,9 +412,9 @@ public record Row(
     }
 
     /**
-     * A number that only grows for its digest: the row's id in the upper bits, the attempts on that row in the lower ones.
-     * Ids are never given twice and grow, so a new row's fencing tokens lie above all those of the rows before it, even when every
-     * trace of them is gone. The fencing token names the row, too.
+     * A number that grows with each attempt on a key. The upper bits are the row's id, and the lower bits count the
+     * attempts on that row. Ids grow and are never reused, so the tokens of a new row are greater than those of all
+     * earlier rows, even after those rows are purged. The token also identifies the row.
      *
      * @param row the id of the row, at least 1
      * @param attempt the number of the attempt on this row, from 1
@@ -386,7 +424,7 @@ public record Row(
         private static final int FIRST = 1;
         private static final long MAX_ROW = Long.MAX_VALUE >> ATTEMPT_BITS;
 
-        /** A row that has seen this many attempts is replaced by a new one. */
+        /** The highest attempt number of a row. After that many attempts, the row is replaced by a new one. */
         static final int MAX_ATTEMPT = (1 << ATTEMPT_BITS) - 1;
 
         public FencingToken {

@@ -15,8 +15,9 @@ import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.tx.JtaTransaction;
 
 /**
- * One connection while a piece of work uses it. Never ends a transaction. In a transaction of the library it has the dialect set
- * the timeouts before the first statement that needs them. Closing it restores what was changed.
+ * Runs statements on one connection for one piece of work. A session never commits or rolls back. In the library's own
+ * transactions, it makes the dialect set the timeouts before the first statement that needs them. Closing the session
+ * restores those timeouts.
  */
 public final class Session implements AutoCloseable {
 
@@ -31,27 +32,33 @@ public final class Session implements AutoCloseable {
         this.isOwn = isOwn;
     }
 
-    /** In a transaction of the library, or in none. */
+    /** Creates a session that runs in one of the library's own transactions, or outside any transaction. */
     static Session own(Connection connection, SqlDatabase database) {
         return new Session(connection, database, true);
     }
 
-    /** In the caller's transaction, whose timeouts are not the library's to set. */
+    /**
+     * Creates a session that runs in the caller's transaction. It does not set timeouts for that transaction, which
+     * belongs to the application.
+     */
     static Session inCallersTransaction(Connection connection, SqlDatabase database) {
         return new Session(connection, database, false);
     }
 
-    /** For settings and metadata. Statements on the tables go through the methods below. */
+    /**
+     * Returns the connection, for access to settings and metadata. Statements on the library's tables go through the
+     * other methods of this class.
+     */
     public Connection connection() {
         return connection;
     }
 
-    /** The timeouts of the store. */
+    /** Returns the timeouts and limits of the store. */
     public SqlDatabase.Options options() {
         return database.options();
     }
 
-    /** Whether the transaction is the library's, and not the caller's. */
+    /** Returns true unless this session runs in the caller's transaction. */
     public boolean isOwn() {
         return isOwn;
     }
@@ -64,22 +71,22 @@ public final class Session implements AutoCloseable {
         return database.watchForAbort(connection);
     }
 
-    /** Runs an action, on any thread, when the present transaction has ended. */
+    /** Registers an action that runs when the current transaction has ended. It may run on any thread. */
     public void afterTransaction(Runnable action) {
         new JtaTransaction(database.registry(), database.registry().getTransactionKey()).onEnd(end -> action.run());
     }
 
-    /** Logs why a step is rejected, at most once a minute, and returns what to throw. */
+    /** Logs why a step is rejected, at most once a minute, and returns the exception to throw. */
     public IllegalStateException rejection(Problem problem) {
         return database.failures().rejection(problem);
     }
 
-    /** Stores a value with the present transaction. */
+    /** Stores a value as a resource of the current transaction. */
     public void putResource(Object key, Object value) {
         database.registry().putResource(key, value);
     }
 
-    /** A value that is stored with the present transaction. */
+    /** Returns the value that {@link #putResource} has stored under this key in the current transaction, if any. */
     public <T> Optional<T> resource(Object key, Class<T> type) {
         return Optional.ofNullable(database.registry().getResource(key)).map(type::cast);
     }
@@ -89,13 +96,15 @@ public final class Session implements AutoCloseable {
         timeouts.orElse(Undo.NOTHING).close();
     }
 
-    /** What is done with a session, a statement or a row. */
+    /**
+     * A function that may throw {@link SQLException}. Its argument is usually a session, a statement or a result set.
+     */
     @FunctionalInterface
     public interface SqlFunction<A, T> {
         T apply(A argument) throws SQLException;
     }
 
-    /** Returns how many rows the statement changed. */
+    /** Runs an INSERT, UPDATE or DELETE, and returns how many rows it changed. */
     public int update(Sql statement, Parameters parameters) throws SQLException {
         NamedSql sql = parsed(statement);
         return execute(sql, sql.textFor(parameters), List.of(parameters), database.dialect()::executeUpdate);
@@ -107,7 +116,7 @@ public final class Session implements AutoCloseable {
         execute(sql, sql.textForRows(rows.size()), rows, PreparedStatement::executeUpdate);
     }
 
-    /** The same with a {@code RETURNING} clause. */
+    /** Sends an {@code INSERT … VALUES … RETURNING} as one statement with several rows, and reads the returned rows. */
     public <T> List<T> insertAll(Sql statement, SqlFunction<ResultSet, T> reader, List<Parameters> rows)
             throws SQLException {
         NamedSql sql = parsed(statement);
@@ -125,7 +134,7 @@ public final class Session implements AutoCloseable {
         return own.sql();
     }
 
-    /** Returns the id of the new row; empty if the statement inserted none. */
+    /** Runs an insert and returns the id of the new row, or empty if the statement inserted no row. */
     public OptionalLong insert(Sql statement, Parameters parameters) throws SQLException {
         NamedSql sql = parsed(statement);
         try (PreparedStatement prepared = connection.prepareStatement(sql.text(), new String[] {"id"})) {
@@ -146,13 +155,13 @@ public final class Session implements AutoCloseable {
         }
     }
 
-    /** The first row of a query. */
+    /** Runs a query and returns its first row, or empty if it has none. */
     public <T> Optional<T> first(Sql query, SqlFunction<ResultSet, T> reader, Parameters parameters)
             throws SQLException {
         return find(query, reader, parameters).stream().findFirst();
     }
 
-    /** All rows of a query. */
+    /** Runs a query and returns all its rows. */
     public <T> List<T> find(Sql query, SqlFunction<ResultSet, T> reader, Parameters parameters) throws SQLException {
         NamedSql sql = parsed(query);
         return execute(sql, sql.textFor(parameters), List.of(parameters), ready -> rows(ready, reader));
@@ -199,7 +208,9 @@ public final class Session implements AutoCloseable {
         }
     }
 
-    /** A value as its column stores it. */
+    /**
+     * Converts a parameter value to the form that its column stores, and encodes text for the tables' character set.
+     */
     private Object stored(Object value) {
         if (value instanceof Parameters.Array array) {
             return array.elements().stream().map(this::stored).toList();

@@ -3,18 +3,25 @@
 package io.idempotent.internal.sql;
 
 /**
- * A statement as a template, which {@link Statements} turns into text. <code>{name}</code> stands for a table, a shared
- * condition or an expression of the dialect; <code>:name</code> stands for one of the {@link Parameters}.
+ * The template of an SQL statement, which {@link Statements} turns into text. In a template, <code>{name}</code> stands
+ * for a table, a shared condition or an expression of the dialect, and <code>:name</code> stands for one of the
+ * {@link Parameters}.
  */
 public interface Sql {
 
-    /** Which locks a statement can wait for in a transaction of the library. */
+    /**
+     * Describes which locks a statement can wait for in the library's own transactions. That decides how its timeouts
+     * are set.
+     */
     enum Locks {
-        /** A plain read, or a lock request that never waits. */
+        /** The statement waits for no lock. It is a plain read, or a lock request that never waits. */
         NONE,
-        /** One row's lock, on the path of a call. A dialect may append a condition, or add a prefix, that sets the timeouts. */
+        /**
+         * The statement can wait for the lock of one row, and runs as part of an idempotent call. To save a round trip,
+         * a dialect may set the timeouts within the statement, by an appended condition or a prefix.
+         */
         ONE,
-        /** Any others. The timeouts are set before the statement is sent. */
+        /** The statement can wait for any other locks. The timeouts are set before the statement is sent. */
         SEVERAL
     }
 
@@ -22,7 +29,10 @@ public interface Sql {
 
     String template();
 
-    /** A statement that belongs to one dialect or algorithm. Keep it in a constant: its text is cached. */
+    /**
+     * Creates a statement that only one dialect or algorithm uses. Store it in a constant, because {@link Statements}
+     * caches the text of each statement.
+     */
     static Sql of(Locks locks, String template) {
         record Constant(Locks locks, String template) implements Sql {}
         return new Constant(locks, template);

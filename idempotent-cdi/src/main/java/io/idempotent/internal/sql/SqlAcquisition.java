@@ -25,13 +25,18 @@ import io.idempotent.spi.Hold;
 import io.idempotent.spi.Reservation;
 
 /**
- * One call of acquire: insert if absent, else read, else take over, each in its own transaction. An affected row
- * decides, never what was read. A call that finds the record changed meanwhile begins anew.
+ * Reserves the key for one call. It inserts a row; if the key has one already, it reads that row; and if the row is
+ * released or expired, it takes the row over. Each step runs in its own transaction. The key counts as reserved only if
+ * a write affected the row, never because a read found the key free. If another call changes the row in between, the
+ * steps start again.
  */
 final class SqlAcquisition {
     private static final int ROUNDS = 5;
 
-    /** More than a statement that has looked at the clock can wait. */
+    /**
+     * How long a row is retained after its key has expired. This is longer than a statement can wait between checking
+     * the key's expiry and writing the row.
+     */
     private static final Duration EXPIRY_MARGIN = Duration.ofHours(1);
 
     /** The SQLState of a statement that the server has cancelled and undone. */
@@ -43,7 +48,7 @@ final class SqlAcquisition {
     private final AtomicBoolean wrote = new AtomicBoolean();
     private final AtomicBoolean isExpired = new AtomicBoolean();
 
-    /** The errors of inserts that a unique constraint rejected although no row for the digest was found. */
+    /** The errors of inserts that a unique constraint rejected although no row for the key was found afterwards. */
     private final List<SQLException> unexplained = new ArrayList<>();
 
     SqlAcquisition(SqlDatabase database, Reservation reservation, Consumer<ChildKeyUse> earlierUse) {
@@ -53,7 +58,8 @@ final class SqlAcquisition {
     }
 
     /**
-     * Runs the call.
+     * Tries to reserve the key and returns the reply. It tries a second time after a lock timeout that no call with
+     * this key has caused.
      *
      * @param readsFirst whether a read outside any transaction precedes the insert
      */
@@ -61,7 +67,10 @@ final class SqlAcquisition {
         return once(readsFirst, failure -> once(readsFirst, this::unavailable));
     }
 
-    /** Leaves the reply to {@code ifKeyIsUnlocked} after a timeout for a lock that has ended, or that was not this key's. */
+    /**
+     * Makes one try to reserve the key. If the try ends in a lock timeout although no call holds this key,
+     * {@code ifKeyIsUnlocked} supplies the reply.
+     */
     private Acquisition once(Callable<Boolean> readsFirst, Function<Exception, Acquisition> ifKeyIsUnlocked) {
         try {
             return rounds(readsFirst.call());
@@ -79,12 +88,17 @@ final class SqlAcquisition {
             }
         }
         if (unexplained.size() >= ROUNDS) {
-            throw unexplained.get(0); // no purge is that persistent: it is another constraint
+            // A purge cannot remove the row in every round, so another unique constraint rejects the insert.
+            throw unexplained.get(0);
         }
-        return new Acquisition.InProgress(Duration.ZERO); // other calls keep changing the row
+        // Other calls have changed the row in every round, so ask the caller to retry.
+        return new Acquisition.InProgress(Duration.ZERO);
     }
 
-    /** A rejected insert can block other keys until its transaction ends, so the read comes after that. */
+    /**
+     * Inserts the row, or reads the existing row if the insert fails. The read runs after the insert's transaction has
+     * ended, because a rejected insert can block other keys until then.
+     */
     private Optional<Acquisition> insertOrRead() throws Exception {
         Insertion insertion =
                 database.reserving(session -> isUsable(session) ? insertAndNote(session) : new Insertion.Skipped());
@@ -102,14 +116,17 @@ final class SqlAcquisition {
         return database.dialect().read(session, reservation.digest());
     }
 
-    /** An expired key that was used is still replayed; an unused one is rejected. */
+    /**
+     * Returns the rejection for a key that is past its expiry time, or empty if the key is not. It applies only if the
+     * key has no record to replay: an expired key that was used in time is still replayed.
+     */
     private Optional<Acquisition> expired() {
         return isExpired.get() ? Optional.of(Acquisition.Refused.EXPIRED) : Optional.empty();
     }
 
     /**
-     * By the database's clock, just before the row is written: purge goes by the same clock, so that what it has
-     * removed cannot be reserved again.
+     * Checks that the key has not expired, just before its row is written. It uses the database's clock, as the purge
+     * does, so that a key whose row was purged cannot be reserved again.
      */
     private boolean isUsable(Session session) throws SQLException {
         Optional<Instant> until = reservation.usableUntil();
@@ -136,7 +153,10 @@ final class SqlAcquisition {
         }
     }
 
-    /** The reply to an insert can be lost or late. A timeout with an error code is the server's, which has undone the insert. */
+    /**
+     * Returns whether a failed insert may have committed all the same, because its reply was lost or late. A timeout
+     * with an error code comes from the server, which has undone the insert.
+     */
     private boolean mayHaveCommitted(SQLException failure) {
         return database.fault(failure) == Fault.OTHER
                 && !CANCELLED.equals(failure.getSQLState())
@@ -155,7 +175,10 @@ final class SqlAcquisition {
         return Row.parameters(reservation).and("min_expiry", minimumRetention());
     }
 
-    /** Beyond the key's own end, so that purge never forgets what could still be used. */
+    /**
+     * Returns the earliest time at which the row may expire, in epoch milliseconds, or 0 if the key never expires. That
+     * time is after the key's own expiry, so the purge never removes the row of a key that could still be used.
+     */
     private long minimumRetention() {
         return reservation
                 .usableUntil()
@@ -183,7 +206,10 @@ final class SqlAcquisition {
         return won ? Optional.of(acquired(row.fence().next(), row.state() == State.IN_PROGRESS)) : expired();
     }
 
-    /** Reported only once the doubt is committed: until then its owner may yet commit, and is in progress while it holds the row. */
+    /**
+     * Marks a row whose lease has expired as in doubt, and replies "in doubt" only once that change has committed.
+     * Until then the row's owner may still commit, and counts as in progress while it locks the row.
+     */
     private Optional<Acquisition> markInDoubt(Row row) throws Exception {
         if (!row.matches(reservation)) {
             return Optional.of(Acquisition.Refused.MISMATCH);
@@ -203,7 +229,8 @@ final class SqlAcquisition {
         wrote.compareAndSet(false, won);
         Optional<ChildKeyUse> use = row.childKeyUse();
         if (won && use.isPresent()) {
-            // The note must survive a crash of this attempt, too.
+            // The takeover has cleared the note about child keys. Write it again, so that it survives a crash of this
+            // attempt.
             session.update(
                     SqlStatement.NOTE_CHILD_KEY_USE,
                     parameters()
@@ -221,7 +248,10 @@ final class SqlAcquisition {
         return new Acquisition.Acquired(hold, tookOver);
     }
 
-    /** Empty after a lock timeout, if no call holds the key. */
+    /**
+     * Returns the reply after a failed try. Returns empty if the failure was a lock timeout and no call holds the key,
+     * so that another try may succeed.
+     */
     private Optional<Acquisition> afterFailure(Exception failure) {
         if (wrote.getAndSet(false)) {
             retract(failure);
@@ -231,7 +261,8 @@ final class SqlAcquisition {
             return Optional.of(unavailable(failure));
         }
         if (fault == Fault.ROLLED_BACK) {
-            SqlDatabase.pause(2); // the database may not have waited at all, and still be allocating ids
+            // Pause first: the database may have failed without waiting, because it is still allocating row ids.
+            SqlDatabase.pause(2);
         }
         try {
             return isLockedByCall() ? Optional.of(new Acquisition.InProgress(reservation.lease())) : Optional.empty();
@@ -241,7 +272,10 @@ final class SqlAcquisition {
         }
     }
 
-    /** Never commits: the probe's own timeout may have rolled its transaction back. */
+    /**
+     * Asks the dialect whether a call with this key holds the lock. The probe's transaction is never committed, because
+     * a timeout of the probe may already have rolled it back.
+     */
     private boolean isLockedByCall() throws Exception {
         return DryRun.rolledBack(database, session -> database.dialect().isLockedByCall(session, reservation.digest()));
     }
@@ -250,7 +284,10 @@ final class SqlAcquisition {
         return Acquisition.unavailable(database.reported(failure));
     }
 
-    /** The commit failed after the row was written: a row that has committed all the same would block the key. */
+    /**
+     * Releases this attempt's row after a failure that came after the row was written. The row may have committed
+     * despite the failure, and would then block the key.
+     */
     private void retract(Exception failure) {
         try {
             database.reserving(session -> session.update(SqlStatement.RETRACT, Row.parameters(reservation.hold())));

@@ -40,7 +40,10 @@ import io.idempotent.internal.tx.CallingComponent;
 import io.idempotent.internal.tx.ContainerTransactions;
 import io.idempotent.internal.tx.OwnTransactions;
 
-/** The application's database, and in which transaction work is done there. Thread-safe. */
+/**
+ * Gives the store access to the application's database. It obtains connections and runs work in a new transaction, in
+ * auto-commit mode or in the caller's transaction. Thread-safe.
+ */
 public final class SqlDatabase {
     private static final int TRIES = 5;
     private static final String CONNECTION_EXCEPTION = "08";
@@ -60,7 +63,7 @@ public final class SqlDatabase {
     private final FailureLog failures = new FailureLog(System::nanoTime);
     private final AtomicInteger isolation = new AtomicInteger();
 
-    // These are set at the start, before any call.
+    // The following fields are set at startup, before any call.
     private volatile Statements statements;
     private volatile Route route = Route.DIRECT;
     private volatile Set<String> methods = Set.of();
@@ -92,11 +95,11 @@ public final class SqlDatabase {
     /**
      * Timeouts and limits of the store, all of them positive.
      *
-     * @param lockWait how long a statement of ours waits for a row that another transaction holds; some databases cut it
-     *     to whole seconds, at least one
-     * @param statementTimeout when a statement is cancelled
+     * @param lockWait how long a statement of the library waits for a row that another transaction holds; some
+     *     databases cut this to whole seconds, at least one
+     * @param statementTimeout how long a statement may run before it is cancelled
      * @param maxNested how many threads may ask for a second connection inside a transaction at once, at least one
-     * @param nestedWait how long the others wait for a permit
+     * @param nestedWait how long a thread waits for its turn once {@code maxNested} is reached
      * @param reservesInAutoCommit whether the application prefers an auto-commit reservation to {@code REQUIRES_NEW}
      * @param defersBatchCompletion whether the items of a batch are completed together if the dialect can do that
      */
@@ -107,10 +110,16 @@ public final class SqlDatabase {
             Duration nestedWait,
             boolean reservesInAutoCommit,
             boolean defersBatchCompletion) {
-        /** A caller that waits longer had better get "in progress" and retry. */
+        /**
+         * The default wait for a lock. It is short, because it is better for a caller to get "in progress" and retry
+         * than to wait longer.
+         */
         private static final Duration LOCK_WAIT = Duration.ofSeconds(1);
 
-        /** Each statement finds one row by its key, and one that takes longer means that the database is unavailable. */
+        /**
+         * The default statement timeout. Each statement finds one row by its key, so one that takes longer means that
+         * the database is unavailable.
+         */
         private static final Duration STATEMENT_TIMEOUT = Duration.ofSeconds(5);
 
         /** Creates options that reserve in {@code REQUIRES_NEW}. */
@@ -118,7 +127,7 @@ public final class SqlDatabase {
             this(lockWait, statementTimeout, maxNested, nestedWait, false, false);
         }
 
-        /** The options that the application has configured. */
+        /** Returns the options that the application has configured. */
         public static Options of(Settings settings) {
             DeprecatedSettings bounds = settings.deprecated();
             return new Options(
@@ -130,14 +139,15 @@ public final class SqlDatabase {
                     settings.defersBatchCompletion());
         }
 
-        /** The options of an application that may nest so many reservations. */
+        /** Returns the default options with the given value for {@code maxNested}. */
         public static Options nesting(int maxNested) {
             return new Options(LOCK_WAIT, STATEMENT_TIMEOUT, maxNested, LOCK_WAIT);
         }
 
         /**
-         * The statement timeout in the driver's unit, but never before the wait for a lock has ended: a lock timeout
-         * shows that another call is running, and a statement timeout does not.
+         * Returns the statement timeout in seconds, the unit of JDBC. It is always longer than the lock wait, so that
+         * the lock timeout comes first: a lock timeout shows that another call is running, and a statement timeout does
+         * not.
          */
         public int statementSeconds() {
             long seconds = Math.max(statementTimeout.toSeconds(), lockWait.toSeconds() + 2);
@@ -145,21 +155,24 @@ public final class SqlDatabase {
         }
 
         /**
-         * How long a transaction of the library may be idle before the database rolls it back, so that a frozen or disconnected node
-         * does not keep its row locks.
+         * Returns how long a transaction of the library may be idle before the database rolls it back. This limit
+         * prevents a frozen or disconnected node from keeping its row locks.
          */
         public Duration idleTransactionTimeout() {
             return Duration.ofSeconds(statementSeconds());
         }
 
-        /** Later than the statement timeout, which keeps the connection usable if the server is reachable. */
+        /**
+         * Returns how long a connection waits for a reply. This is longer than the statement timeout, which should come
+         * first because it keeps the connection usable if the server is reachable.
+         */
         Duration networkTimeout() {
             return Duration.ofSeconds(statementSeconds() + 2L);
         }
     }
 
     /**
-     * Selects the dialect by the product name.
+     * Connects to a database once, to select the dialect by its product name.
      *
      * @param source the datasource, which the transaction manager must control
      * @param transactions runs work in transactions of its own
@@ -167,8 +180,8 @@ public final class SqlDatabase {
      * @param options timeouts and limits
      * @param dialects returns the dialect for a JDBC product name
      * @return the database
-     * @throws SQLException when it does not respond
-     * @throws IllegalArgumentException when it is none that is supported
+     * @throws SQLException if the database does not respond
+     * @throws IllegalArgumentException if the database product is not supported
      */
     public static SqlDatabase open(
             DataSource source,
@@ -181,7 +194,7 @@ public final class SqlDatabase {
         return new SqlDatabase(source, transactions, registry, dialect, options, SqlDatabase::pause);
     }
 
-    /** Exponential backoff with jitter, in the range of milliseconds. */
+    /** Sleeps for a random time before a retry. The upper bound starts at 10 ms and doubles with each try. */
     public static void pause(int tries) {
         LockSupport.parkNanos(
                 ThreadLocalRandom.current().nextLong(Duration.ofMillis(10).toNanos() << tries));
@@ -193,32 +206,43 @@ public final class SqlDatabase {
         }
     }
 
-    /** In a transaction of its own, and again in another one when the database asks for it. */
+    /**
+     * Runs work in a new transaction. After a transient error such as a deadlock, it retries the work in another
+     * transaction.
+     */
     public <T> T inNewTransaction(SqlFunction<Session, T> work) throws Exception {
         return retrying(() -> apart(() -> onConnection(work)));
     }
 
-    /** Commits the one statement of a reservation. */
+    /**
+     * Runs and commits the single statement of a reservation. It uses a new transaction, unless the application has
+     * chosen auto-commit reservations and the dialect supports them.
+     */
     <T> T reserving(SqlFunction<Session, T> statement) throws Exception {
         return options.reservesInAutoCommit() ? dialect.writeApart(this, statement) : inNewTransaction(statement);
     }
 
-    /** Plain reads that see what is committed now, whatever the caller's transaction has written or can see. */
+    /**
+     * Runs plain reads outside the caller's transaction. They see what is committed now, regardless of the caller's
+     * snapshot and uncommitted writes.
+     */
     public <T> T read(SqlFunction<Session, T> reads) throws Exception {
         return inAutoCommit(reads);
     }
 
     /**
-     * Statements outside any transaction: each is one round trip, and commits by itself. If the pool hands out connections without
-     * auto-commit, they would begin a transaction that nobody ends, so they get one from the container.
+     * Runs statements outside any transaction, so that each takes one round trip and commits by itself.
      *
-     * <p>They are also repeated in a transaction if their connection is broken: some pools discard it only if it fails in one.
+     * <p>In two cases the work runs in a new container transaction instead. If the pool's connections are not in
+     * auto-commit mode, the statements would begin a transaction that nobody ends. If the connection turns out to be
+     * broken, the work is retried in a transaction, because some pools discard a connection only if it fails in one.
      */
     public <T> T inAutoCommit(SqlFunction<Session, T> work) throws Exception {
         List<T> result = new ArrayList<>();
         long begin = System.nanoTime();
         try {
-            // Also without a transaction to suspend: some servers otherwise hold the connection until the request ends.
+            // Suspend even if there is no transaction. Otherwise some servers hold the connection until the request
+            // ends.
             retrying(() -> withPermit(() -> transactions.suspending(
                     () -> onConnection(session -> session.isAutoCommit() && result.add(work.apply(session))))));
         } catch (SQLException failure) {
@@ -234,7 +258,7 @@ public final class SqlDatabase {
         return retrying(failure -> fault(failure) == Fault.TRANSIENT || fallsBack(failure), work);
     }
 
-    /** Runs work a few times, with a pause in between, for as long as it fails with a retryable error. */
+    /** Runs work, and retries it a few times with a pause in between for as long as it fails with a retryable error. */
     public <T> T retrying(Predicate<Exception> isRetryable, Callable<T> work) throws Exception {
         for (int tries = 1; ; tries++) {
             try {
@@ -248,7 +272,10 @@ public final class SqlDatabase {
         }
     }
 
-    /** Runs work in a transaction of its own that takes its connections itself. */
+    /**
+     * Runs work in a new transaction, while the caller's transaction is suspended. The work obtains its connections
+     * itself.
+     */
     public <T> T apart(Callable<T> work) throws Exception {
         return isInTransaction()
                 ? withPermit(() -> transactions.suspending(() -> transactions.inNewTransaction(work)))
@@ -260,8 +287,9 @@ public final class SqlDatabase {
     }
 
     /**
-     * Limits how many threads hold one connection in their own transaction while they ask for a second one: as many of them as
-     * the pool has connections would all wait for ever, or for the pool's half minute.
+     * Runs work that needs a second connection, and limits how many threads do that at once inside a transaction. If
+     * such threads held all connections of the pool, they would all wait for a second one, forever or until the pool's
+     * timeout.
      */
     private <T> T withPermit(Callable<T> work) throws Exception {
         if (!isInTransaction()) {
@@ -287,7 +315,10 @@ public final class SqlDatabase {
                 "Too many reservations are waiting for a second connection inside a transaction (max-nested)");
     }
 
-    /** False also if another transaction, such as an operator's, holds the row for longer than we wait. */
+    /**
+     * Runs a step and returns its result. Returns false if the step ends in a lock timeout because another transaction,
+     * for example an operator's, holds the row.
+     */
     public boolean unlessLocked(Callable<Boolean> step) throws Exception {
         try {
             return step.call();
@@ -300,17 +331,20 @@ public final class SqlDatabase {
     }
 
     /**
-     * In the calling thread's transaction, and nowhere else: a pool gives a thread that has lost its transaction, as to a
-     * timeout, a connection that commits by itself, and what is to go with a rollback would stay. A connection that is
-     * there while the transaction is still active takes part in it.
+     * Runs work in the calling thread's transaction, and throws if that transaction is not active. A thread that has
+     * lost its transaction, for example to a timeout, gets an auto-commit connection from the pool, and its writes
+     * would survive the rollback. The status is therefore checked after the connection is obtained: if the transaction
+     * is still active then, the connection takes part in it.
      */
     public <T> T inCallersTransaction(SqlFunction<Session, T> work) throws SQLException {
         return route.follow(() -> onConnectionOfCallers(work, SqlDatabase::logged));
     }
 
     /**
-     * The same for a check that the application has not asked for, so a pool that enlists nothing any more is no mistake. False if the
-     * caller may have switched the thread to another database.
+     * Runs a check in the calling thread's transaction, like {@code inCallersTransaction}. A connection outside the
+     * transaction is not logged as a mistake, because the application has not asked for the check, and some pools
+     * enlist nothing during a commit. Returns false without running the check if the caller may have switched the
+     * thread to another database.
      */
     boolean checkAtCommit(SqlFunction<Session, Boolean> check) throws SQLException {
         return route.isFixed() && route.follow(() -> onConnectionOfCallers(check, IllegalStateException::new));
@@ -356,19 +390,25 @@ public final class SqlDatabase {
                 if (!fallsBack(failure)) {
                     throw failure;
                 }
-                // Fails again if the error has aborted the transaction.
+                // Retry without the missing columns. This fails again if the error has aborted the transaction.
                 return work.apply(session);
             }
         }
     }
 
-    /** A mistake of the application. Its HTTP client is only asked to retry, which does not help. */
+    /**
+     * Logs a mistake of the application and returns the exception to throw. The log entry is needed because an HTTP
+     * client is only asked to retry, which does not help.
+     */
     static IllegalStateException logged(String mistake) {
         Warnings.log(new Problem(Message.UNUSABLE_TRANSACTION, "idempotent.datasource", mistake));
         return new IllegalStateException(mistake);
     }
 
-    /** From now on work in a caller's transaction uses the connection that the transaction has, if this server exposes it. */
+    /**
+     * Checks at startup whether the server exposes the connection that a transaction already has. If it does, work in
+     * the caller's transaction reuses that connection from now on; otherwise a warning is logged.
+     */
     public void findPayaraPool() {
         try {
             payaraPool = apart(() -> inCallersTransaction(session -> PayaraPool.of(registry.getTransactionKey())
@@ -384,7 +424,10 @@ public final class SqlDatabase {
         }
     }
 
-    /** From now on {@link #watchForAbort} works, if the database needs it and its driver exposes the transaction state. */
+    /**
+     * Enables {@link #watchForAbort} at startup, if SQL errors abort transactions on this database. Logs a warning if
+     * the driver does not expose the transaction state.
+     */
     public void findAborts() {
         try {
             detectsAborts = apart(() -> inCallersTransaction(session -> dialect.watchForAbort(session.connection())
@@ -402,7 +445,10 @@ public final class SqlDatabase {
         }
     }
 
-    /** Tries the dialect's query for the id of a transaction, for which the database user may lack a privilege. */
+    /**
+     * Tests at startup whether the id of a transaction can be read. The database user may lack the privilege for the
+     * dialect's query.
+     */
     public void findTransactionIds() {
         try {
             read(dialect::transactionId);
@@ -424,14 +470,21 @@ public final class SqlDatabase {
         return detectsAborts;
     }
 
-    /** Empty if the database needs no such watch, or if its driver does not allow one. */
+    /**
+     * Returns an {@link AbortWatch} for the connection's transaction. Returns empty if SQL errors do not abort
+     * transactions on this database, or if its driver does not report that.
+     */
     Optional<AbortWatch> watchForAbort(Connection connection) throws SQLException {
         return detectsAborts
                 ? Optional.of(new AbortWatch(dialect.watchForAbort(connection).orElseThrow(), registry))
                 : Optional.empty();
     }
 
-    /** For a pool whose enlisted connections report no auto-commit: one that reports it is outside of the transaction. */
+    /**
+     * Makes work in the caller's transaction fail from now on if its connection is in auto-commit mode. Startup calls
+     * this if the pool's enlisted connections never report auto-commit, so that a connection which does must be outside
+     * the transaction.
+     */
     public void rejectAutoCommit() {
         rejectsAutoCommit = true;
     }
@@ -440,14 +493,16 @@ public final class SqlDatabase {
         try {
             return source.getConnection();
         } catch (SQLException rejected) {
-            // A transaction that has timed out enlists nothing either.
+            // Pass the status on, because a transaction that has timed out cannot enlist a connection either.
             int status = registry.getTransactionStatus();
             throw failures.noConnection(
                     rejected, status == Status.STATUS_ACTIVE || status == Status.STATUS_MARKED_ROLLBACK);
         }
     }
 
-    /** As the pool gives its connections: asked once. */
+    /**
+     * Returns whether the pool's connections have the isolation level SERIALIZABLE. The level is read once and cached.
+     */
     boolean isSerializable() throws Exception {
         if (isolation.get() == 0) {
             isolation.set(read(session -> session.connection().getTransactionIsolation()));
@@ -467,12 +522,14 @@ public final class SqlDatabase {
         });
     }
 
-    /** From now on statements leave out the columns of all other migrations. */
+    /**
+     * Makes all statements use only the columns of the given migrations from now on, and leave out those of the others.
+     */
     public synchronized void useOnly(Set<Migration> migrations) {
         statements = statements.usingOnly(migrations);
     }
 
-    /** From now on statements name the tables like this. */
+    /** Makes all statements use the given table names from now on. */
     public synchronized void useTables(TableNames names) {
         statements = statements.naming(names);
     }
@@ -481,12 +538,15 @@ public final class SqlDatabase {
         return statements.tables();
     }
 
-    /** From now on all connections are taken on this route. */
+    /** Makes all work obtain its connections through the given route from now on. */
     public void routeBy(Route toThisDatabase) {
         route = toThisDatabase;
     }
 
-    /** From now on the records of these operations are marked as those of annotated methods. */
+    /**
+     * Sets which operations are annotated methods. Their records are marked in the column {@code of_method} from now
+     * on.
+     */
     public void markAsMethods(Set<String> operations) {
         methods = Set.copyOf(operations);
     }
@@ -495,18 +555,24 @@ public final class SqlDatabase {
         return methods.contains(operation);
     }
 
-    /** From now on strings are fitted to the character set of the tables. */
+    /** Reads the character set of the tables, so that strings are encoded to fit it from now on. */
     public void findEncoding() throws Exception {
         encodingOfTables = read(dialect::encoding);
         encoding = encodingOfTables;
     }
 
-    /** For connections that change characters which the tables could store. */
+    /**
+     * Escapes all non-ASCII characters from now on. This is needed if the connections corrupt characters that the
+     * tables could store.
+     */
     public void escapeNonAscii() {
         encoding = encodingOfTables.asciiOnly();
     }
 
-    /** How rows may spell an operation. Earlier releases, and nodes with other connections, escape other characters. */
+    /**
+     * Returns every form in which an operation's name may be stored in a row. There can be several, because earlier
+     * releases, and nodes with differently configured connections, escape different characters.
+     */
     public List<String> spellings(String operation) {
         return Stream.of(encodingOfTables, encodingOfTables.asciiOnly())
                 .map(each -> each.encode(Row.text(operation, Row.OPERATION_LENGTH)))
@@ -514,7 +580,7 @@ public final class SqlDatabase {
                 .toList();
     }
 
-    /** What a failure means, whatever it is wrapped in. */
+    /** Classifies a failure by the database errors in it, however deeply they are wrapped. */
     public Fault fault(Throwable failure) {
         return RedactedSqlError.databaseErrors(failure).stream()
                 .map(dialect::fault)
@@ -522,16 +588,16 @@ public final class SqlDatabase {
                 .orElse(Fault.OTHER);
     }
 
-    /** Logs a failure that makes a step unavailable, and returns it in a form that quotes no data. */
+    /** Logs a failure that makes the store unavailable, and returns it in a form whose message quotes no data. */
     public Exception reported(Exception failure) {
         return failures.report(failure);
     }
 
     /**
-     * Stops using migrations if a statement has missed one of their columns. Behind a routing datasource without TenantDatabases, startup sees only one of
-     * the databases.
+     * Stops using the columns of all migrations if a statement has failed because one of them is missing. That can
+     * happen behind a routing datasource without {@code TenantDatabases}, where startup sees only one of the databases.
      *
-     * @return whether that was the failure, so that the work can be retried
+     * @return whether a missing column caused the failure, so that the work can be retried
      */
     private boolean fallsBack(Exception failure) {
         List<SQLException> errors = RedactedSqlError.databaseErrors(failure);
@@ -550,7 +616,10 @@ public final class SqlDatabase {
         return missing.isPresent();
     }
 
-    /** By the two SQLStates of an unknown column. */
+    /**
+     * Returns whether an error reports an unknown column, by either of its two SQLStates, and names a column of the
+     * migration.
+     */
     private static boolean lacksColumn(SQLException error, Migration migration) {
         String message = String.valueOf(error.getMessage()).toLowerCase(Locale.ROOT);
         return String.valueOf(error.getSQLState()).matches("42703|42S22")

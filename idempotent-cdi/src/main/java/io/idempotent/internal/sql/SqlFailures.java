@@ -7,12 +7,15 @@ import java.util.regex.Pattern;
 
 /** Classifies the database errors in a failure by their SQL states. */
 public final class SqlFailures {
-    /** A connection failure other than a malformed statement; exhausted resources; a shutdown; a read-only replica. */
+    /**
+     * The SQLStates of an outage: a connection failure (but not 08P01, a malformed statement), exhausted resources, a
+     * shutdown, or a write to a read-only replica.
+     */
     private static final Pattern OUTAGE_STATES = Pattern.compile("08(?!P01).*|53.*|57P.*|25006");
 
     private SqlFailures() {}
 
-    /** Whether any other statement would have failed, too. */
+    /** Returns whether the failure is an outage of the database, so that any other statement would have failed, too. */
     public static boolean isOutage(Exception failure) {
         return RedactedSqlError.databaseErrors(failure).stream()
                 .anyMatch(error -> error instanceof SQLRecoverableException
@@ -21,7 +24,10 @@ public final class SqlFailures {
                                 .matches());
     }
 
-    /** Whether the transaction was rolled back because of another one, which is how some databases report a locked key. */
+    /**
+     * Returns whether the database rolled the transaction back because of a conflict with another one. Some databases
+     * report a locked key in that way.
+     */
     public static boolean isLockConflict(Exception failure) {
         return RedactedSqlError.databaseErrors(failure).stream()
                 .anyMatch(error -> String.valueOf(error.getSQLState()).startsWith("40"));

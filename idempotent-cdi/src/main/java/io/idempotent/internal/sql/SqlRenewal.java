@@ -13,24 +13,32 @@ import io.idempotent.spi.Owner;
 import io.idempotent.spi.Renewal;
 
 /**
- * Renewal of one batch, in one transaction that writes only the narrow lease table: a reservation may be held by a
- * commit point, or have been read by a REPEATABLE READ transaction whose commit point would fail for ever if we wrote
- * it. A lease row comes into being with the first renewal, so that short attempts cost none. A lease row that another
- * transaction holds is skipped, and its renewal unknown.
+ * Renews leases in batches, with one transaction per batch.
  *
- * <p>Why a takeover and a renewal cannot both succeed. A takeover needs both leases expired by the database's clock at a moment that is not
- * later than what its statement sees, so a renewal that it does not see commits after the lease expired, and the caller
- * takes a confirmation that arrives then for a loss. If the lease row exists already the takeover locks it as well,
- * so that it sees a renewal that is under way. The lease row that a late first renewal may leave behind names the former
- * owner and counts for nothing.
+ * <p>A renewal writes only the lease table, never the reservation. The method's transaction may have locked the
+ * reservation to complete it, or may have read it at REPEATABLE READ and could then never complete it after a write.
+ * The first renewal of an attempt inserts its lease row, so short attempts need none. A lease row that another
+ * transaction has locked is skipped, and the result of its renewal is unknown.
+ *
+ * <p>A takeover and a renewal cannot both succeed. A takeover requires that the original and the renewed lease have
+ * expired, by a database time that is not later than the data its statement sees. So a renewal that the takeover does
+ * not see commits after the lease has expired, and the caller treats such a late confirmation as a lost lease. If the
+ * lease row exists already, the takeover locks it too, and so sees a renewal that is under way. A late first renewal
+ * may leave a lease row behind, but that row names the former owner and is ignored.
  */
 final class SqlRenewal {
-    /** Four statements for as many leases, and fewer parameters than any database allows. */
+    /**
+     * The maximum number of leases per transaction. A batch takes about four statements, and has fewer parameters than
+     * any database allows.
+     */
     private static final int BATCH = 1000;
 
     private SqlRenewal() {}
 
-    /** Each batch in a transaction of its own; a failure of one batch, or of one lease in it, does not affect the others. */
+    /**
+     * Renews leases, each batch in a transaction of its own, and returns one reply per renewal. A failure of one batch,
+     * or a conflict over one lease in it, does not affect the others.
+     */
     static List<Renewal.Answer> inBatches(SqlDatabase database, List<Renewal> renewals) {
         List<Renewal.Answer> replies = new ArrayList<>(renewals.size());
         for (int from = 0; from < renewals.size(); from += BATCH) {
@@ -48,7 +56,8 @@ final class SqlRenewal {
                         .flatMap(one -> batch(database, List.of(one)).stream())
                         .toList();
             }
-            // A first renewal that loses the race for its lease row is no failure of the database.
+            // A duplicate is not reported as a database failure: a first renewal has only lost the race to insert its
+            // lease row.
             RedactedSqlError.log(
                     System.Logger.Level.DEBUG,
                     "Leases could not be renewed",
@@ -57,12 +66,17 @@ final class SqlRenewal {
         }
     }
 
-    /** Another transaction is about to insert, or has just inserted, one of the lease rows. */
+    /**
+     * Returns whether the error means that another transaction is inserting, or has just inserted, one of the lease
+     * rows.
+     */
     private static boolean isLeaseConflict(Fault fault) {
         return fault.isLockTimeout() || fault == Fault.DUPLICATE;
     }
 
-    /** One result per renewal, in their order. No two have the same owner. */
+    /**
+     * Renews one batch and returns one reply per renewal, in the same order. No two renewals may have the same owner.
+     */
     private static List<Renewal.Answer> renew(Dialect dialect, Session session, List<Renewal> renewals)
             throws SQLException {
         Map<Owner, Renewal.Answer> replies = dialect.renew(session, renewals);

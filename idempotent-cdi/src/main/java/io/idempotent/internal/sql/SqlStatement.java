@@ -6,20 +6,22 @@ import java.time.Duration;
 import java.util.Map;
 
 /**
- * The statements of calls, which all databases share. A {@link Dialect} may word any of them differently. <code>:owner</code> is always the
- * owner that a row must have, and <code>:new_owner</code> the one that it gets.
+ * The statements that idempotent calls run, which all databases share. A {@link Dialect} may replace the text of any of
+ * them. <code>:owner</code> is always the owner that a row must have, and <code>:new_owner</code> is the owner that it
+ * gets.
  *
- * <p>A row is <code>{absent}</code> if acquire may take it over. A lease that expires at a millisecond is still in force
- * during it: both ends are cut to milliseconds, and an owner must never be overtaken a moment early.
+ * <p>A row is <code>{absent}</code> if a new attempt may take it over. A lease is still valid during the millisecond in
+ * which it expires, because times are cut to milliseconds and an owner must never lose its key early.
  */
 public enum SqlStatement implements Sql {
-    /** For how many more milliseconds a key may be used. */
+    /** Returns the number of milliseconds until a key expires, by the database's clock. */
     TIME_LEFT(Locks.NONE, """
             SELECT :usable_until - {now} AS time_left"""),
 
     /**
-     * Changes nothing, or fails if there is a row. Not INSERT … SELECT: for that some databases lock the counter of the whole table
-     * while it waits for one row, so that the first calls of all other keys wait, too.
+     * Inserts the row of a reservation. If the key has a row, it fails or changes nothing, depending on the dialect. It
+     * avoids INSERT … SELECT, for which some databases lock the table's id counter while the statement waits for one
+     * row. That would make the first calls of all other keys wait, too.
      */
     RESERVE(Locks.ONE, """
             INSERT INTO {reservation}
@@ -27,15 +29,18 @@ public enum SqlStatement implements Sql {
             VALUES ({call_values} 'P', 1, {now}, {now} + :lease, {reserved_expiry})"""),
 
     /**
-     * In the caller's transaction; waits for no other one. Changes nothing, or fails if there is a row or one that has yet to
-     * commit.
+     * Inserts the row of a claim in the caller's transaction, without waiting for another transaction. If the key has a
+     * row, committed or not, it fails or changes nothing.
      */
     CLAIM(Locks.SEVERAL, """
             INSERT INTO {reservation}
               ({call_columns} state, result, attempt, reserved_at, lease_until, handled_at, expires_at)
             VALUES ({call_values} :state, :result, 1, {claim_times})"""),
 
-    /** A row that only its transaction sees. It is released, and expires, in case DDL commits it. */
+    /**
+     * Inserts a marker row, with which a transaction can detect that it was rolled back. The row is deleted again
+     * before the commit. It has the state "released" and an expiry, so it is harmless if DDL commits it by accident.
+     */
     INSERT_MARKER(Locks.SEVERAL, """
             INSERT INTO {reservation}
               (digest, owner, fingerprint, tenant_id, operation, key_text, recovery, state, attempt, reserved_at, lease_until, expires_at)
@@ -50,12 +55,18 @@ public enum SqlStatement implements Sql {
             LEFT JOIN {lease} l ON l.reservation_id = r.id AND l.owner = r.owner
             WHERE r.digest = :digest"""),
 
-    /** Locks a row whose lease is to be dropped. Not every database has SELECT … FOR UPDATE, or counts a row that stays the same. */
+    /**
+     * Locks an expired reservation before its lease row is deleted. It is an UPDATE that really changes a value,
+     * because not every database has SELECT … FOR UPDATE, or counts a row whose values stay the same.
+     */
     LOCK_EXPIRED(Locks.SEVERAL, """
             UPDATE {reservation} SET lease_until = lease_until - 1
             WHERE id = :id AND owner = :owner AND attempt = :attempt AND ({absent} OR {lease_expired})"""),
 
-    /** Waits for a renewal that is under way, so that the statement after it sees that renewal; a lease that goes on is left. */
+    /**
+     * Deletes a lease row that has expired or belongs to a former owner. It waits for a renewal that is under way, so
+     * the next statement sees that renewal. A valid lease is not deleted.
+     */
     DROP_EXPIRED_LEASE(Locks.SEVERAL, """
             DELETE FROM {lease} WHERE reservation_id = :id AND (owner <> :owner OR lease_until < {now})"""),
 
@@ -73,19 +84,21 @@ public enum SqlStatement implements Sql {
             DELETE FROM {reservation} WHERE id = :id AND owner = :owner AND attempt = :attempt AND {absent}"""),
 
     /**
-     * Once for each attempt. A success is retained for no less than was reserved: a token may still be valid. By the row, not by
-     * its digest: that entry of an index stays unlocked, so that duplicates, and neighbours that gap locks make wait with them, go
-     * on.
+     * Writes the outcome into a reserved row, at most once per attempt. A success is retained at least as long as was
+     * reserved, because a one-time token may still be valid. The row is found by its id so that the index entry of its
+     * digest stays unlocked. Otherwise duplicates would wait, and through gap locks so would calls with neighbouring
+     * keys.
      */
     COMPLETE(Locks.ONE, """
             UPDATE {reservation} SET {completed} WHERE id = :id AND owner = :owner AND {unfinished}"""),
 
-    /** Completes a claim in the transaction that made it. */
+    /** Writes the outcome into a claimed row, in the transaction that inserted the row. */
     COMPLETE_CLAIM(Locks.SEVERAL, """
             UPDATE {reservation} SET {completed} WHERE digest = :digest AND owner = :owner"""),
 
     /**
-     * What was recorded as a success has another result. Not <code>state = 'S'</code>, for the reason that {@link #UNFINISHED} has.
+     * Replaces the result of a call that is already recorded as a success. It avoids <code>state = 'S'</code> for the
+     * reason given at {@link #UNFINISHED}.
      */
     AMEND(Locks.ONE, """
             UPDATE {reservation} SET result = :result
@@ -95,17 +108,22 @@ public enum SqlStatement implements Sql {
             UPDATE {reservation} SET state = 'R', {released}
             WHERE id = :id AND owner = :owner AND {unfinished}"""),
 
-    /** Leaves a {@link io.idempotent.internal.store.ChildKeyUse} for the next attempt. */
+    /**
+     * Stores a {@link io.idempotent.internal.store.ChildKeyUse} in the result column, where the next attempt finds it.
+     */
     NOTE_CHILD_KEY_USE(Locks.ONE, """
             UPDATE {reservation} SET result = :result, expires_at = {reserved_expiry}
             WHERE id = :id AND owner = :owner AND state NOT IN ('S', 'D')"""),
 
-    /** Releases what this owner has completed. */
+    /** Releases a row that this owner has already completed, so that the call can run again. */
     REVOKE(Locks.ONE, """
             UPDATE {reservation} SET state = 'R', result = NULL, {released}
             WHERE id = :id AND owner = :owner AND state NOT IN ('P', 'C', 'R', 'D')"""),
 
-    /** Releases the record of a job's late run, which may have been a claim. */
+    /**
+     * Releases the completed row of a periodic job that ran late, so that its next run is not blocked. It finds the row
+     * by digest, because the run may have been a claim, whose attempt does not know the row's id.
+     */
     END_PERIOD(Locks.ONE, """
             UPDATE {reservation} SET state = 'C', result = NULL, {released}
             WHERE digest = :digest AND owner = :owner AND state NOT IN ('P', 'C', 'R', 'D')"""),
@@ -125,7 +143,10 @@ public enum SqlStatement implements Sql {
     STATE_OF(Locks.NONE, """
             SELECT state FROM {reservation} WHERE id = :id AND owner = :owner"""),
 
-    /** Those that no transaction is working on, as that of a method which has yet to commit. */
+    /**
+     * Locks and returns those of the given rows that no other transaction has locked. It skips, for example, the row of
+     * a method that has yet to commit.
+     */
     UNLOCKED(Locks.SEVERAL, """
             SELECT id FROM {reservation} WHERE id IN (:ids) FOR UPDATE SKIP LOCKED"""),
 
@@ -134,7 +155,10 @@ public enum SqlStatement implements Sql {
             SET state = 'D', doubt_at = {present}, doubt_reason = 'L', ask_at = {present}
             WHERE id = :id AND owner = :owner AND attempt = :attempt AND recovery = 'D' AND {lease_expired}"""),
 
-    /** A plain read, on purpose without a lock: a commit point may hold the rows. */
+    /**
+     * Returns the given reservations that are still in progress, each with the owner of its lease row. It takes no lock
+     * on purpose, because a method's transaction may have locked the rows to complete them.
+     */
     LEASES(Locks.NONE, """
             SELECT r.id, r.owner, l.owner AS lease_owner
             FROM {reservation} r
@@ -144,20 +168,22 @@ public enum SqlStatement implements Sql {
     LOCK_LEASES(Locks.SEVERAL, """
             SELECT reservation_id FROM {lease} WHERE reservation_id IN (:ids) FOR UPDATE SKIP LOCKED""");
 
-    /** How long a released key leaves its row: it is as good as none, but operators can inspect it. */
+    /** How long the row of a released key is retained. The row blocks no call, but operators can inspect it. */
     public static final Duration RELEASED_RETENTION = Duration.ofMinutes(10);
 
-    /** The purge leaves the expired row of a job for at least this long. */
+    /** The minimum time for which the purge leaves the expired row of a periodic job in place. */
     public static final Duration JOB_RETENTION = Duration.ofDays(7);
 
-    /** Shortens the retention of a released row. */
+    /**
+     * The SET clause that records when a row was released, and shortens its retention to {@link #RELEASED_RETENTION}.
+     */
     static final String RELEASED =
             "handled_at = {present}, expires_at = LEAST(expires_at, {present} + " + RELEASED_RETENTION.toMillis() + ")";
 
-    /** Longer than any retention, and short enough to be added to a time. */
+    /** An upper bound that is longer than any real retention, but can be added to a timestamp without overflow. */
     public static final Duration MAX_RETENTION = Duration.ofDays(1_000_000);
 
-    /** In progress, with both leases expired. */
+    /** The condition for a row that is in progress and whose original and renewed leases have both expired. */
     static final String LEASE_EXPIRED = """
             ({unfinished} AND lease_until < {now}
              AND NOT EXISTS (SELECT 1 FROM {lease} l
@@ -165,25 +191,31 @@ public enum SqlStatement implements Sql {
                                AND l.owner = {reservation}.owner AND l.lease_until >= {now}))""";
 
     /**
-     * In progress, whether or not the lease has expired: while no other attempt has the row, its owner is still in time.
-     * Not <code>state = 'P'</code>: for that a planner may search the index on states, through all calls in progress and
-     * all old versions of rows that a long transaction keeps, instead of the primary key.
+     * The condition for a row that is in progress, even if its lease has expired: the owner may still complete the row
+     * until another attempt takes it over.
+     *
+     * <p>It avoids <code>state = 'P'</code>, for which a planner may search the index on the state instead of the
+     * primary key. That search would pass all calls in progress, and all old row versions that a long transaction keeps
+     * alive.
      */
     public static final String UNFINISHED = "state NOT IN ('S', 'C', 'R', 'D')";
 
-    /** Released, or past its retention, or in progress with both leases expired and allowed to run again. */
+    /**
+     * The condition for a row that a new attempt may take over. Such a row is released, or is past its retention, or
+     * has expired leases and may run again without reconciliation.
+     */
     static final String ABSENT = """
             (state IN ('R', 'C')
              OR (state = 'S' AND expires_at <= {now})
              OR (recovery = 'A' AND {lease_expired}))""";
 
-    /** What {@link Row#read} needs, apart from the renewed lease. */
+    /** The columns that {@link Row#read} needs, except for the renewed lease. */
     private static final String ROW_COLUMNS = """
             r.id, r.attempt, r.state, r.owner, r.fingerprint, r.recovery, r.result,
             <<2:r.fingerprint_by_name|{no_fingerprint}>> AS second_fingerprint,
             r.lease_until - {now} AS lease_left, r.expires_at - {now} AS retention_left""";
 
-    /** The placeholders of these statements. A dialect may replace any of them. */
+    /** The SQL text for the placeholders in these statements. A dialect may replace any of them. */
     public static final Map<String, String> FRAGMENTS = Map.ofEntries(
             Map.entry(
                     "call_columns",

@@ -35,8 +35,8 @@ import io.idempotent.spi.Reservation;
 import io.idempotent.spi.Transition;
 
 /**
- * The authoritative store: one row per digest in the application's own database, and a completion that commits with the business data or
- * not at all. All times are the database's. Thread-safe.
+ * The authoritative store, which has one row per key in the application's own database. The completion of a call
+ * commits together with the business data or not at all. All times come from the database's clock. Thread-safe.
  */
 public final class SqlStore
         implements HintedStore, AsyncCommit.Store, BatchStore, JobStore, TransactionGuard.Source, ChildKeyUse.Store {
@@ -45,10 +45,13 @@ public final class SqlStore
     private final RecentKeys recentKeys = new RecentKeys();
     private final LongAdder acquiredKeys = new LongAdder();
 
-    /** Hands over what a takeover has read, since the public {@link Acquisition} has no place for it. */
+    /**
+     * Holds the {@link ChildKeyUse} that a takeover has read, by new owner, until {@link #takeEarlierUse} fetches it.
+     * The public {@link Acquisition} has no field for it.
+     */
     private final Map<Owner, ChildKeyUse> earlierUses = LruMaps.create(10_000);
 
-    /** A store on a database that has the tables. */
+    /** Creates a store on a database that already has the library's tables. */
     public SqlStore(SqlDatabase database) {
         this.database = database;
     }
@@ -58,7 +61,7 @@ public final class SqlStore
         return database.dialect().asyncReserve().isPresent();
     }
 
-    /** The database that has the rows. */
+    /** Returns the database in which this store has its rows. */
     public SqlDatabase database() {
         return database;
     }
@@ -72,7 +75,7 @@ public final class SqlStore
         return counted(reply);
     }
 
-    /** How many keys this node has reserved or claimed. Each has added at most one row. */
+    /** Returns how many keys this node has reserved or claimed so far. Each of them has added at most one row. */
     public long acquiredKeys() {
         return acquiredKeys.sum();
     }
@@ -166,13 +169,14 @@ public final class SqlStore
             return database.read(session -> database.dialect().claimWouldWait(session, digest));
         } catch (Exception failure) {
             RedactedSqlError.log(System.Logger.Level.DEBUG, "The lock of a key could not be tested", failure);
-            return false; // the claim decides
+            return false; // the claim itself will find out whether the key is locked
         }
     }
 
     /**
-     * Reads on the caller's connection, so that a duplicate needs no second one. The caller's snapshot can be older than the
-     * completion; only then is the row read again outside the transaction.
+     * Returns the stored success of a key that the cache has marked as completed, or empty if none is found. It reads
+     * on the caller's connection first, so that a duplicate needs no second connection. If that finds no success, it
+     * reads again outside the transaction, because the caller's snapshot can be older than the completion.
      */
     private Optional<Acquisition> success(Reservation reservation) throws SQLException {
         Session.SqlFunction<Session, Optional<Acquisition>> read = session -> database.dialect()
@@ -185,7 +189,7 @@ public final class SqlStore
             return inSnapshot.isPresent() ? inSnapshot : database.read(read);
         } catch (Exception noSecondConnection) {
             RedactedSqlError.log(System.Logger.Level.DEBUG, "A completed key could not be read", noSecondConnection);
-            return Optional.empty(); // the claim decides
+            return Optional.empty(); // the caller goes on to claim the key, which gives the reply
         }
     }
 
@@ -195,9 +199,11 @@ public final class SqlStore
     }
 
     /**
-     * The commit point: in the caller's transaction, as its last statement. No client retries a statement within a
-     * transaction; what this owner completed before, an earlier transaction of the same attempt has committed, and this
-     * one would have the effect a second time.
+     * Records the completion in the caller's transaction, as its last statement.
+     *
+     * <p>A reservation that this owner has already completed is rejected with {@code NOT_OWNER}. No client retries a
+     * statement within a transaction, so an earlier transaction of the same attempt must have committed that
+     * completion, and the current one would repeat the effect.
      */
     @Override
     public Transition complete(Hold hold, Completion completion) {
@@ -248,7 +254,10 @@ public final class SqlStore
                         : Transition.NOT_OWNER));
     }
 
-    /** A claim has no fencing token, and its row is this transaction's own. */
+    /**
+     * Writes a completion into the attempt's row, and returns whether the row was still this owner's. A hold without a
+     * fencing token is a claim, whose row the current transaction has inserted.
+     */
     private boolean record(Session session, Hold hold, Completion completion) throws SQLException {
         boolean retains = completion.outcome().isPresent();
         Parameters values = Row.parameters(hold)
@@ -262,7 +271,10 @@ public final class SqlStore
                 : database.dialect().complete(session, values);
     }
 
-    /** Waits for a transaction that still holds the row, and so learns how that one ended. */
+    /**
+     * Releases the key. If the method's transaction still locks the row, this waits for it, and so learns whether that
+     * transaction committed.
+     */
     @Override
     public Transition release(Hold hold) {
         return releaseWith(hold, SqlStatement.RELEASE);
@@ -322,7 +334,7 @@ public final class SqlStore
                         : Transition.NOT_OWNER));
     }
 
-    /** Waits for a lock like {@link #release}. */
+    /** Marks the attempt as in doubt. Like {@link #release}, it waits for a transaction that still locks the row. */
     @Override
     public Transition doubt(Hold hold, Doubt reason, Duration askAfter) {
         Parameters values = Row.parameters(hold).and("reason", reason).and("delay", askAfter);
@@ -331,7 +343,10 @@ public final class SqlStore
                 : endedBefore(state(session, hold), State.IN_DOUBT::equals)));
     }
 
-    /** Why a step hit no row: the attempt is completed, or the step was taken before, or another call has the key. */
+    /**
+     * Returns the reply for an update that affected no row. Either the attempt is already completed, or the same update
+     * was applied before, or another call has taken the key.
+     */
     private static Transition endedBefore(Optional<State> state, Predicate<State> byThisStep) {
         if (state.filter(State::committed).isPresent()) {
             return Transition.ALREADY_COMPLETED;

@@ -19,12 +19,20 @@ import io.idempotent.spi.Digest;
 import io.idempotent.spi.Hold;
 import io.idempotent.spi.Transition;
 
-/** Asks the driver or the rows whether the database has ended a transaction by itself. */
+/**
+ * Detects that the database has committed or rolled back a transaction without the transaction manager. It asks the
+ * driver, or inspects the rows that the transaction wrote.
+ */
 record SqlTransactionGuard(SqlDatabase database) implements TransactionGuard {
-    /** Longer than a batch, so that no purge waits for its marker. */
+    /**
+     * The retention of a marker row. It is longer than any batch runs, so that no purge waits for the marker's lock.
+     */
     private static final Duration MARKER_RETENTION = Duration.ofDays(1);
 
-    /** Other threads get this long to roll back after an SQL error. */
+    /**
+     * How long other threads get to roll back their aborted transactions, before {@link #hasNoAbortedTransaction}
+     * returns false.
+     */
     private static final Duration ROLLBACK_WAIT = Duration.ofSeconds(1);
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
@@ -46,7 +54,8 @@ record SqlTransactionGuard(SqlDatabase database) implements TransactionGuard {
         Optional<AbortWatch> watch =
                 ask(database::checkAtCommit, Session::watchForAbort).flatMap(found -> found);
         watch.ifPresent(AbortWatch::requireNotAborted);
-        // During a commit, a connection in auto-commit may be another one than the transaction has used.
+        // During a commit, a pool may hand out an auto-commit connection that is not the transaction's. Its state
+        // proves nothing.
         return watch.isPresent() && !askAtCommit(Session::isAutoCommit).orElse(true);
     }
 
@@ -55,7 +64,11 @@ record SqlTransactionGuard(SqlDatabase database) implements TransactionGuard {
         return database.hasFixedRoute();
     }
 
-    /** The caller's transaction waits for this check, so an aborted one that ends meanwhile is not the caller's. */
+    /**
+     * Returns true if the database user has no aborted transaction, or if all of them end within a short wait. The
+     * caller's transaction is waiting for this check, so an aborted transaction that ends meanwhile cannot be the
+     * caller's.
+     */
     @Override
     public boolean hasNoAbortedTransaction() {
         try {
@@ -135,7 +148,10 @@ record SqlTransactionGuard(SqlDatabase database) implements TransactionGuard {
         return askAtCommit(this::idAfterWrite).flatMap(id -> id).equals(Optional.of(transactionId));
     }
 
-    /** Some databases hide the id of a transaction without writes, so this inserts a marker and deletes it again. */
+    /**
+     * Returns the id of the current transaction. Some databases hide the id of a transaction without writes, so this
+     * first inserts a marker row and deletes it again.
+     */
     private Optional<String> idAfterWrite(Session session) throws SQLException {
         Hold marker = TransactionGuard.newMarker();
         session.update(SqlStatement.INSERT_MARKER, markerRow(marker));
@@ -152,8 +168,11 @@ record SqlTransactionGuard(SqlDatabase database) implements TransactionGuard {
     }
 
     /**
-     * Returns empty if the pool gives no connection of the transaction. Nothing is sent then, so the commit still gets
-     * any error that the database has for it. Every other failure is thrown: Galera reports an abort only once.
+     * Runs a check on a connection of the caller's transaction, and returns its result.
+     *
+     * <p>Returns empty if the pool gives no such connection. Nothing is sent in that case, so the commit still gets any
+     * error that the database has pending. Every other failure is thrown, because Galera reports an aborted transaction
+     * only once.
      */
     private <T> Optional<T> ask(
             SqlFunction<SqlFunction<Session, Boolean>, Boolean> inTransaction, SqlFunction<Session, T> question) {
@@ -206,7 +225,8 @@ record SqlTransactionGuard(SqlDatabase database) implements TransactionGuard {
         for (Cleanup cleanup : claims) {
             Optional<Row> row = database.read(session -> completed(session, cleanup.claim()));
             if (row.isEmpty()) {
-                // No commit came after this claim, so none came after the later ones.
+                // This claim was never committed, so the later claims of the same transaction were not committed
+                // either.
                 break;
             }
             if (Written.of(row.get().outcome()) == Written.PROVISIONAL) {

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 
 import io.idempotent.internal.sql.SqlDatabase.Options;
 
-/** Turns templates into the text that one database is sent. Thread-safe. */
+/** Turns {@link Sql} templates into the statement text for one database, and caches that text. Thread-safe. */
 public final class Statements {
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{([a-z_]+)}");
     private static final Pattern MIGRATED = Pattern.compile("<<(\\d+):([^|>]*)\\|?([^>]*)>>");
@@ -38,12 +38,12 @@ public final class Statements {
         dialect.placeholders(options).forEach((name, text) -> placeholders.put(name, tables.qualify(text)));
     }
 
-    /** The same statements without the columns of other migrations. */
+    /** Returns a copy whose statements use only the columns of the given migrations. */
     Statements usingOnly(Set<Migration> others) {
         return new Statements(dialect, options, others, tables);
     }
 
-    /** The same statements with other names for the tables. */
+    /** Returns a copy whose statements use the given table names. */
     Statements naming(TableNames others) {
         return new Statements(dialect, options, migrations, others);
     }
@@ -53,9 +53,9 @@ public final class Statements {
     }
 
     /**
-     * A statement in a transaction of the library.
+     * A statement as it is sent in one of the library's own transactions.
      *
-     * @param sql what is sent
+     * @param sql the text and its parameter names
      * @param needsTimeouts whether the dialect has to set the timeouts first
      */
     public record Own(NamedSql sql, boolean needsTimeouts) {}
@@ -73,14 +73,15 @@ public final class Statements {
                 statement, any -> NamedSql.parse(render(dialect.templateInCallers(statement))));
     }
 
-    /** Whether the statements use the columns of a migration. */
+    /** Returns whether the statements use the columns that a migration adds. */
     public boolean uses(Migration migration) {
         return migrations.contains(migration);
     }
 
     /**
-     * Fills in the placeholders, including those within their values. {@code <<2:text>>} stays only if migration 2 has run, and
-     * {@code <<2:text|otherwise>>} has an alternative.
+     * Fills in the placeholders of a template, including placeholders within their values. {@code <<2:text>>} becomes
+     * {@code text} if migration 2 has run, and is dropped otherwise. {@code <<2:text|otherwise>>} becomes
+     * {@code otherwise} if the migration has not run.
      */
     String render(String template) {
         String migrated = MIGRATED.matcher(template)

@@ -8,10 +8,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * How statements name the library's tables. The only place that qualifies them.
+ * The names of the library's tables in statements. This is the only class that qualifies them with a schema.
  *
- * @param schema the schema that has them, as the database spells it; empty if each connection finds them by itself
- * @param quote what the database quotes identifiers with
+ * @param schema the schema of the tables, as the database spells it; empty if the names stay unqualified, so that each
+ *     connection resolves them
+ * @param quote the string with which the database quotes identifiers
  */
 public record TableNames(Optional<String> schema, String quote) {
     public static final String RESERVATION = "idempotency_reservation";
@@ -20,7 +21,7 @@ public record TableNames(Optional<String> schema, String quote) {
 
     public static final TableNames UNQUALIFIED = new TableNames(Optional.empty(), "");
 
-    /** Also the function that some scripts create beside the tables. */
+    /** Matches the names of the library's tables, and of the clock function that some scripts create beside them. */
     private static final Pattern TABLE =
             Pattern.compile("\\b(?:idempotency_(?:reservation|lease|series)|idempotent_clock)\\b");
 
@@ -28,17 +29,17 @@ public record TableNames(Optional<String> schema, String quote) {
         return new TableNames(Optional.of(schema), quote);
     }
 
-    /** The name of a table in a statement. */
+    /** Returns the name of a table for use in a statement, qualified with the schema if one is known. */
     public String of(String table) {
         return schema.map(name -> quote + name + quote + "." + table).orElse(table);
     }
 
-    /** For text without placeholders, such as the schema scripts. */
+    /** Qualifies every table name in SQL text that has no placeholders, for example a schema script. */
     public String qualify(String sql) {
         return TABLE.matcher(sql).replaceAll(table -> Matcher.quoteReplacement(of(table.group())));
     }
 
-    /** The values of the placeholders for tables. */
+    /** Returns the table names for the placeholders in statement templates. */
     Map<String, String> placeholders() {
         return Map.of("reservation", of(RESERVATION), "lease", of(LEASE), "series", of(SERIES));
     }

@@ -4,10 +4,12 @@ package io.idempotent.internal.sql;
 
 import java.sql.SQLException;
 
-/** Restores a setting of a connection, which belongs to the application. */
+/**
+ * Restores a connection setting that the library has changed, because the connection returns to the application's pool.
+ */
 @FunctionalInterface
 public interface Undo extends AutoCloseable {
-    /** For a setting that was not changed, or that ends with the transaction. */
+    /** Restores nothing. It is used if the setting was not changed, or ends with the transaction. */
     Undo NOTHING = () -> {};
 
     @Override
