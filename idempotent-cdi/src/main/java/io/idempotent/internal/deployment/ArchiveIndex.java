@@ -22,9 +22,15 @@ import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.types.ClassFile;
 
-/** The classes and descriptors of a WAR or an EAR, whether CDI knows them or not. It loads no class. */
+/**
+ * Indexes the classes and deployment descriptors of a WAR or an EAR, whether CDI knows those classes or not. It reads
+ * the class files and loads no class.
+ */
 final class ArchiveIndex {
-    /** They have no idempotent methods, and are most of a usual archive: this library, and Redisson with its dependencies. */
+    /**
+     * The directories of the classes that are not indexed: this library, and Redisson with its dependencies. These
+     * classes have no idempotent methods, but make up most of a typical archive.
+     */
     private static final List<String> LIBRARIES = Stream.of(
                     "io/idempotent/internal",
                     "io/idempotent/jaxrs/internal",
@@ -52,9 +58,9 @@ final class ArchiveIndex {
     private final Set<String> inDescriptors = new HashSet<>();
 
     /**
-     * Reads an application.
+     * Builds the index by reading the WAR or EAR that contains the given files.
      *
-     * @param files URLs of some of its files; those outside of a WAR or EAR are ignored
+     * @param files the URLs of some of the application's files; URLs outside a WAR or EAR are ignored
      */
     ArchiveIndex(Stream<URL> files, Consumer<Problem> warnings) {
         ArchiveFiles archives = new ArchiveFiles(ArchiveIndex::isWanted, this::add);
@@ -93,7 +99,10 @@ final class ArchiveIndex {
         }
     }
 
-    /** The classes that name {@code @Idempotent} or an annotation that carries it, and their subclasses. */
+    /**
+     * Returns the names of the classes that refer to {@code @Idempotent}, or to an annotation that carries it, and the
+     * names of their subclasses.
+     */
     List<String> annotatedClasses() {
         Set<String> bindings = new HashSet<>(Set.of(Idempotent.class.getName()));
         Set<String> annotated = new TreeSet<>();
@@ -109,17 +118,17 @@ final class ArchiveIndex {
         return List.copyOf(annotated);
     }
 
-    /** The paths of the WARs in an EAR. */
+    /** Returns the paths of the WARs inside the EAR. */
     Set<String> webModules() {
         return webModules;
     }
 
-    /** Whether a batch job or a deployment descriptor names a class. */
+    /** Returns whether a batch job definition or a deployment descriptor mentions the name of the class. */
     boolean isInDescriptor(Class<?> type) {
         return inDescriptors.contains(type.getName());
     }
 
-    /** Whether another class has a field or variable of a type. */
+    /** Returns whether another class of the archive has a field or variable of the given type. */
     boolean isUsed(Class<?> type) {
         return classes.values().stream()
                 .anyMatch(user ->

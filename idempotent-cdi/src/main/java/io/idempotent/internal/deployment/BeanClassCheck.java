@@ -25,7 +25,10 @@ public final class BeanClassCheck {
         this.context = context;
     }
 
-    /** Checks the operations of a class. A class that cannot be loaded has none, since its bean does not work. */
+    /**
+     * Returns the problems of the idempotent methods of the class. If the class cannot be loaded, no problems are
+     * reported, because its bean cannot run anyway.
+     */
     public List<Problem> problems(String className) {
         return idempotentMethods(className).stream()
                 .filter(method -> !isOnInterface(method.method()))
@@ -33,7 +36,10 @@ public final class BeanClassCheck {
                 .toList();
     }
 
-    /** Finds the annotations of a class and its supertypes that have no effect. */
+    /**
+     * Finds the {@code @Idempotent} annotations that have no effect where they are placed in the class or its
+     * supertypes, for example on an interface or on an overridden method.
+     */
     static List<Problem> misplacedAnnotations(Class<?> beanClass) {
         List<Problem> problems = new ArrayList<>();
         for (Class<?> related : DeclaredTypes.hierarchy(beanClass)) {
@@ -52,7 +58,10 @@ public final class BeanClassCheck {
         return problems;
     }
 
-    /** An annotation on a class whose key comes with a request means the methods that serve requests: here there is none. */
+    /**
+     * Reports a class-level {@code @Idempotent} that takes its key from the HTTP request if the class has no JAX-RS
+     * resource method. Such an annotation applies only to resource methods, so it would have no effect.
+     */
     private static List<Problem> withoutRequests(String className) {
         List<BeanMethod> idempotent = idempotentMethods(className);
         return !idempotent.isEmpty()
@@ -65,12 +74,18 @@ public final class BeanClassCheck {
                 : List.of();
     }
 
-    /** The idempotent methods of a class. */
+    /**
+     * Returns the idempotent methods of the named class, or an empty list if the context class loader cannot load the
+     * class.
+     */
     public static List<BeanMethod> idempotentMethods(String className) {
         return load(className).map(BeanClassCheck::idempotentMethods).orElse(List.of());
     }
 
-    /** The same for a class of any module. */
+    /**
+     * Returns the idempotent methods of the class, including inherited ones. The class may belong to any module of the
+     * application.
+     */
     public static List<BeanMethod> idempotentMethods(Class<?> beanClass) {
         return DeclaredTypes.hierarchy(beanClass).stream()
                 .flatMap(type -> DeclaredTypes.methods(type).stream())
@@ -105,7 +120,7 @@ public final class BeanClassCheck {
 
     private static Problem onInterface(Class<?> type, String place) {
         if (InterceptionCheck.isRepository(type)) {
-            return InterceptionCheck.onInterface(type); // its implementation is generated
+            return InterceptionCheck.onInterface(type); // The server generates the repository's implementation.
         }
         return new Problem(
                 Message.ANNOTATED_INTERFACE,
@@ -114,8 +129,9 @@ public final class BeanClassCheck {
     }
 
     /**
-     * A class-level annotation means the methods that others call, and not those that subclasses call or fill in; one on a method
-     * means that method.
+     * Returns whether the {@code @Idempotent} annotation that was found is meant for this method. An annotation on the
+     * method always is. An annotation on the class is meant for the business methods that other beans call, and not for
+     * callbacks or for the protected methods that subclasses call or override.
      */
     private static boolean isMeant(Method method, Binding found) {
         boolean interceptable = (method.getModifiers() & (Modifier.PRIVATE | Modifier.PROTECTED | Modifier.STATIC)) == 0
@@ -125,7 +141,10 @@ public final class BeanClassCheck {
         return found.isOnMethod() || (interceptable && hasCode);
     }
 
-    /** The overriding method is checked by itself; it must not have lost the annotation. */
+    /**
+     * Reports an overriding method that has lost the {@code @Idempotent} annotation of the method that it overrides. If
+     * the overriding method is idempotent, it is checked separately like any other method.
+     */
     private static List<Problem> hidden(Method method, Method overriding, Class<?> beanClass) {
         boolean lost = Binding.on(method).isPresent()
                 && Binding.find(overriding, beanClass).isEmpty();
@@ -157,7 +176,10 @@ public final class BeanClassCheck {
                 .findFirst();
     }
 
-    /** If a type variable of the superclass is given, the overriding method has other parameter types. */
+    /**
+     * Returns whether {@code other} overrides {@code method} through a bridge method. If a subclass binds a type
+     * variable of its superclass, the overriding method has other parameter types than the overridden one.
+     */
     private static boolean overridesByABridge(Method method, Method other, Class<?> type) {
         return hasBridge(method, type) && isAssignable(method.getParameterTypes(), other.getParameterTypes());
     }

@@ -37,10 +37,11 @@ import io.idempotent.internal.types.PerClass;
 import io.idempotent.spi.Binding;
 
 /**
- * A method of a bean, and what its types and annotations tell. Annotations are compared by name, since the specifications
- * that they belong to need not be there. An inherited method that two bean classes share is two methods.
+ * A method of a bean class, with queries about its types and annotations. Annotations are compared by name, because the
+ * APIs that define them may not be on the class path. If two bean classes inherit the same method, each has its own
+ * {@code BeanMethod}.
  *
- * @param method the method
+ * @param method the method, which the bean class declares or inherits
  * @param beanClass the class of the bean
  */
 public record BeanMethod(Method method, Class<?> beanClass) {
@@ -60,7 +61,10 @@ public record BeanMethod(Method method, Class<?> beanClass) {
     private static final String RESPONSE = "jakarta.ws.rs.core.Response";
     private static final Set<String> REBUILT_RESPONSES = Set.of(RESPONSE, RestResponses.TYPE);
 
-    /** Not cookies, which are for the first client alone. */
+    /**
+     * Matches the methods of {@code HttpServletResponse} that write the response. {@code addCookie} is left out,
+     * because cookies are meant only for the first client and are not replayed.
+     */
     private static final Pattern RESPONDING = Pattern.compile("get(Writer|OutputStream)|send.*|set.*|add.*Header");
 
     private static final String TRANSACTIONAL = "jakarta.transaction.Transactional";
@@ -70,20 +74,26 @@ public record BeanMethod(Method method, Class<?> beanClass) {
     private static final Set<String> EJBS =
             Set.of("jakarta.ejb.Stateless", "jakarta.ejb.Stateful", "jakarta.ejb.Singleton", MESSAGE_DRIVEN);
 
-    /** The checks of each method ask for those of its class many times. */
+    /** Caches the annotations of each class, because the checks of every method read them many times. */
     private static final PerClass<List<Annotation>> OF_CLASS = new PerClass<>(BeanMethod::withCarried);
 
-    /** Reflection copies all methods of a class each time. */
+    /** Caches the declared methods of each class, because reflection copies all of them on every call. */
     private static final PerClass<List<Method>> DECLARED = new PerClass<>(type -> List.of(type.getDeclaredMethods()));
 
-    /** The names of the annotations on elements, and of those that they carry, as stereotypes do. */
+    /**
+     * Returns the class names of the annotations on the elements, including meta-annotations such as those on a
+     * stereotype.
+     */
     static Set<String> annotations(AnnotatedElement... elements) {
         return present(elements)
                 .map(annotation -> annotation.annotationType().getName())
                 .collect(Collectors.toSet());
     }
 
-    /** Element by element, those on it before those that they carry, at whatever depth. */
+    /**
+     * Returns the annotations of each element in turn. For each element, its direct annotations come first, followed by
+     * their meta-annotations at any depth.
+     */
     private static Stream<Annotation> present(AnnotatedElement... elements) {
         return Arrays.stream(elements)
                 .flatMap(element ->
@@ -106,8 +116,9 @@ public record BeanMethod(Method method, Class<?> beanClass) {
     }
 
     /**
-     * Whether a method comes from the platform, as {@code toString} and {@code Consumer.andThen}: an annotation on a class does not
-     * mean it, though some containers intercept it.
+     * Returns whether the method is defined by Java or Jakarta EE, for example {@code toString} or
+     * {@code Consumer.andThen}. A class-level {@code @Idempotent} does not apply to such methods, although some
+     * containers intercept them.
      */
     public static boolean isOfPlatform(Method method) {
         return switch (method.getName()) {
@@ -118,15 +129,20 @@ public record BeanMethod(Method method, Class<?> beanClass) {
         };
     }
 
-    /** A subclass may be generated, or replace its bean. {@link SharedOperations} reports any other. */
+    /**
+     * Returns whether both objects stand for the same method in the same bean class or in a subclass of it. A subclass
+     * counts as the same bean, because the container may have generated it, or it may replace the bean that it extends.
+     * {@link SharedOperations} reports all other subclasses.
+     */
     boolean isSame(BeanMethod other) {
         return method.equals(other.method)
                 && (beanClass.isAssignableFrom(other.beanClass) || other.beanClass.isAssignableFrom(beanClass));
     }
 
     /**
-     * The method as it was written, if this one is the compiler's: it overrides one of a generic superclass whose result is of
-     * another type, and some containers intercept it.
+     * Returns the method from the source code if this method is a bridge method, and otherwise this method. The
+     * compiler generates a bridge method for an override of a generic method. The bridge can have another return type,
+     * and some containers intercept the bridge.
      */
     public BeanMethod written() {
         Class<?> owner = method.getDeclaringClass();
@@ -149,21 +165,30 @@ public record BeanMethod(Method method, Class<?> beanClass) {
                 && Arrays.equals(other.getParameterTypes(), method.getParameterTypes());
     }
 
-    /** With what a class gives for the type variables of its superclasses. */
+    /**
+     * Returns the parameter types of a supertype's method, with the type variables resolved as {@code owner} binds
+     * them.
+     */
     private static Class<?>[] parameters(Method general, Class<?> owner) {
         return Arrays.stream(general.getGenericParameterTypes())
                 .map(type -> DeclaredTypes.raw(DeclaredTypes.resolved(type, owner)))
                 .toArray(Class<?>[]::new);
     }
 
-    /** Whether the result comes later than the method's return. */
+    /**
+     * Returns whether the method delivers its result asynchronously, in a {@code CompletionStage}, a
+     * {@code CompletableFuture} or a {@code Uni}.
+     */
     public boolean isAsync() {
         Type declared = method.getGenericReturnType();
         return STAGES.contains(declared instanceof ParameterizedType generic ? generic.getRawType() : declared)
                 || Mutiny.returnsUni(method);
     }
 
-    /** The type of what a duplicate gets, with what the bean class gives for the type variables of its superclass. */
+    /**
+     * Returns the type of the result that is replayed to a duplicate call. Type variables are resolved as the bean
+     * class binds them. For an asynchronous method, this is the type of the value that it completes with.
+     */
     public Type result() {
         Type declared = DeclaredTypes.resolved(method.getGenericReturnType(), beanClass);
         if (!isAsync()) {
@@ -172,30 +197,41 @@ public record BeanMethod(Method method, Class<?> beanClass) {
         return declared instanceof ParameterizedType generic ? generic.getActualTypeArguments()[0] : Object.class;
     }
 
-    /** Whether the result is an HTTP response in itself. */
+    /** Returns whether the result type is the JAX-RS {@code Response} or a subclass of it. */
     boolean returnsResponse() {
         return result() instanceof Class<?> type
                 && DeclaredTypes.superclasses(type).stream()
                         .anyMatch(each -> each.getName().equals(RESPONSE));
     }
 
-    /** Whether a response that is built anew can take the place of the result. */
+    /**
+     * Returns whether the result type is exactly one of the response classes that the library can rebuild for a replay.
+     * A rebuilt response could not be returned as a subclass.
+     */
     boolean returnsPlainResponse() {
         return REBUILT_RESPONSES.contains(DeclaredTypes.raw(result()).getName());
     }
 
-    /** Whether it serves requests itself. */
+    /**
+     * Returns whether this is a JAX-RS resource method, that is, whether it has an annotation such as {@code @POST}.
+     */
     public boolean servesRequests() {
         return anyOverridden(overridden -> annotations(overridden).contains(HTTP_METHOD));
     }
 
-    /** Whether it names the object that serves requests: it runs before any filter knows what will be called. */
+    /**
+     * Returns whether this is a JAX-RS sub-resource locator. A locator returns the object that serves the request, so
+     * it runs before any filter knows which resource method will be called.
+     */
     boolean isLocator() {
         return !servesRequests()
                 && anyOverridden(overridden -> annotations(overridden).contains(PATH));
     }
 
-    /** Whether it serves requests that need a key: those that only read need none. */
+    /**
+     * Returns whether this is a resource method whose requests need an idempotency key. GET, HEAD and OPTIONS requests
+     * only read, and need none.
+     */
     public boolean needsKey() {
         return anyOverridden(overridden -> {
             Set<String> names = annotations(overridden);
@@ -204,8 +240,9 @@ public record BeanMethod(Method method, Class<?> beanClass) {
     }
 
     /**
-     * Whether it stands beside the methods that need a key. An annotation on the class whose key comes with a request means
-     * those alone.
+     * Returns whether the method has only a class-level {@code @Idempotent} that does not apply to it. If that
+     * annotation takes its key from the HTTP request, it applies only to the resource methods that need a key. All
+     * other methods of the class, except sub-resource locators, are called helpers.
      */
     public boolean isHelper() {
         return !needsKey()
@@ -216,18 +253,20 @@ public record BeanMethod(Method method, Class<?> beanClass) {
                         .isPresent();
     }
 
-    /** Whether another thread responds to the request. */
+    /**
+     * Returns whether the method has a {@code @Suspended} parameter, with which another thread can send the response.
+     */
     public boolean isSuspended() {
         return anyOverridden(
                 overridden -> annotations(overridden.getParameters()).contains(SUSPENDED));
     }
 
-    /** Whether it is a suspend function of Kotlin. */
+    /** Returns whether the method is a Kotlin {@code suspend} function. */
     boolean isCoroutine() {
         return takes(COROUTINE);
     }
 
-    /** Whether it sends events, or other pieces, instead of a response. */
+    /** Returns whether the method streams server-sent events or chunks instead of returning a single response. */
     boolean sendsEvents() {
         Type result = result();
         return takes(EVENT_SINK)
@@ -237,19 +276,25 @@ public record BeanMethod(Method method, Class<?> beanClass) {
                                 .anyMatch(each -> each.getName().equals(ServerNames.CHUNKED_OUTPUT)));
     }
 
-    /** Whether it can respond without JAX-RS, by an argument, or does so by a field. */
+    /**
+     * Returns whether the method bypasses JAX-RS to respond: it takes an {@code HttpServletResponse} as an argument, or
+     * writes to one that it gets elsewhere, for example from a field.
+     */
     boolean respondsByServlet() {
         return takes(SERVLET_RESPONSE)
                 || calls().anyMatch(called -> called.owner().equals(SERVLET_RESPONSE)
                         && RESPONDING.matcher(called.name()).matches());
     }
 
-    /** Whether it reads the body of its request past JAX-RS. */
+    /** Returns whether the method bypasses JAX-RS and reads the request body from the servlet request. */
     boolean readsByServlet() {
         return calls().anyMatch(called -> SERVLET_REQUESTS.contains(called.owner()) && READERS.contains(called.name()));
     }
 
-    /** What it calls, itself or by other methods of its class. */
+    /**
+     * Returns the methods that this method calls, directly or through other methods of its class, according to the
+     * class file.
+     */
     Stream<ClassFile.Signature> calls() {
         Class<?> type = method.getDeclaringClass();
         List<ClassFile.Code> code = ClassFile.of(type.getName(), type.getClassLoader())
@@ -272,12 +317,15 @@ public record BeanMethod(Method method, Class<?> beanClass) {
                 .anyMatch(type -> type.getName().equals(name));
     }
 
-    /** JAX-RS annotations are inherited from an overridden or implemented method, also of a generic type. */
+    /**
+     * Returns whether this method, or a method that it overrides or implements, matches the predicate. JAX-RS
+     * annotations are inherited from those methods, also from the methods of a generic supertype.
+     */
     private boolean anyOverridden(Predicate<Method> asked) {
         return declarations().anyMatch(asked);
     }
 
-    /** The method, and those that it overrides or implements. */
+    /** Returns this method and all methods that it overrides or implements. */
     Stream<Method> declarations() {
         Class<?> owner = method.getDeclaringClass();
         return DeclaredTypes.hierarchy(owner).stream()
@@ -287,12 +335,15 @@ public record BeanMethod(Method method, Class<?> beanClass) {
                                 && Arrays.equals(parameters(other, owner), method.getParameterTypes())));
     }
 
-    /** In which transaction the business logic runs: what a stage stands for runs in none. */
+    /**
+     * Returns the kind of transaction in which the business logic runs. The work of an asynchronous method runs in no
+     * transaction, whatever the method's annotations declare.
+     */
     public TransactionBoundary transactionOfMethod() {
         return isAsync() ? TransactionBoundary.NOT_SUPPORTED : transaction();
     }
 
-    /** In which transaction the container runs the method. */
+    /** Returns the kind of transaction in which the container invokes the method, according to its annotations. */
     public TransactionBoundary transaction() {
         return switch (attribute()) {
             case "REQUIRED", "MANDATORY" -> TransactionBoundary.REQUIRED;
@@ -302,7 +353,10 @@ public record BeanMethod(Method method, Class<?> beanClass) {
         };
     }
 
-    /** The name that Jakarta Transactions and EJB have for it. */
+    /**
+     * Returns the name of the method's transaction attribute, such as {@code REQUIRED}. Jakarta Transactions and EJB
+     * use the same names.
+     */
     private String attribute() {
         if (!isEjb()) {
             return value(TRANSACTIONAL, method)
@@ -317,14 +371,15 @@ public record BeanMethod(Method method, Class<?> beanClass) {
     }
 
     /**
-     * Whether there is always a transaction already when a call is intercepted, and the method is a part of it: that of an
-     * EJB has begun before any interceptor runs.
+     * Returns whether the method always runs in a transaction that began before the call was intercepted. That is true
+     * of {@code MANDATORY}, and of {@code REQUIRED} on an EJB, whose container begins the transaction before any
+     * interceptor runs.
      */
     boolean alwaysJoins() {
         return attribute().equals("MANDATORY") || (attribute().equals("REQUIRED") && isEjb());
     }
 
-    /** When its transaction begins, and what rolls it back. */
+    /** Returns the rules for when the method's transaction begins and which exceptions roll it back. */
     public TransactionRules transactionRules(Rollback rollback) {
         return new TransactionRules(
                 transactionStart(), TransactionRules.errors(transaction()), exceptions("dontRollbackOn"), rollback);
@@ -341,7 +396,10 @@ public record BeanMethod(Method method, Class<?> beanClass) {
         };
     }
 
-    /** The bean class may be a generated subclass, which does not inherit the annotation. */
+    /**
+     * Returns whether the class or a superclass has {@code @MessageDriven}. The bean class may be a generated subclass,
+     * which does not inherit the annotation.
+     */
     public static boolean isMessageDriven(Class<?> beanClass) {
         return DeclaredTypes.superclasses(beanClass).stream()
                 .anyMatch(type -> annotations(type).contains(MESSAGE_DRIVEN));
@@ -351,7 +409,10 @@ public record BeanMethod(Method method, Class<?> beanClass) {
         return exceptions("rollbackOn");
     }
 
-    /** An attribute of the {@code @Transactional} that applies. */
+    /**
+     * Returns the exception classes in {@code rollbackOn} or {@code dontRollbackOn} of the {@code @Transactional}
+     * annotation that applies to the method.
+     */
     private List<Class<?>> exceptions(String attribute) {
         return Stream.concat(
                         present(method),
@@ -370,14 +431,17 @@ public record BeanMethod(Method method, Class<?> beanClass) {
         return isEjb(beanClass);
     }
 
-    /** Whether annotations make a class a session bean or a message-driven bean. */
+    /** Returns whether the class or a superclass is annotated as a session bean or a message-driven bean. */
     public static boolean isEjb(Class<?> beanClass) {
         return DeclaredTypes.superclasses(beanClass).stream()
                 .flatMap(type -> annotations(type).stream())
                 .anyMatch(EJBS::contains);
     }
 
-    /** The value of an annotation on the first element that has it, directly or on a stereotype there. */
+    /**
+     * Returns the {@code value} attribute of the named annotation as a string. It is read from the first element that
+     * has the annotation, directly or through a stereotype.
+     */
     static Optional<String> value(String name, AnnotatedElement... elements) {
         return present(elements)
                 .filter(annotation -> annotation.annotationType().getName().equals(name))

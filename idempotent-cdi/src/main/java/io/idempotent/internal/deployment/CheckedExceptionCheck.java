@@ -15,7 +15,11 @@ import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Settings.Rollback;
 import io.idempotent.internal.types.DeclaredTypes;
 
-/** Warns of checked exceptions that commit a method's transaction, and so end its key as failed, though nothing says that they should. */
+/**
+ * Warns if a method declares a checked exception that commits its transaction, and the application has not stated that
+ * the commit is intended. After such a commit the call is recorded as failed, and a retry with the same key does not
+ * run.
+ */
 final class CheckedExceptionCheck {
     private static final String APPLICATION_EXCEPTION = "jakarta.ejb.ApplicationException";
 

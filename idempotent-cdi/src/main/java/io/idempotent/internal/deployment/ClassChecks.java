@@ -11,9 +11,10 @@ import io.idempotent.internal.settings.Findings;
 import io.idempotent.internal.settings.Problem;
 
 /**
- * The one list of checks for a bean class; {@link MethodCheck} has those of an operation. {@link DeploymentChecks}
- * reports the findings as errors. They are warnings for a class that a server shows only at startup or at its first
- * call, since such an application deployed with 1.0.0. One thread uses an instance.
+ * Runs all checks that concern a bean class as a whole; {@link MethodCheck} has the checks for a single method.
+ * {@link DeploymentChecks} reports the problems as errors. If a server reveals a class only at startup or at its first
+ * call, the problems are warnings, because such an application deployed with release 1.0.0. This class is not
+ * thread-safe.
  */
 public final class ClassChecks {
 
@@ -21,7 +22,10 @@ public final class ClassChecks {
     private final Collection<EnabledInterceptor> interceptors;
     private final boolean isArc;
 
-    /** Takes the names of the application's classes with idempotent methods, and all its interceptors. */
+    /**
+     * Creates the checks from the names of all classes with idempotent methods and from all enabled interceptors of the
+     * application.
+     */
     public ClassChecks(Set<String> idempotent, Collection<EnabledInterceptor> interceptors, boolean isArc) {
         this.calls = new UninterceptedCalls(idempotent, isArc);
         this.interceptors = interceptors;

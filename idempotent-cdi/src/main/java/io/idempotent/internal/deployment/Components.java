@@ -20,26 +20,30 @@ import io.idempotent.Idempotent;
 import io.idempotent.internal.platform.ArchiveFiles;
 
 /**
- * What the CDI container has deployed, in all modules of the application.
+ * The beans, classes and interceptors that the CDI container has deployed in all modules of the application.
  *
  * @param beans the enabled beans
- * @param intercepted the classes whose interceptor bindings it applies: managed beans, session beans and message-driven beans
- * @param others further classes that it has met, such as servlets. They lead to modules without beans
+ * @param intercepted the classes that the container intercepts: managed beans, session beans and message-driven beans
+ * @param others other classes that the container has discovered, such as servlets; they reveal modules that have no
+ *     beans
  * @param interceptors the enabled interceptors
  */
 public record Components(
         Set<Bean<?>> beans, Set<Class<?>> intercepted, Set<Class<?>> others, Set<EnabledInterceptor> interceptors) {
-    /** If no portable extension has run: the beans that the library sees. */
+    /**
+     * Collects the beans that are visible from the library. This is the fallback if no portable extension has run to
+     * collect the beans of all modules.
+     */
     public static Components visibleIn(BeanContainer container) {
         Set<Bean<?>> beans = container.getBeans(Object.class, Any.Literal.INSTANCE);
         Set<Class<?>> classes = beans.stream()
                 .<Class<?>>map(Bean::getBeanClass)
-                .filter(type -> type != null && !type.isInterface()) // the beans of some extensions name no class
+                .filter(type -> type != null && !type.isInterface()) // Some extensions add beans without a class.
                 .collect(Collectors.toSet());
         return new Components(beans, classes, Set.of(), Set.of());
     }
 
-    /** The intercepted classes that have idempotent methods. */
+    /** Returns the intercepted classes that have idempotent methods, sorted by name. */
     public List<Class<?>> idempotentClasses() {
         return intercepted.stream()
                 .filter(type -> Modules.annotationSeenBy(type).isPresent()
@@ -48,7 +52,7 @@ public record Components(
                 .toList();
     }
 
-    /** The context class loader, then those of the application's modules. */
+    /** Returns the context class loader, followed by the class loaders of the application's modules. */
     public List<ClassLoader> modules() {
         return Stream.concat(
                         Stream.of(Thread.currentThread().getContextClassLoader()),
@@ -59,14 +63,17 @@ public record Components(
                 .toList();
     }
 
-    /** Some files of the application, among others. */
+    /**
+     * Returns URLs from which {@link ArchiveIndex} can locate the application's archives: one class file per jar, and
+     * the class path roots of each module. Some of the URLs may lie outside the application.
+     */
     Stream<URL> files() {
         return Stream.concat(
                 representatives().flatMap(Components::file),
                 modules().stream().flatMap(module -> module.resources("")));
     }
 
-    /** One class of each jar. */
+    /** Returns one class from each jar. */
     private Stream<Class<?>> representatives() {
         Map<Object, Class<?>> bySource = new LinkedHashMap<>();
         Stream.of(intercepted, others, Set.<Class<?>>of(Idempotent.class))
@@ -84,7 +91,7 @@ public record Components(
         return ArchiveFiles.applicationOf(file.toExternalForm()).isPresent();
     }
 
-    /** The beans that have a type. */
+    /** Returns the beans that have the given class among their bean types, ignoring type arguments. */
     public Stream<Bean<?>> beansOf(Class<?> type) {
         return beans.stream()
                 .filter(bean -> bean.getTypes().stream()

@@ -13,11 +13,17 @@ import java.util.stream.Stream;
 import io.idempotent.IdempotencyContext;
 import io.idempotent.internal.types.DeclaredTypes;
 
-/** Finds the beans that are given an {@link IdempotencyContext}. They, and any code that they pass it to, can read fencing tokens. */
+/**
+ * Finds the beans that receive an {@link IdempotencyContext}. Such a bean, and any code that it passes the context to,
+ * can read fencing tokens.
+ */
 final class ContextHolders {
     private ContextHolders() {}
 
-    /** Whether a field or a parameter is declared as the context, or for example as an {@code Instance} of it. */
+    /**
+     * Returns whether the class has a field or parameter of type {@link IdempotencyContext}, or of a generic type such
+     * as {@code Instance<IdempotencyContext>}.
+     */
     static boolean holdsContext(String beanClass) {
         return BeanClassCheck.load(beanClass).stream()
                 .filter(type -> !RetainedBeans.class.isAssignableFrom(type))

@@ -24,7 +24,10 @@ import io.idempotent.internal.result.ResultTypes;
 import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
 
-/** Checks what an operation says against the application around it, whether a method says it or a program. */
+/**
+ * Checks an operation's {@link Definition} against the application's settings, stores and beans. The definition may
+ * come from an annotated method or from an operation that the application builds in code.
+ */
 public final class DefinitionCheck {
     private static final Pattern EXPRESSION = Pattern.compile("[#$]\\{.*}");
 
@@ -37,7 +40,10 @@ public final class DefinitionCheck {
         this.context = context;
     }
 
-    /** Whether results can be stored if the application has no {@code ResultCodec} of its own. */
+    /**
+     * Returns a problem if there is no JSON-B implementation. Results cannot be stored without one, unless the
+     * application has its own {@code ResultCodec}.
+     */
     public static Optional<Problem> withoutJson() {
         try {
             new JsonbResultCodec();
@@ -61,10 +67,11 @@ public final class DefinitionCheck {
     }
 
     /**
-     * All that does not depend on how the operation is called.
+     * Runs all checks that do not depend on how the operation is called.
      *
-     * @param result what a duplicate gets
-     * @param notTransactional why the operation is not itself transactional; empty if it is
+     * @param result the type of the result that is replayed to a duplicate call
+     * @param notTransactional the reason why the operation is not transactional, for the error message; empty if it is
+     *     transactional
      */
     public DefinitionCheck all(Definition definition, Type result, Optional<String> notTransactional) {
         ResultTypes.problem(
@@ -79,7 +86,10 @@ public final class DefinitionCheck {
         return allButResult(definition, result, notTransactional);
     }
 
-    /** The same if the result is an HTTP response, which needs no format. */
+    /**
+     * Runs the checks of {@link #all}, except whether the result type can be stored. An HTTP response needs no such
+     * check, because it is not serialized like other results.
+     */
     DefinitionCheck allButResult(Definition definition, Type result, Optional<String> notTransactional) {
         name(definition);
         period(definition);
@@ -109,7 +119,10 @@ public final class DefinitionCheck {
         return context.json().isPresent() ? ResultTypes.Use.JSON : ResultTypes.Use.OTHER;
     }
 
-    /** A duplicate that is skipped gets no result, so the method must have none, or an optional one. */
+    /**
+     * Checks {@code whenInProgress = SKIP}. A skipped duplicate gets no result, so the method must return {@code void}
+     * or an {@code Optional}.
+     */
     private void skipping(Definition definition, Type type) {
         boolean skips = definition.whenInProgress() == WhenInProgress.SKIP;
         boolean lacksResult = skips && type != void.class && type != Void.class && !OutcomeFormat.isOptional(type);
@@ -175,7 +188,10 @@ public final class DefinitionCheck {
                                 + " let it take the whole message"));
     }
 
-    /** One that adds words, as in "No stock of " and an article, would add them again for duplicates. */
+    /**
+     * Returns whether the exception's {@code String} constructor leaves the message unchanged. A replay passes the
+     * stored message to that constructor, so a prefix such as "No stock of " would appear twice.
+     */
     private static boolean preservesMessage(Class<? extends Exception> type) {
         String message = "a";
         try {
@@ -225,7 +241,10 @@ public final class DefinitionCheck {
                         rejectIf(true, Message.DURABLE_WITHOUT_TRANSACTION, "the operation is durable, but " + why));
     }
 
-    /** A claim is a part of one transaction: nothing of it outlives a rollback, and it waits for no other one. */
+    /**
+     * Checks the limits of {@code durability = CLAIMED}, which writes the record of the key inside the method's own
+     * transaction. Nothing of such a claim survives a rollback, and the call cannot wait for another transaction.
+     */
     public DefinitionCheck claim(Definition definition, TransactionBoundary transaction) {
         if (definition.durability() != Durability.CLAIMED) {
             return this;
@@ -245,7 +264,10 @@ public final class DefinitionCheck {
                                 + " and RECONCILE, or choose DURABLE");
     }
 
-    /** Attempts whose end is not known need a bean that finds out. */
+    /**
+     * Checks {@code recovery = RECONCILE} and {@code acknowledgeInDoubt}. Reconciliation needs a {@code Reconciler}
+     * bean, which finds out whether an attempt with an unknown outcome took effect.
+     */
     private void recovery(Definition definition) {
         boolean reconciles = definition.recovery() == Recovery.RECONCILE;
         if (reconciles) {
@@ -279,7 +301,10 @@ public final class DefinitionCheck {
                 "recovery = RECONCILE needs " + bean + ", but there are several; remove all but one");
     }
 
-    /** Logs a numbered warning, once, unless the application suppresses it. The operation deploys. */
+    /**
+     * Logs a warning once if {@code risky} is true, unless the application suppresses it. A warning does not fail the
+     * deployment.
+     */
     public DefinitionCheck warnIf(boolean risky, Message message, String text) {
         if (risky) {
             context.findings().warn(new Problem(message, place, text));

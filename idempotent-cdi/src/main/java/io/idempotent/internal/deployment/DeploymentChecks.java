@@ -49,18 +49,22 @@ import org.eclipse.microprofile.config.ConfigProvider;
 import org.eclipse.microprofile.config.spi.ConfigProviderResolver;
 
 /**
- * Fails the deployment of a program that cannot be made idempotent, with all problems at once. Build compatible, so that the
- * same checks run on CDI Full and, at build time, on CDI Lite.
+ * Fails the deployment if the application's methods cannot be made idempotent, and reports all problems at once. This
+ * is a build compatible extension, so the same checks run on CDI Full and, at build time, on CDI Lite.
  */
 public class DeploymentChecks implements BuildCompatibleExtension {
-    /** By name, since only one package of this library knows Redisson. */
+    /**
+     * The name of the Redis client's type. It is a string because only the package {@code redis} may depend on
+     * Redisson.
+     */
     private static final String REDIS_CLIENT = "org.redisson.api.RedissonClient";
 
     private static final String MESSAGE_DRIVEN = "jakarta.ejb.MessageDriven";
 
     /**
-     * The priority of the interceptor that handles duplicates: what has a higher one runs for first calls only. It is within the
-     * checks of rights of Quarkus, at PLATFORM_BEFORE + 150, so that duplicates pass them, too.
+     * The priority of {@code OutsideInterceptor}, which handles duplicates. Interceptors with a higher priority value
+     * run only for first calls. Quarkus checks authorization earlier, at {@code PLATFORM_BEFORE + 150}, so duplicates
+     * must pass those checks too.
      */
     public static final int OUTSIDE_PRIORITY = Interceptor.Priority.PLATFORM_BEFORE + 160;
 
@@ -71,7 +75,7 @@ public class DeploymentChecks implements BuildCompatibleExtension {
             "settings",
             "there is no MicroProfile Config; enable it in the server, or add io.smallrye.config:smallrye-config");
 
-    /** What applications implement, and the library looks up by its type. */
+    /** The interfaces that an application may implement as beans, and that the library looks up by type. */
     public static final List<Class<?>> PROVIDED = List.of(
             ResultCodec.class,
             TenantResolver.class,
@@ -90,9 +94,10 @@ public class DeploymentChecks implements BuildCompatibleExtension {
     private final Set<String> reconciled = new LinkedHashSet<>();
 
     /**
-     * Records the class of every bean.
+     * Records the class of a bean, and whether the bean is one that the library uses, such as a Redis client or a
+     * reconciler.
      *
-     * @param bean a bean
+     * @param bean a bean that the container has registered
      */
     @Registration(types = Object.class)
     public void recordBeanClass(BeanInfo bean) {
@@ -104,7 +109,7 @@ public class DeploymentChecks implements BuildCompatibleExtension {
                 .filter(type -> type.isClass())
                 .map(type -> type.asClass().declaration().name())
                 .collect(Collectors.toSet());
-        // A store of the application's own takes the place of Redis.
+        // If the application has its own IdempotencyStore, that store replaces Redis.
         hasRedisBean |= types.contains(REDIS_CLIENT) || types.contains(IdempotencyStore.class.getName());
         PROVIDED.stream().map(Class::getName).filter(types::contains).forEach(provided::add);
         hasHttpModule |= types.contains(AnswerFormat.class.getName());
@@ -114,9 +119,9 @@ public class DeploymentChecks implements BuildCompatibleExtension {
     }
 
     /**
-     * Notes each interceptor.
+     * Records the name, priority and bindings of an interceptor.
      *
-     * @param interceptor an interceptor
+     * @param interceptor an interceptor that the container has registered
      */
     @Registration(types = Object.class)
     public void recordInterceptor(InterceptorInfo interceptor) {
@@ -127,10 +132,12 @@ public class DeploymentChecks implements BuildCompatibleExtension {
     }
 
     /**
-     * Records the class of a message-driven bean, which is intercepted, and of a decorator, which is not: both are no beans to
-     * {@link #recordBeanClass}.
+     * Records the class of a decorator, or of a message-driven bean with idempotent methods. The container passes
+     * neither to {@link #recordBeanClass}, but both need checking: a message-driven bean is intercepted, and a
+     * decorator is not.
      *
-     * @param type any class. With {@code withAnnotations}, Quarkus would warn of each annotation whose jar is absent
+     * @param type any discovered class; the classes are not filtered by {@code withAnnotations}, because Quarkus would
+     *     warn of each listed annotation whose jar is absent
      */
     @Enhancement(types = Object.class, withSubtypes = true)
     public void recordOther(ClassInfo type) {
@@ -145,9 +152,10 @@ public class DeploymentChecks implements BuildCompatibleExtension {
     }
 
     /**
-     * Keeps Quarkus from removing the beans that the library looks up.
+     * Makes a class of {@link RetainedBeans} a bean, so that Quarkus does not remove the beans that the library looks
+     * up as unused.
      *
-     * @param type one of the declarations, which other containers do not discover
+     * @param type a class that implements {@link RetainedBeans}; other containers do not discover these classes
      */
     @Enhancement(types = RetainedBeans.class, withSubtypes = true)
     public void retain(ClassConfig type) {
@@ -159,9 +167,12 @@ public class DeploymentChecks implements BuildCompatibleExtension {
         }
     }
 
-    /** It takes the place of the bean that it extends, the names of its operations included. */
+    /**
+     * Records the superclass of a bean with {@code @Specializes}, so that it is not checked as a separate bean. The
+     * specializing bean replaces its superclass and takes over the names of its operations.
+     */
     private void recordSpecialized(ClassInfo bean) {
-        // ArC has no specialization, and fails if it is asked for the name of an annotation whose jar is absent.
+        // ArC does not support specialization, and fails when asked for the name of an annotation whose jar is absent.
         if (!Quarkus.isArc(bean)
                 && bean.hasAnnotation(annotation -> annotation.name().equals(SPECIALIZES))) {
             specialized.add(bean.superClassDeclaration().name());
@@ -169,9 +180,10 @@ public class DeploymentChecks implements BuildCompatibleExtension {
     }
 
     /**
-     * Hands the idempotent classes on to the running application, which checks them against the stores that it has.
+     * Adds the bean {@link IdempotentClasses}, which passes the names of the idempotent classes to the running
+     * application. At startup, the classes are checked against the stores that are then available.
      *
-     * @param components takes the bean
+     * @param components the registry to which the synthetic bean is added
      */
     @Synthesis
     public void handOn(SyntheticComponents components) {
@@ -193,15 +205,18 @@ public class DeploymentChecks implements BuildCompatibleExtension {
                 .createWith(IdempotentClasses.class);
     }
 
-    /** A class that does not see the library cannot use it, and reading a server's bytecode delays each start. */
+    /**
+     * Returns whether the class cannot see the library, which is the case for the server's own beans. Such a class
+     * cannot use the library, and reading its bytecode would slow down every start.
+     */
     private static boolean isOfServer(String beanClass) {
         return BeanClassCheck.load(beanClass).flatMap(Modules::annotationSeenBy).isEmpty();
     }
 
     /**
-     * Makes the health check a bean, if the server has MicroProfile Health.
+     * Registers the library's health check as a bean, if the server has MicroProfile Health.
      *
-     * @param components takes the bean
+     * @param components the registry to which the synthetic bean is added
      */
     @Synthesis
     public void addHealth(SyntheticComponents components) {
@@ -224,9 +239,9 @@ public class DeploymentChecks implements BuildCompatibleExtension {
     }
 
     /**
-     * Checks the noted classes.
+     * Checks all recorded bean classes, and reports each problem as a deployment error.
      *
-     * @param messages takes the problems
+     * @param messages receives the errors
      */
     @Validation
     public void check(Messages messages) {
@@ -236,7 +251,7 @@ public class DeploymentChecks implements BuildCompatibleExtension {
         }
         Set<String> idempotent = idempotentClasses();
         Optional<Problem> withoutJson = needsJson(idempotent) ? DefinitionCheck.withoutJson() : Optional.empty();
-        // Without JSON-B, no type of a result can be checked.
+        // Without JSON-B the result types cannot be checked, so only the missing JSON-B is reported.
         Set<Problem> problems = withoutJson.map(Set::of).orElseGet(() -> problems(idempotent, messages));
         problems.forEach(problem -> messages.error(problem.toString()));
     }
@@ -274,12 +289,17 @@ public class DeploymentChecks implements BuildCompatibleExtension {
         return new LinkedHashSet<>(new Findings(settings).remaining(problems));
     }
 
-    /** That there are several is for the start to say: one may be an alternative of the others. */
+    /**
+     * Returns 1 if the operation has any reconciler bean, and otherwise 0. Only the check at startup reports several
+     * reconcilers, because one of them may be an alternative that replaces the others.
+     */
     private int reconcilers(String operation) {
         return reconciled.contains(operation) ? 1 : 0;
     }
 
-    /** For which operation a bean's qualifiers make it a reconciler. */
+    /**
+     * Returns the operation name in the bean's {@code @Reconciles} qualifier, or empty if there is no such qualifier.
+     */
     private static Optional<String> operation(Collection<AnnotationInfo> qualifiers) {
         return qualifiers.stream()
                 .filter(qualifier -> qualifier.name().equals(Reconciles.class.getName()))

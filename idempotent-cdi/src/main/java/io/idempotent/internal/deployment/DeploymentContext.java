@@ -15,15 +15,15 @@ import io.idempotent.spi.Binding;
 import io.idempotent.spi.ResultCodec;
 
 /**
- * What an operation is checked against. Thread-safe.
+ * The facts about the application that each operation is checked against. This class is thread-safe.
  *
- * @param settings the settings
- * @param hasRedis whether there is Redis, by the settings or by the application's own client
- * @param json writes and reads results; empty if the application does that itself
- * @param hasHttpModule whether keys can come with requests
- * @param reconcilers how many reconciler beans an operation has
- * @param findings takes warnings, and knows which checks are suppressed
- * @param names which operation has which name. Two operations with one name would take each other's records
+ * @param settings the library's settings
+ * @param hasRedis whether Redis is available, through the settings or through the application's own client bean
+ * @param json the JSON codec for results; empty if the application has its own codec
+ * @param hasHttpModule whether {@code idempotent-jaxrs-filter} is present, which reads keys from HTTP requests
+ * @param reconcilers returns the number of reconciler beans for an operation name
+ * @param findings receives warnings, and knows which checks are suppressed
+ * @param names the owner of each operation name so far; two operations with one name would use each other's records
  */
 public record DeploymentContext(
         Settings settings,
@@ -34,7 +34,7 @@ public record DeploymentContext(
         Findings findings,
         Map<String, Object> names) {
 
-    /** No name is taken yet. */
+    /** Creates a context that logs warnings, and in which no operation name is taken yet. */
     public DeploymentContext(
             Settings settings,
             boolean hasRedis,
@@ -44,7 +44,10 @@ public record DeploymentContext(
         this(settings, hasRedis, json, hasHttpModule, reconcilers, new Findings(settings), new ConcurrentHashMap<>());
     }
 
-    /** For a check that the running application repeats: it logs the warnings then. */
+    /**
+     * Returns a copy that discards warnings. Use it for checks that run again at startup, so that the warnings are
+     * logged only then.
+     */
     public DeploymentContext withoutWarnings() {
         return new DeploymentContext(
                 settings, hasRedis, json, hasHttpModule, reconcilers, new Findings(settings, warning -> {}), names);
@@ -55,19 +58,19 @@ public record DeploymentContext(
     }
 
     /**
-     * Whether any store is named. If an application is built before it runs, stores may be named only when it starts,
-     * and an application without one does not start.
+     * Returns whether any store is configured. If none is, the checks for a suitable store are skipped: an application
+     * that is built ahead of time may configure its stores only at startup, and it does not start without one.
      */
     boolean knowsStore() {
         return hasVolatileStore() || settings.datasource().isPresent();
     }
 
     /**
-     * Claims the name of an operation.
+     * Registers an operation's name, and checks that no other operation has the same name.
      *
-     * @param name the name
-     * @param owner a {@link BeanMethod}, or what a program has said of the operation
-     * @return what is wrong if another one has it
+     * @param name the name of the operation
+     * @param owner the {@link BeanMethod}, or the description of an operation that the application builds in code
+     * @return the problem if another operation already has the name, and otherwise empty
      */
     public Optional<Problem> claimName(String name, Object owner) {
         Object first = names.merge(name, owner, DeploymentContext::holder);
@@ -85,7 +88,10 @@ public record DeploymentContext(
                                         + ownNames(name, first, owner)));
     }
 
-    /** A superclass takes the name over, so that its own generated subclasses are accepted, too. */
+    /**
+     * Chooses which of two owners is registered for an operation name. The first one stays, unless the second is the
+     * same method in a superclass. The superclass then takes over, so that its generated subclasses are accepted too.
+     */
     private static Object holder(Object first, Object second) {
         return first instanceof BeanMethod one
                         && second instanceof BeanMethod other

@@ -13,19 +13,24 @@ import io.idempotent.spi.Binding;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An interceptor of the application or the server, and what its place among the library's interceptors breaks.
+ * An interceptor of the application or the server. Its methods find the problems that result from its position relative
+ * to the library's interceptors.
  *
- * @param name the name of its class
- * @param priority null if only {@code beans.xml} enables it
- * @param bindings the names of its binding annotations
+ * @param name the name of the interceptor's class
+ * @param priority the interceptor's priority, or null if only {@code beans.xml} enables it
+ * @param bindings the class names of its interceptor binding annotations
  */
 public record EnabledInterceptor(String name, @Nullable Integer priority, Set<String> bindings) {
 
-    /** Applications and servers give such names to the annotations that tell who may call. */
+    /** Matches the names that applications and servers typically give to authorization annotations. */
     private static final Pattern AUTHORIZATION =
             Pattern.compile(".*\\b\\w*(Secured|Roles|Permitted|Permission|Authori[sz]|Authenticated|Restricted)\\w*");
 
-    /** Such an interceptor runs inside {@code MethodInterceptor}, which sees whether the method has returned. */
+    /**
+     * Returns a problem if this interceptor applies to the method and has no priority. It then runs between the
+     * library's {@code MethodInterceptor} and the method, so a result that it returns in the method's place would count
+     * as the method's success.
+     */
     Optional<Problem> withoutPriority(BeanMethod method) {
         if (priority != null || !intercepts(method) || !isInModuleOf(method.beanClass())) {
             return Optional.empty();
@@ -65,7 +70,10 @@ public record EnabledInterceptor(String name, @Nullable Integer priority, Set<St
                 .isPresent();
     }
 
-    /** A key that comes with a request always belongs to its caller. */
+    /**
+     * Returns whether any caller who knows a key gets the stored result. That never happens with a key from the HTTP
+     * request, because such a key is always scoped to its caller.
+     */
     private static boolean replaysToAnyCaller(BeanMethod method) {
         return method.result() != void.class
                 && Binding.find(method.method(), method.beanClass())

@@ -9,7 +9,10 @@ import jakarta.interceptor.Interceptor;
 import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.SettingsReader;
 
-/** Warns of MicroProfile Fault Tolerance that runs inside the attempt or its transaction, and can repeat or lose an effect there. */
+/**
+ * Warns if {@code @Retry} or {@code @Fallback} of MicroProfile Fault Tolerance runs inside the idempotent call or its
+ * transaction. There, it can apply an effect twice or lose it.
+ */
 final class FaultToleranceCheck {
     private static final String PRIORITY = "mp.fault.tolerance.interceptor.priority";
     private static final int DEFAULT_PRIORITY = Interceptor.Priority.PLATFORM_AFTER + 10;
@@ -58,7 +61,10 @@ final class FaultToleranceCheck {
                                 + " method of another bean that calls this one, or set " + PRIORITY + "=100");
     }
 
-    /** Unless the configuration disables it. */
+    /**
+     * Returns whether the method or its class has the named Fault Tolerance annotation, and the configuration does not
+     * disable it.
+     */
     private static boolean has(BeanMethod method, String annotation) {
         String type = method.method().getDeclaringClass().getName();
         return BeanMethod.annotations(method.method(), method.beanClass())

@@ -17,12 +17,13 @@ import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.types.ClassFile;
 
 /**
- * Checks what the key of a job takes from its scheduler. Nodes agree only on the scheduled times of a cron or calendar trigger, and a
- * method that serves several jobs needs a key for each.
+ * Checks the key of a scheduled job. A key may contain the fire time only if all nodes compute the same value, which
+ * holds only for the scheduled times of a cron or calendar trigger. A method that serves several jobs needs a different
+ * key for each job.
  */
 final class FireTimeCheck {
 
-    /** What tells one job from another, for an EJB, Quarkus and Quartz. */
+    /** The getters with which a method finds out which job has fired, for EJB timers, Quarkus and Quartz. */
     private static final Set<String> JOB_GETTERS =
             Set.of("getInfo", "getSchedule", "getTrigger", "getJobDetail", "getMergedJobDataMap");
 
@@ -53,7 +54,10 @@ final class FireTimeCheck {
                                 + " runs the job. Replace the key with 'period', such as period = \"PT5M\"");
     }
 
-    /** Quarkus's annotation is repeatable, and its {@code cron} takes precedence. */
+    /**
+     * Returns whether a {@code @Scheduled} annotation declares an interval trigger. In Quarkus the annotation is
+     * repeatable, and {@code cron} takes precedence over {@code every}.
+     */
     private static boolean hasInterval(Annotation[] annotations) {
         return Arrays.stream(annotations).anyMatch(annotation -> switch (annotation
                 .annotationType()
@@ -67,7 +71,10 @@ final class FireTimeCheck {
         });
     }
 
-    /** The empty string if another scheduler's annotation of that name lacks the attribute. */
+    /**
+     * Returns the value of the annotation's attribute, or the empty string if there is no such attribute. Another
+     * scheduler's annotation may have the same simple name but other attributes.
+     */
     private static Object attribute(Annotation annotation, String name) {
         try {
             Method attribute = annotation.annotationType().getMethod(name);
@@ -78,7 +85,10 @@ final class FireTimeCheck {
         }
     }
 
-    /** The timeout method of an EJB, unless its class creates calendar timers and no others. */
+    /**
+     * Returns whether an EJB interval timer may call the method. That is assumed of every timeout method, unless its
+     * class creates calendar timers and no other timers.
+     */
     private static boolean mayServeIntervalTimer(Method method) {
         if (!method.getName().equals("ejbTimeout")
                 && !BeanMethod.annotations(method).contains("jakarta.ejb.Timeout")) {
@@ -93,7 +103,10 @@ final class FireTimeCheck {
         return !factories.equals(List.of("createCalendarTimer"));
     }
 
-    /** Whether its class asks the scheduler's argument for the job, or passes that argument on. */
+    /**
+     * Returns whether the method seems to serve several jobs: its class asks the scheduler's argument, such as a
+     * {@code Timer}, which job has fired, or passes that argument to another method.
+     */
     private static boolean mayServeSeveralJobs(Method method) {
         return Arrays.stream(method.getParameters())
                         .noneMatch(parameter -> parameter.isAnnotationPresent(IdempotencyKey.class))

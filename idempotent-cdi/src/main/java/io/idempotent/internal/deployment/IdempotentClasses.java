@@ -9,8 +9,10 @@ import jakarta.enterprise.inject.build.compatible.spi.Parameters;
 import jakarta.enterprise.inject.build.compatible.spi.SyntheticBeanCreator;
 
 /**
- * What was found at deployment, which on some servers is another process: the bean classes with idempotent methods, and what the
- * application provides for the library. So it is handed on as a bean that holds names, and makes itself.
+ * Carries the findings of {@link DeploymentChecks} to the running application: the bean classes with idempotent
+ * methods, and the types that the application provides for the library. On some servers the deployment checks run in
+ * another process, so this synthetic bean holds class names instead of classes. The class is also its own
+ * {@link SyntheticBeanCreator}.
  */
 public class IdempotentClasses implements SyntheticBeanCreator<IdempotentClasses> {
     static final String NAMES = "names";
@@ -21,7 +23,7 @@ public class IdempotentClasses implements SyntheticBeanCreator<IdempotentClasses
     private final List<String> provided;
     private final boolean injectsContext;
 
-    /** For the container. */
+    /** Creates the empty instance on which the container calls {@link #create}. */
     public IdempotentClasses() {
         this(List.of(), List.of(), false);
     }
@@ -36,12 +38,16 @@ public class IdempotentClasses implements SyntheticBeanCreator<IdempotentClasses
         return names;
     }
 
-    /** Whether the application has a bean of one of the types that it may implement. */
+    /**
+     * Returns whether the application has a bean of the given type, which is one of {@link DeploymentChecks#PROVIDED}.
+     */
     public boolean provides(Class<?> type) {
         return provided.contains(type.getName());
     }
 
-    /** Whether any bean or interceptor is given the context, and so can read fencing tokens. */
+    /**
+     * Returns whether any bean or interceptor receives the {@code IdempotencyContext}, and so can read fencing tokens.
+     */
     public boolean injectsContext() {
         return injectsContext;
     }

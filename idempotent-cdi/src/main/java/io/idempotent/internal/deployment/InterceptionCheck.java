@@ -26,8 +26,9 @@ import io.idempotent.spi.AnswerFormat;
 import io.idempotent.spi.Binding;
 
 /**
- * Compares the annotated classes of the archive with those that the container intercepts. A difference is an error if the method is
- * certain to run without the interceptor, and a warning otherwise: the class may be vetoed or unused.
+ * Finds classes in the archive that have {@code @Idempotent} but that the container does not intercept. Such a class is
+ * an error if its methods are certain to run without the interceptor. Otherwise it is a warning, because the class may
+ * be vetoed or unused.
  */
 public final class InterceptionCheck {
     private static final String SERVER_ENDPOINT = "jakarta.websocket.server.ServerEndpoint";
@@ -46,9 +47,10 @@ public final class InterceptionCheck {
     }
 
     /**
-     * Reports the warnings, and returns the errors.
+     * Runs the check, reports its warnings to {@code findings}, and returns the errors.
      *
-     * @param checked the names of the classes that {@link DeploymentChecks} has seen; in an EAR it misses modules
+     * @param checked the names of the classes that {@link DeploymentChecks} has already checked; in an EAR, that
+     *     extension does not see all modules
      */
     public static List<Problem> run(Components components, List<String> checked, Findings findings) {
         InterceptionCheck check = new InterceptionCheck(components, findings);
@@ -59,7 +61,11 @@ public final class InterceptionCheck {
         return findings.remaining(check.errors);
     }
 
-    /** A bean, its interceptor and its caller can be in three modules, so all beans of an EAR are checked again. */
+    /**
+     * Runs {@link ClassChecks} on all beans if the application has several modules, or if {@link DeploymentChecks}
+     * missed an idempotent bean. All beans are checked again because a bean, its interceptor and its caller can be in
+     * three different modules.
+     */
     private void checkMissedBeans(List<String> checked) {
         Set<String> idempotent =
                 components.idempotentClasses().stream().map(Class::getName).collect(Collectors.toSet());
@@ -84,7 +90,7 @@ public final class InterceptionCheck {
 
     private void check(Class<?> type) {
         if (Modules.annotationSeenBy(type).isEmpty()) {
-            // The JVM drops an annotation whose type it cannot load.
+            // The class cannot see @Idempotent, and the JVM silently drops an annotation whose type it cannot load.
             report(
                     components.intercepted().contains(type) || BeanMethod.isEjb(type) || isRegistered(type),
                     new Problem(
@@ -107,7 +113,10 @@ public final class InterceptionCheck {
         }
     }
 
-    /** That copy checks the class. Two WARs cannot call each other, but a WAR can call an EJB jar. */
+    /**
+     * Handles a class that uses another copy of the library, which runs its own checks on the class. This copy only
+     * warns if it can see the class too. Two WARs cannot call each other, but a WAR can call an EJB jar.
+     */
     private void checkOtherCopy(Class<?> type) {
         ClassLoader library = Idempotent.class.getClassLoader();
         if (Modules.load(type.getName(), library).equals(Optional.of(type))) {
@@ -115,7 +124,7 @@ public final class InterceptionCheck {
         }
     }
 
-    /** For a class of an EJB jar beside a WAR that has its own copy. */
+    /** Returns the warning for a class in an EJB jar if a WAR of the same EAR has its own copy of the library. */
     public static Problem secondCopy(Class<?> type) {
         return new Problem(
                 Message.SECOND_LIBRARY_COPY,
@@ -145,7 +154,10 @@ public final class InterceptionCheck {
                         + " to a method of a bean that calls it");
     }
 
-    /** A superclass of a bean, an interceptor, or what a producer wraps with an {@code InterceptionFactory}. */
+    /**
+     * Returns whether the class is in use through CDI although it is not itself an intercepted bean. It may be the
+     * superclass of a bean, an interceptor, or a type that a producer wraps with an {@code InterceptionFactory}.
+     */
     private boolean isPartOfABean(Class<?> type) {
         return components.intercepted().stream().anyMatch(type::isAssignableFrom)
                 || type.isAnnotationPresent(Interceptor.class)
@@ -162,7 +174,8 @@ public final class InterceptionCheck {
             return;
         }
         if (extendsAny(type, "jakarta.servlet.http.HttpServlet")) {
-            // A scope does not help: the public service method calls doPost on this.
+            // Giving the servlet a scope does not help, because its service method calls doPost on this, and
+            // self-invocation is not intercepted.
             boolean isCalledOnThis =
                     methods.stream().anyMatch(each -> each.method().getName().startsWith("do"));
             report(
@@ -181,7 +194,10 @@ public final class InterceptionCheck {
         }
     }
 
-    /** The HTTP module deduplicates or rejects such requests without an interceptor. */
+    /**
+     * Returns whether the JAX-RS filter handles the method's requests. The filter deduplicates or rejects them even if
+     * the class has no interceptor.
+     */
     private boolean isServedByFilter(BeanMethod method) {
         return Binding.inRequest(method.method(), method.beanClass()).isPresent()
                 && (method.servesRequests() || method.isHelper())

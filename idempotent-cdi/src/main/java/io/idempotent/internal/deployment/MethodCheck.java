@@ -26,9 +26,12 @@ import io.idempotent.internal.operation.Definition;
 import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
 
-/** Everything that can be wrong with one idempotent method. The same check runs at deployment and at a first call. */
+/** Finds all problems of one idempotent method. The same checks run at deployment and at the method's first call. */
 public final class MethodCheck {
-    /** They let a method return before it has run. By name, since none of them need be there. */
+    /**
+     * The annotations that let a method return before it has run. They are listed by name, because their APIs may not
+     * be on the class path.
+     */
     private static final Set<String> ASYNCHRONOUS = Set.of(
             "jakarta.ejb.Asynchronous",
             "jakarta.enterprise.concurrent.Asynchronous",
@@ -44,7 +47,7 @@ public final class MethodCheck {
             "the work of a CompletionStage or Uni runs outside the method's transaction, so a crash leaves its outcome"
                     + " unknown. Set " + SET_RECOVERY;
 
-    /** An EJB cannot return a CompletionStage. */
+    /** The advice for an asynchronous EJB method, which cannot return a {@code CompletionStage}. */
     private static final String MOVE =
             "remove the annotation, and let an asynchronous method of another bean call this one and handle its exceptions";
 
@@ -62,10 +65,13 @@ public final class MethodCheck {
     private static final String STATIC = "a static method is not intercepted; make it an instance method";
     private static final String DECORATOR = "jakarta.decorator.Decorator";
 
-    /** What a client sends again until it succeeds: replaying one of these would keep it from ever succeeding. */
+    /**
+     * The HTTP statuses after which a client retries until it succeeds. If such a response were replayed, the retries
+     * could never succeed.
+     */
     private static final Set<Integer> NEVER_REPLAYED = Set.of(401, 403, 408, 409, 425, 429);
 
-    /** A token of RFC 9110. */
+    /** Matches a valid header name, which RFC 9110 calls a token. */
     private static final Pattern HEADER_NAME = Pattern.compile("[\\w!#$%&'*+.^`|~-]+");
 
     private final BeanMethod method;
@@ -110,7 +116,10 @@ public final class MethodCheck {
         return check.problems();
     }
 
-    /** Whether duplicates get the response of a resource method whose key comes from its arguments, as those of a webhook do. */
+    /**
+     * Returns whether this resource method takes its key from its arguments and returns a response that is replayed to
+     * duplicates. A webhook endpoint is a typical example.
+     */
     public static boolean replaysResponseByArguments(BeanMethod method, Definition definition) {
         return !definition.isForRequests()
                 && definition.whenSucceeded() == WhenSucceeded.REPLAY
@@ -118,7 +127,10 @@ public final class MethodCheck {
                 && method.servesRequests();
     }
 
-    /** Whether the container calls a method of its own accord, past the interceptors of business methods, or the platform has it. */
+    /**
+     * Returns whether the method is not a business method. Either the container calls it without the interceptors of
+     * business methods, for example for {@code @PostConstruct}, or it is a standard method such as {@code toString}.
+     */
     static boolean isCallback(Method method) {
         return BeanMethod.isOfPlatform(method) || !Collections.disjoint(CALLBACKS, BeanMethod.annotations(method));
     }
@@ -185,7 +197,7 @@ public final class MethodCheck {
         return new KeyCompiler(method.method(), method.beanClass(), Problem.place(method.method()));
     }
 
-    /** How the key of a checked method is read. */
+    /** Returns the template that builds the key from the method's arguments. The method must have passed the checks. */
     public static KeyTemplate keys(BeanMethod method, Definition definition) {
         return definition.isForRequests() ? KeyTemplate.none() : keys(compiler(method), definition);
     }
@@ -200,7 +212,10 @@ public final class MethodCheck {
                 definition.whenSucceeded() == WhenSucceeded.RUN_AGAIN || definition.includePrincipal());
     }
 
-    /** Nothing would tell the caller that the call was rejected or has failed. */
+    /**
+     * Rejects a method that returns before it has run, unless it returns a {@code CompletionStage} or {@code Uni}. Its
+     * caller would never learn that the call was rejected or has failed.
+     */
     private void asynchrony() {
         asynchronous()
                 .filter(annotation -> !method.isAsync())
@@ -225,7 +240,10 @@ public final class MethodCheck {
                 .findFirst();
     }
 
-    /** A doubt must outlive the rollback; the record of a call that joins a transaction goes with it. */
+    /**
+     * Rejects {@code recovery = RECONCILE} on a method that always joins an existing transaction. The record of a call
+     * in doubt must survive a rollback, but in a joined transaction the record is rolled back too.
+     */
     private void joinedReconciliation() {
         boolean alwaysJoins = !method.isAsync() && !definition.isForRequests() && method.alwaysJoins();
         check.rejectIf(
@@ -249,7 +267,10 @@ public final class MethodCheck {
                 + " calls flush(). Or set " + SET_RECOVERY);
     }
 
-    /** What can be wrong if the key comes with a request, or only seems to. */
+    /**
+     * Runs the HTTP checks. If the key comes from the request, the method must be a suitable resource method. If the
+     * key comes from the arguments, the annotation must not set attributes that apply only to request keys.
+     */
     private void requests() {
         check.rejectIf(
                 method.isLocator(),
@@ -354,7 +375,10 @@ public final class MethodCheck {
                         + " an argument, such as byte[]");
     }
 
-    /** For a class that is no bean. */
+    /**
+     * Returns a problem if the method is static. This check is run separately for resource classes that are not CDI
+     * beans.
+     */
     static Optional<Problem> ofStatic(Method method) {
         return Modifier.isStatic(method.getModifiers())
                 ? Optional.of(new Problem(Message.STATIC_METHOD, Problem.place(method), STATIC))

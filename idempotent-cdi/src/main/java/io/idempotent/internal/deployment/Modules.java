@@ -8,18 +8,24 @@ import java.util.function.Supplier;
 import io.idempotent.Idempotent;
 import org.jspecify.annotations.Nullable;
 
-/** The modules of an EAR have a class loader each. The thread's context class loader selects their classes and configuration. */
+/**
+ * Loads classes and runs code in the modules of an EAR, each of which has its own class loader. The thread's context
+ * class loader determines which module's classes and configuration are visible.
+ */
 public final class Modules {
     private Modules() {}
 
-    /** Runs work with a context class loader that sees a class: the present one if it does. */
+    /**
+     * Runs the work with a context class loader that can load the given class. That is the current context class loader
+     * if possible, and otherwise the class's own loader.
+     */
     public static <T> T seeing(Class<?> type, Supplier<T> work) {
         return BeanClassCheck.load(type.getName()).equals(Optional.of(type))
                 ? work.get()
                 : in(type.getClassLoader(), work);
     }
 
-    /** Runs work with a module's class loader. */
+    /** Runs the work with the module's class loader as the thread's context class loader. */
     public static <T> T in(ClassLoader module, Supplier<T> work) {
         Thread thread = Thread.currentThread();
         ClassLoader before = thread.getContextClassLoader();
@@ -39,7 +45,10 @@ public final class Modules {
         }
     }
 
-    /** The annotation that the module of a class sees: ours, that of another copy of the library, or none. */
+    /**
+     * Returns the {@code Idempotent} annotation class that the class loader of the given class finds. It may belong to
+     * this copy of the library or to another copy. The result is empty if that loader cannot see the library.
+     */
     static Optional<Class<?>> annotationSeenBy(Class<?> type) {
         return load(Idempotent.class.getName(), type.getClassLoader());
     }

@@ -13,12 +13,15 @@ import io.idempotent.internal.settings.Overrides;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.spi.Binding;
 
-/** Finds overrides in the configuration that apply to no method, as after a class was renamed. */
+/**
+ * Finds configuration properties that override an attribute of {@code @Idempotent} but match no method, for example
+ * after a class was renamed.
+ */
 public final class OverrideCheck {
     private OverrideCheck() {}
 
     /**
-     * A warning for each override that no method reads.
+     * Returns a warning for each configured override that matches no idempotent method.
      *
      * @param configured the names of all configured properties
      * @param methods the idempotent methods of all beans
@@ -29,7 +32,8 @@ public final class OverrideCheck {
         for (String listed : configured) {
             String name = ByteOrderMarks.without(listed);
             String className = name.split("/", -1)[0];
-            // Some servers hide resource classes from deployment, so the named class is inspected, too.
+            // Some servers do not report resource classes at deployment, so the class that the override names is
+            // inspected too.
             Overrides.prefix(name)
                     .filter(prefix -> !read.contains(prefix)
                             && !prefixes(BeanClassCheck.idempotentMethods(className))

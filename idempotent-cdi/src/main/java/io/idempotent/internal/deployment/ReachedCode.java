@@ -16,7 +16,10 @@ import java.util.stream.Stream;
 import io.idempotent.internal.types.ClassFile;
 import io.idempotent.spi.Attempts;
 
-/** Follows calls through the classes of an application: those whose package starts like that of the first one. */
+/**
+ * Reads class files to find the code that a class reaches through its calls. Only calls into the application's own
+ * classes are followed, which are recognized by having the same root package as the starting class.
+ */
 public final class ReachedCode {
     private static final int MOST_METHODS = 5000;
 
@@ -28,17 +31,26 @@ public final class ReachedCode {
         this.application = rootOf(start.getPackageName());
     }
 
-    /** The reversed domain, or the first name of a package that has none. */
+    /**
+     * Returns the root of a package name: its reversed domain, such as {@code com.acme}, or its first segment if the
+     * name does not start with a domain.
+     */
     static String rootOf(String packageName) {
         return packageName.replaceFirst("^((?:(?:com|org|net|edu|gov|dev|info|[a-z]{2})\\.)?[^.]+).*", "$1");
     }
 
-    /** As {@link io.idempotent.spi.Attempts#usedBy} describes it. */
+    /**
+     * Returns the members that the selected methods use, directly or through other classes of the application. This
+     * implements {@link io.idempotent.spi.Attempts#usedBy}.
+     */
     public static Set<Attempts.Member> from(Class<?> type, Predicate<String> methods) {
         return type.getClassLoader() == null ? Set.of() : new ReachedCode(type).from(methods);
     }
 
-    /** As {@link io.idempotent.spi.Attempts#codeOf} describes it. */
+    /**
+     * Returns, for each method of the class, the members and types that the method uses directly. This implements
+     * {@link io.idempotent.spi.Attempts#codeOf}.
+     */
     public static Map<Attempts.Member, Set<Attempts.Member>> byMethod(Class<?> type) {
         return Optional.ofNullable(type.getClassLoader())
                 .flatMap(loader -> ClassFile.of(type.getName(), loader))
@@ -74,7 +86,7 @@ public final class ReachedCode {
         return used;
     }
 
-    /** Inherited methods included. */
+    /** Returns the code of the selected methods of an application class, including inherited methods. */
     private List<ClassFile.Code> code(String type, Predicate<String> methods) {
         return Optional.of(type)
                 .filter(name -> name.startsWith(application))

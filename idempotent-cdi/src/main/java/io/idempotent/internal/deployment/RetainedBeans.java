@@ -35,13 +35,13 @@ import io.opentelemetry.api.OpenTelemetry;
 import org.redisson.api.RedissonClient;
 
 /**
- * Declares the types that the library looks up, because Quarkus removes a bean that no injection point matches.
- * {@link DeploymentChecks} makes these classes beans there, unless their optional dependency is absent. Nothing
- * instantiates them.
+ * Declares an injection point for each type that the library looks up at run time, because Quarkus removes beans that
+ * match no injection point. On Quarkus, {@link DeploymentChecks} makes each nested class a bean, unless the optional
+ * dependency that it needs is absent. The classes are never instantiated.
  */
 @SuppressWarnings("UnusedVariable") // The injection points only have to exist.
 public interface RetainedBeans {
-    /** Whether the application has all types that one of these classes names. */
+    /** Returns whether all types that the given nested class injects are available at run time. */
     static boolean isLoadable(Class<?> declaration) {
         try {
             return declaration.getName().equals(Core.class.getName())
@@ -55,7 +55,7 @@ public interface RetainedBeans {
         }
     }
 
-    /** These types are always present. */
+    /** Retains the beans whose types are always on the class path. */
     class Core implements RetainedBeans {
         @Inject
         void ofLibrary(
@@ -82,31 +82,31 @@ public interface RetainedBeans {
                 @Any Instance<TenantResolver> tenants) {}
     }
 
-    /** Jakarta Transactions is optional. */
+    /** Retains the transaction registry. This is a separate class because Jakarta Transactions is optional. */
     class Transactions implements RetainedBeans {
         @Inject
         void retain(@Any Instance<TransactionSynchronizationRegistry> beans) {}
     }
 
-    /** Redisson is optional. */
+    /** Retains the application's Redis client. This is a separate class because Redisson is optional. */
     class Redis implements RetainedBeans {
         @Inject
         void retain(@Any Instance<RedissonClient> beans) {}
     }
 
-    /** OpenTelemetry is optional. */
+    /** Retains the {@code OpenTelemetry} bean. This is a separate class because OpenTelemetry is optional. */
     class Telemetry implements RetainedBeans {
         @Inject
         void retain(@Any Instance<OpenTelemetry> beans) {}
     }
 
-    /** Micrometer is optional. */
+    /** Retains the meter registry. This is a separate class because Micrometer is optional. */
     class Micrometer implements RetainedBeans {
         @Inject
         void retain(@Any Instance<MeterRegistry> beans) {}
     }
 
-    /** Jakarta Servlet is optional. */
+    /** Retains the servlet request bean. This is a separate class because Jakarta Servlet is optional. */
     class Servlets implements RetainedBeans {
         @Inject
         void retain(@Any Instance<HttpServletRequest> beans) {}

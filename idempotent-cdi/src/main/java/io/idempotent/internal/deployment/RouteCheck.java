@@ -16,13 +16,19 @@ import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.types.DeclaredTypes;
 
-/** Warns of resource methods that differ only in their media types: to a client they are one endpoint. Thread-safe. */
+/**
+ * Warns of idempotent resource methods that have the same HTTP method and path, and differ only in their media types. A
+ * client sees one endpoint, but the same key would run each of the methods once. This class is thread-safe.
+ */
 public final class RouteCheck {
     private static final String REST = "jakarta.ws.rs.";
 
     private final Map<String, BeanMethod> byRoute = new ConcurrentHashMap<>();
 
-    /** Compares a method with those that were added before. All operations share the records of tokens. */
+    /**
+     * Adds a method, and warns if an earlier method has the same route but other media types. Methods that take
+     * one-time tokens are skipped, because all operations share the records of used tokens.
+     */
     public void add(BeanMethod method, Definition definition, Findings findings) {
         if (!method.needsKey() || definition.type() == KeyType.TOKEN) {
             return;
@@ -38,7 +44,10 @@ public final class RouteCheck {
         }
     }
 
-    /** The path of a sub-resource is not known, so its class stands for it. */
+    /**
+     * Returns the HTTP method and the path as a normalized string. The path of a sub-resource is unknown, so the name
+     * of its class is used instead.
+     */
     private static String route(BeanMethod method) {
         String path = ofClass(method, "Path").orElse(method.beanClass().getName()) + "/"
                 + ofMethod(method, "Path").orElse("");

@@ -14,11 +14,11 @@ import io.idempotent.spi.ArchiveContents;
 import io.idempotent.spi.HttpSettings;
 import org.eclipse.microprofile.config.ConfigProvider;
 
-/** Reads the annotations of an application without a container. */
+/** Finds the idempotent classes of an application by scanning its archive, without a CDI container. */
 public final class ScannedArchive implements ArchiveContents {
-    /** For the service loader. */
+    /** Creates the instance for {@code ServiceLoader}, which needs a public constructor. */
     public ScannedArchive() {
-        // Each call reads anew.
+        // There is no state to set up, because each call scans the archive again.
     }
 
     @Override

@@ -35,11 +35,11 @@ import io.idempotent.internal.types.DeclaredTypes;
 import io.idempotent.spi.Binding;
 
 /**
- * Finds the beans that share an operation with a bean that they extend. Its name is in every stored digest, so it is
- * the same for all of them, and their calls would replay each other's results.
+ * Finds beans that inherit an idempotent method from another bean, and so share its operation name. Records are
+ * identified by operation name and key, so calls to these beans would replay each other's results.
  */
 public final class SharedOperations {
-    /** A bean comes after those that it extends, whatever the order of discovery. */
+    /** Sorts each bean class after its superclasses, whatever the order in which the container discovered them. */
     public static final Comparator<Class<?>> SUPERCLASSES_FIRST = Comparator.<Class<?>>comparingInt(
                     type -> DeclaredTypes.superclasses(type).size())
             .thenComparing(Class::getName);
@@ -54,11 +54,15 @@ public final class SharedOperations {
         this.settings = settings;
     }
 
-    /** Reports the warnings, and returns the errors. The methods are sorted by {@link #SUPERCLASSES_FIRST}. */
+    /**
+     * Finds the shared operations, reports the warnings to {@code findings}, and returns the errors. The methods must
+     * be sorted by their bean classes with {@link #SUPERCLASSES_FIRST}.
+     */
     public List<Problem> problems(List<BeanMethod> methods, Findings findings) {
         Map<List<Object>, List<BeanMethod>> operations = new LinkedHashMap<>();
         for (BeanMethod method : methods) {
-            // The fingerprint of a request has its path, so resources with a key from the request do not merge.
+            // Only keys from the arguments are checked. With a key from the HTTP request, the request's path is
+            // compared too, so two resources never replay each other's responses.
             Binding.find(method.method(), method.beanClass())
                     .filter(binding -> binding.annotation().type().isFromArguments())
                     .map(binding -> List.<Object>of(method.method(), Definition.nameOf(method.method(), binding)))
@@ -108,7 +112,10 @@ public final class SharedOperations {
                 == WhenSucceeded.RUN_AGAIN;
     }
 
-    /** Drops the beans that another one replaces, and those that Quarkus has removed as unused. */
+    /**
+     * Returns the methods whose beans are in use. It drops the beans that another bean replaces, and the beans that
+     * Quarkus has removed as unused.
+     */
     private List<BeanMethod> active(List<BeanMethod> sharing) {
         List<BeanMethod> active = new ArrayList<>();
         for (BeanMethod method : sharing) {
@@ -122,7 +129,10 @@ public final class SharedOperations {
         return active;
     }
 
-    /** A producer has the bean class that declares it, but other types. */
+    /**
+     * Returns the bean that the method belongs to. A producer reports its declaring class as its bean class too, so the
+     * bean with the most types that fit the class is chosen.
+     */
     private Optional<Bean<?>> beanOf(BeanMethod method) {
         return components.beans().stream()
                 .filter(bean -> bean.getBeanClass() == method.beanClass())
@@ -131,10 +141,13 @@ public final class SharedOperations {
                         .count()));
     }
 
-    /** Whether the two compete for the same injection points, so that the container chooses one for all. */
+    /**
+     * Returns whether {@code later} replaces {@code earlier}, for example as an alternative: both beans match the same
+     * injection points, and the container chooses one bean for all of them.
+     */
     private static boolean replaces(Bean<?> later, Bean<?> earlier) {
         boolean isSubclass = earlier.getBeanClass().isAssignableFrom(later.getBeanClass());
-        // Payara also reports a bean that is specialized.
+        // Check for @Specializes, because Payara still lists a bean that another bean specializes.
         if (isSubclass
                 && DeclaredTypes.superclasses(later.getBeanClass()).stream()
                         .takeWhile(type -> type != earlier.getBeanClass())
@@ -143,7 +156,7 @@ public final class SharedOperations {
         }
         boolean isChosen = (later.isAlternative() && (isSubclass || earlier.isAlternative()))
                 || Quarkus.isDefaultBean(earlier.getBeanClass());
-        // Two subclasses that give a generic base different arguments do not compete.
+        // Two subclasses that give a generic superclass different type arguments match different injection points.
         Function<Bean<?>, List<Type>> types = bean -> bean.getTypes().stream()
                 .filter(type -> type != Object.class && type != Serializable.class)
                 .<Type>map(type -> isSubclass ? DeclaredTypes.raw(type) : type)
@@ -155,13 +168,17 @@ public final class SharedOperations {
                                 each instanceof Named || later.getQualifiers().contains(each));
     }
 
-    /** A program that calls only one of them is correct. That cannot be proven, since it may look up the others. */
+    /**
+     * Returns whether the application seems to use only one of the beans, in which case it is correct. This cannot be
+     * proven, because the application may look up the other beans at run time.
+     */
     private boolean seemsToUseOnlyOne(List<BeanMethod> active) {
         long injected = active.stream()
                 .filter(method -> method.servesRequests()
                         || beanOf(method).filter(this::isInjected).isPresent())
                 .count();
-        // With bean-discovery-mode="all", any base class is a bean.
+        // Count only the classes that are annotated as beans, because bean-discovery-mode="all" makes every base class
+        // a bean.
         long declared = active.stream()
                 .filter(method -> method.isEjb()
                         || Arrays.stream(method.beanClass().getAnnotations())

@@ -50,11 +50,12 @@ import io.idempotent.internal.types.DeclaredTypes;
 import io.idempotent.spi.Binding;
 
 /**
- * Finds calls that look idempotent and are not intercepted: no interceptor runs around a method of an object that was made with {@code new},
- * nor around what a decorator calls of its delegate, nor, but on ArC, when a bean calls itself.
+ * Finds calls to idempotent methods that bypass the interceptors. There are three kinds: calls on an object that was
+ * created with {@code new}, calls from a decorator to its delegate, and calls from a bean to itself, which only ArC
+ * intercepts.
  *
- * <p>Objects are made by beans, and by what beans call: factories and builders are followed as far as their packages begin
- * like those of the bean.
+ * <p>The search for {@code new} starts in the beans and follows their calls, for example into factories and builders.
+ * It stays within classes whose package starts with the same two segments as the bean's package.
  */
 final class UninterceptedCalls {
     private static final Set<String> FACTORIES =
@@ -72,17 +73,20 @@ final class UninterceptedCalls {
     private final Set<Signature> resolved = new HashSet<>();
 
     /**
-     * Looks for calls of idempotent beans.
+     * Creates a search for calls to the given beans.
      *
-     * @param idempotentBeans the classes of idempotent beans
-     * @param interceptsOwnCalls whether the container intercepts a bean that calls itself
+     * @param idempotentBeans the names of the bean classes that have idempotent methods
+     * @param interceptsOwnCalls whether the container intercepts self-invocation
      */
     UninterceptedCalls(Set<String> idempotentBeans, boolean interceptsOwnCalls) {
         this.idempotentBeans = idempotentBeans;
         this.interceptsOwnCalls = interceptsOwnCalls;
     }
 
-    /** The problems of a bean, and of the classes that it uses and no bean before it did. */
+    /**
+     * Returns the unintercepted calls in the bean and in the classes that it uses. Code that was already searched for
+     * an earlier bean is not searched again.
+     */
     List<Problem> problems(Class<?> beanClass) {
         List<Problem> problems =
                 new ArrayList<>(IS_LIBRARY.test(beanClass.getName()) ? List.of() : madeWithNew(beanClass));
@@ -120,7 +124,10 @@ final class UninterceptedCalls {
         return problems.stream().distinct().toList();
     }
 
-    /** All that an object may do, since others know it by its interfaces. */
+    /**
+     * Returns the code of all methods of the class, including inherited ones. Any method of a created object may run,
+     * because calls through its interfaces cannot be traced to it.
+     */
     private List<Code> allCode(String className, Class<?> user) {
         List<Code> all = withInherited.get(className);
         if (all == null) {
@@ -133,7 +140,10 @@ final class UninterceptedCalls {
         return all;
     }
 
-    /** A method, wherever it is inherited from, and what fills the static fields beside it. */
+    /**
+     * Returns the code of the called method, which may be inherited, and the static initializers of its class and
+     * superclasses.
+     */
     private List<Code> code(Signature called, Class<?> user) {
         return allCode(called.owner(), user).stream()
                 .filter(code -> code.method().name().equals("<clinit>")
@@ -160,14 +170,20 @@ final class UninterceptedCalls {
                                 + " a bean, or let a producer create it with InterceptionFactory"));
     }
 
-    /** A second constructor without parameters makes client proxies, which use nothing of what it makes. */
+    /**
+     * Returns whether the method is a no-argument constructor of a class that also has other constructors. Such a
+     * constructor exists for CDI client proxies, which never use the objects that it creates.
+     */
     private static boolean isForProxies(Code method, List<Code> all) {
         return method.method().isConstructor()
                 && method.method().descriptor().equals("()V")
                 && all.stream().filter(other -> other.method().isConstructor()).count() > 1;
     }
 
-    /** Requests are intercepted by a filter, whatever serves them. */
+    /**
+     * Returns whether the class has an idempotent method that takes its key from the arguments. Methods with a key from
+     * the HTTP request do not count, because the JAX-RS filter handles their requests however the object was created.
+     */
     private boolean looksIdempotent(String className, Class<?> user) {
         return namesAnnotation(className, user)
                 && BeanClassCheck.idempotentMethods(className).stream()
@@ -200,13 +216,16 @@ final class UninterceptedCalls {
                 .toList();
     }
 
-    /** Under an optional header, a Java call has no key anyway. */
+    /**
+     * Returns whether a direct Java call to the method needs the interceptor. With {@code OPTIONAL_HEADER} it does not,
+     * because such a call has no key anyway.
+     */
     private static boolean needsInterception(BeanMethod idempotent) {
         return !Binding.inRequest(idempotent.method(), idempotent.beanClass())
                 .equals(Optional.of(KeyType.OPTIONAL_HEADER));
     }
 
-    /** Anonymous ones, too. */
+    /** Returns the names of the class and of its inner classes, including anonymous ones. */
     private static Stream<String> withInnerClasses(Class<?> type) {
         try {
             return Arrays.stream(type.getNestHost().getNestMembers())
@@ -218,8 +237,9 @@ final class UninterceptedCalls {
     }
 
     /**
-     * Whether the object that is called is the bean itself. It is if the call is made on {@code this}, or if the caller gets no other
-     * reference of its type. A {@code @Singleton} has no client proxy, so each reference to it is the bean itself.
+     * Returns whether the caller invokes the idempotent method on the bean instance itself. That is the case if the
+     * call is made on {@code this}, or if the caller has no other reference of the bean's type. A {@code @Singleton}
+     * has no client proxy, so every reference to it is the instance itself.
      */
     private static boolean callsOwn(Code caller, String type, BeanMethod idempotent) {
         boolean isOfType = caller.method().owner().equals(type);
@@ -234,7 +254,10 @@ final class UninterceptedCalls {
                         .stream().anyMatch(called -> called.owner().equals(type) && means(called, idempotent));
     }
 
-    /** As {@code super.pay()}, which passes by a method that overrides it. */
+    /**
+     * Returns whether the caller invokes the idempotent method through {@code super}, as in {@code super.pay()}. Such a
+     * call bypasses any overriding method, and so the interceptors.
+     */
     private static boolean callsInherited(Code caller, Class<?> type, Method method) {
         return caller.method().owner().equals(type.getName())
                 && caller.superCalls().stream().anyMatch(called -> isOf(called, method))
@@ -256,7 +279,10 @@ final class UninterceptedCalls {
                 && signature.parameters().equals(descriptor.substring(0, descriptor.indexOf(')') + 1));
     }
 
-    /** A method that calls itself, also from a lambda, is part of one call. */
+    /**
+     * Returns whether the caller is the idempotent method itself, or a lambda in it. Recursion is not reported, because
+     * it is part of a call that was already intercepted.
+     */
     private static boolean isWithin(Signature caller, BeanMethod idempotent) {
         return means(caller, idempotent)
                 || (LAMBDA.matcher(caller.name()).matches()
@@ -267,7 +293,10 @@ final class UninterceptedCalls {
                                 .anyMatch(caller::equals));
     }
 
-    /** Also as a generic superclass or interface declares the method. */
+    /**
+     * Returns whether the signature denotes the idempotent method, as its own class or a generic superclass or
+     * interface declares it.
+     */
     private static boolean means(Signature signature, BeanMethod idempotent) {
         return signature.name().equals(idempotent.method().getName())
                 && idempotent.declarations().anyMatch(method -> isOf(signature, method));
@@ -277,12 +306,12 @@ final class UninterceptedCalls {
         return LAMBDA.matcher(method.name()).replaceFirst("$1");
     }
 
-    /** With the inherited ones. */
+    /** Returns the fields of the class, including inherited ones. */
     private static Stream<Field> fields(Class<?> type) {
         return DeclaredTypes.superclasses(type).stream().flatMap(each -> DeclaredTypes.fields(each).stream());
     }
 
-    /** The field or parameter, with its type. */
+    /** Returns the decorator's fields and parameters that have {@code @Delegate}, each with its generic type. */
     private static Map<AnnotatedElement, Type> delegates(Class<?> decorator) {
         Map<AnnotatedElement, Type> all = new HashMap<>();
         fields(decorator).forEach(field -> all.put(field, field.getGenericType()));
@@ -294,7 +323,7 @@ final class UninterceptedCalls {
         return all;
     }
 
-    /** By type, type arguments and qualifiers. */
+    /** Returns whether the delegate injection point matches the bean class by type, type arguments and qualifiers. */
     private static boolean decorates(AnnotatedElement delegate, Type type, Class<?> beanClass) {
         Set<Annotation> wanted = qualifiers(delegate);
         boolean isDefault = wanted.isEmpty() && !delegate.isAnnotationPresent(Any.class);
@@ -316,7 +345,10 @@ final class UninterceptedCalls {
                 : DeclaredTypes.raw(wanted) == DeclaredTypes.raw(argument);
     }
 
-    /** Without those that leave a bean the default one. */
+    /**
+     * Returns the element's qualifiers except {@code @Any}, {@code @Default} and {@code @Named}, with which a bean
+     * still has the default qualifier.
+     */
     private static Set<Annotation> qualifiers(AnnotatedElement element) {
         return Arrays.stream(element.getAnnotations())
                 .filter(annotation -> annotation.annotationType().isAnnotationPresent(Qualifier.class))
@@ -325,7 +357,11 @@ final class UninterceptedCalls {
                 .collect(Collectors.toSet());
     }
 
-    /** Interceptors run before decorators. A decorator that has another reference of its delegate's type may call that one. */
+    /**
+     * Reports decorator methods that call a different, idempotent method of the decorated bean. Interceptors run before
+     * decorators, so such a call is not intercepted. Nothing is reported if the decorator has a second field of its
+     * delegate's type, because the call may go to that field.
+     */
     private List<Problem> delegateCalls(Class<?> decorator, AnnotatedElement delegate, Type type) {
         Class<?> raw = DeclaredTypes.raw(type);
         long references =
@@ -352,7 +388,10 @@ final class UninterceptedCalls {
                 .toList();
     }
 
-    /** A generic decorator has type variables where the bean has classes, and a generic superclass of the bean the reverse. */
+    /**
+     * Returns whether the decorator's method is the one that decorates the idempotent method. Either method may have a
+     * type variable where the other has a class, because the decorator or the bean's superclass may be generic.
+     */
     private static boolean isSame(Method decorating, Method idempotent) {
         Type[] own = decorating.getGenericParameterTypes();
         Type[] other = idempotent.getGenericParameterTypes();
