@@ -22,21 +22,28 @@ import java.util.zip.ZipFile;
 import java.util.zip.ZipInputStream;
 
 /**
- * Reads the files of a deployed archive, including those of the archives in it. Each server has URLs of its own for them.
+ * Reads the files of a deployed archive, including the files of nested archives. Each server uses its own kind of URL
+ * for these files.
  *
  * <p>Products: WildFly 39, Open Liberty 26.0, GlassFish 7.0, Payara 6.2025 and 7.2026. Tests: {@code PlatformTest},
  * {@code ServerSuite.startupLog}.
  */
 public final class ArchiveFiles {
-    /** jar: and Open Liberty's wsjar:, with the archive and the directory in it. */
+    /**
+     * Matches a {@code jar:} URL or Open Liberty's {@code wsjar:} URL. Group 1 is the archive, and group 2 is the
+     * directory inside it.
+     */
     private static final Pattern IN_ARCHIVE = Pattern.compile("\\w*jar:(file:[^!]*)!/([^!]*)");
 
-    /** The first that matches the URL of a file has the root of its application. */
+    /**
+     * The URL layouts of deployed applications. The first pattern that matches a file's URL captures the application's
+     * root in group 1.
+     */
     private static final List<Pattern> APPLICATIONS = Stream.of(
-                    // Open Liberty extracts nested archives.
+                    // Open Liberty extracts nested archives into a cache directory.
                     "(?:\\w*jar:)?(file:.*/workarea/.*?/\\.cache/).*",
                     "(?:\\w*jar:)?([^!]*\\.ear/).*",
-                    // GlassFish and Payara unpack the modules of an EAR.
+                    // GlassFish and Payara unpack each module of an EAR into a directory such as shop_war.
                     "(?:jar:)?(file:.*/applications/[^/]+/)[^/]+_[jw]ar/.*",
                     "(?:\\w*jar:)?([^!]*/)WEB-INF/(?:classes|lib)/.*",
                     "(\\w*jar:[^!]*!/)WEB-INF/classes/.*")
@@ -47,17 +54,20 @@ public final class ArchiveFiles {
     private final BiConsumer<String, byte[]> reader;
 
     /**
-     * Reads some of the files.
+     * Creates a reader for the files that {@code isWanted} selects.
      *
-     * @param isWanted gets the path of a file below the root, in which a nested archive is a directory
-     * @param reader gets that path and the content
+     * @param isWanted tests a file's path relative to the root; a nested archive appears in the path as a directory
+     * @param reader receives the path and the content of each selected file
      */
     public ArchiveFiles(Predicate<String> isWanted, BiConsumer<String, byte[]> reader) {
         this.isWanted = isWanted;
         this.reader = reader;
     }
 
-    /** The URL of the EAR that has a file, else of its WAR. Empty for a file of the server, and on a flat class path. */
+    /**
+     * Returns the root URL of the EAR that contains the file, or of its WAR if there is no EAR. The result is empty for
+     * a file of the server, and on a flat class path.
+     */
     public static Optional<String> applicationOf(String file) {
         return APPLICATIONS.stream()
                 .map(layout -> layout.matcher(file))
@@ -66,7 +76,7 @@ public final class ArchiveFiles {
                 .findFirst();
     }
 
-    /** Reads what is below a URL that ends with a slash. */
+    /** Reads the selected files below the root URL, which must end with a slash. */
     public void read(String root) throws IOException {
         String url = root.replace(" ", "%20");
         Matcher archive = IN_ARCHIVE.matcher(url);
@@ -75,7 +85,7 @@ public final class ArchiveFiles {
         } else if (archive.matches()) {
             readArchive(Path.of(URI.create(archive.group(1))), archive.group(2), "");
         } else {
-            // WildFly's vfs: returns a directory as an archive.
+            // For a directory, WildFly's vfs: URLs return the content as a ZIP stream.
             try (InputStream content = URI.create(url).toURL().openStream()) {
                 if (!(content instanceof ZipInputStream entries)) {
                     throw new IOException("Cannot list " + root);

@@ -10,7 +10,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Computes the least time between two ticks of a cron or EJB calendar expression. The scheduler computes the ticks.
+ * Computes the shortest time between two firings of a cron or EJB calendar expression. The fire times themselves are
+ * left to the scheduler.
  *
  * <p>Products: Jakarta Enterprise Beans 4.0, Quarkus 3.33. Test: {@code CalendarFieldsTest}.
  */
@@ -21,7 +22,10 @@ final class CalendarFields {
 
     private CalendarFields() {}
 
-    /** Reads an expression of five fields, or one that begins with the seconds. */
+    /**
+     * Returns the shortest interval of a cron expression, or empty if its syntax is not understood. The expression has
+     * five fields, or six or more if it begins with the seconds.
+     */
     static Optional<Duration> ofCron(String cron) {
         List<String> fields = List.of(cron.strip().split("\\s+"));
         if (fields.size() == 5) {
@@ -32,7 +36,10 @@ final class CalendarFields {
                 : interval(fields.get(0), fields.get(1), fields.get(2), fields.get(3), fields.get(5));
     }
 
-    /** A month counts as its longest, so that any period which stands for one fits. */
+    /**
+     * Returns the shortest interval of a schedule with these fields, or empty if their syntax is not understood. A
+     * month counts as 31 days, so that any {@code period} that stands for a month fits into the interval.
+     */
     static Optional<Duration> interval(String second, String minute, String hour, String dayOfMonth, String dayOfWeek) {
         BitSet seconds = values(second, 60);
         BitSet minutes = values(minute, 60);
@@ -61,7 +68,10 @@ final class CalendarFields {
         return field.equals("*") || field.equals("?");
     }
 
-    /** Returns no values for an unknown syntax. A range may wrap around, as in {@code 22-2}. */
+    /**
+     * Returns the values that one field of the expression selects, or an empty set if its syntax is unknown. A range
+     * may wrap around, as in {@code 22-2}.
+     */
     private static BitSet values(String field, int count) {
         BitSet values = new BitSet();
         for (String part : field.replace(" ", "").split(",", -1)) {

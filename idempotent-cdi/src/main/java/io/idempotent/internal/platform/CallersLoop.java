@@ -11,18 +11,22 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The event loop on which a call was made. Both executors run their tasks with the caller's Vert.x context, in which Quarkus and
- * Hibernate Reactive keep the request context and the session, and with whatever Mutiny propagates.
+ * Runs tasks on behalf of a call that was made on a Vert.x event loop. Both executors run their tasks in the caller's
+ * Vert.x context, where Quarkus and Hibernate Reactive store the request context and the session. They also restore the
+ * contexts that Mutiny propagates.
  *
  * <p>Products: Quarkus 3.33, Vert.x 4.5. Tests: {@code ReactiveCallsTest}, {@code QuarkusIT}.
  *
- * @param loop runs a task on the event loop
- * @param workers runs a task that may block
+ * @param loop runs a task on the caller's event loop
+ * @param workers runs a task that may block on a worker thread
  */
 public record CallersLoop(Executor loop, Executor workers) {
     static final boolean HAS_VERTX = hasVertx();
 
-    /** Older versions than 4.4.5 lack the method. Their event loops count as any other thread. */
+    /**
+     * Returns whether Vert.x 4.4.5 or later is present. Older versions lack this {@code executeBlocking} method, so
+     * their event loops are treated like any other thread.
+     */
     private static boolean hasVertx() {
         try {
             Class.forName("io.vertx.core.Context", false, CallersLoop.class.getClassLoader())
@@ -33,7 +37,7 @@ public record CallersLoop(Executor loop, Executor workers) {
         }
     }
 
-    /** Empty if the calling thread is no event loop. */
+    /** Returns the executors for the calling thread's event loop, or empty if the thread is not an event loop. */
     public static Optional<CallersLoop> current() {
         Optional<CallersLoop> found = HAS_VERTX ? VertxContexts.currentLoop() : Optional.empty();
         return found.isPresent() && Mutiny.IS_PRESENT ? found.map(CallersLoop::propagating) : found;
@@ -46,7 +50,10 @@ public record CallersLoop(Executor loop, Executor workers) {
                 task -> workers.execute(() -> inContext.execute(task)));
     }
 
-    /** A stage with the same outcome that completes on the event loop. Cancelling it does not cancel the given one. */
+    /**
+     * Returns a future that completes on the event loop with the outcome of the given stage. Cancelling the future does
+     * not cancel the given stage.
+     */
     public CompletableFuture<@Nullable Object> resume(CompletionStage<? extends @Nullable Object> stage) {
         CompletableFuture<@Nullable Object> resumed = new CompletableFuture<>();
         stage.whenComplete((result, failure) -> loop.execute(() -> {

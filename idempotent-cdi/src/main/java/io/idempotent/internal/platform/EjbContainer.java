@@ -5,18 +5,21 @@ package io.idempotent.internal.platform;
 import java.util.Optional;
 
 /**
- * The container begins the transaction of a {@code REQUIRED} EJB method before any interceptor runs, and no standard
- * distinguishes it from a caller's. This class asks the container, which it finds on the call stack.
+ * Finds out whether the EJB container began the current transaction for this call, or the caller did. The container
+ * begins the transaction of a {@code REQUIRED} method before any interceptor runs, and no standard API tells the two
+ * cases apart. So this class finds the container on the call stack and asks it.
  *
- * <p>Products: Payara 6.2025 and 7.2026, GlassFish 7.0, WildFly 39, Open Liberty 26.
- * Test: {@code ServerGuaranteeIT}.
+ * <p>Products: Payara 6.2025 and 7.2026, GlassFish 7.0, WildFly 39, Open Liberty 26. Test: {@code ServerGuaranteeIT}.
  */
 public final class EjbContainer {
     private static final StackWalker STACK = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
 
     private EjbContainer() {}
 
-    /** Returns whether the transaction has begun for the innermost EJB call; false on an unknown server. */
+    /**
+     * Returns whether the container began the current transaction for the innermost EJB call. On an unknown server it
+     * returns false.
+     */
     public static boolean beganTransaction() {
         return STACK.walk(
                         frames -> frames.flatMap(frame -> began(frame).stream()).findFirst())
@@ -35,12 +38,17 @@ public final class EjbContainer {
                 default -> Optional.empty();
             };
         } catch (ReflectiveOperationException | RuntimeException otherVersion) {
-            // The transaction then counts as a caller's, and an exception that commits it logs a warning.
+            // The server's internals are not the expected ones, so the transaction is treated as the caller's. If an
+            // exception then commits it, a warning is logged.
             return Optional.of(false);
         }
     }
 
-    /** A descriptor can set another attribute, for which the container does not note the caller's transaction. */
+    /**
+     * Returns whether GlassFish or Payara began the transaction, which is so if the call is {@code REQUIRED} and the
+     * caller had no transaction. The attribute is checked because a deployment descriptor can set another one, for
+     * which the container does not record the caller's transaction.
+     */
     private static boolean beganOnGlassFish(Class<?> container) throws ReflectiveOperationException {
         Class<?> services = container.getClassLoader().loadClass("com.sun.ejb.containers.EjbContainerUtilImpl");
         Object call = ask(services, "getInstance", "getCurrentInvocation");

@@ -9,8 +9,9 @@ import jakarta.ejb.ScheduleExpression;
 import jakarta.ejb.Timer;
 
 /**
- * Reads the schedule of an EJB timer. During a timeout, even a retried one, the remaining time is that until the next
- * tick. An interval timer does not tell its interval. This class is loaded only if there are EJBs.
+ * Reads the {@link Schedule} of an EJB timer. During a timeout callback, even a retried one, {@code getTimeRemaining()}
+ * returns the time until the next firing. An interval timer does not expose its interval. This class is loaded only if
+ * the EJB API is present.
  *
  * <p>Products: Payara 6.2025, WildFly 39. Test: {@code IntervalJobsIT}.
  */

@@ -10,7 +10,8 @@ import java.util.Optional;
 import io.idempotent.internal.types.DeclaredTypes;
 
 /**
- * Asks whether a thread may block. Of the supported servers, only Quarkus has an event loop. Thread-safe.
+ * Detects event-loop threads, which must not block. Of the supported servers, only Quarkus has an event loop. This
+ * class is thread-safe.
  *
  * <p>Products: Quarkus 3.33. Test: {@code QuarkusIT.eventLoop}.
  */
@@ -19,7 +20,7 @@ public final class EventLoop {
 
     private final Optional<MethodHandle> mayBlock = mayBlock();
 
-    /** Whether the calling thread must not block. */
+    /** Returns whether the calling thread is an event loop, and so must not block. */
     public boolean isCurrentThread() {
         try {
             return mayBlock.isPresent() && !(boolean) mayBlock.get().invokeExact();
@@ -28,7 +29,10 @@ public final class EventLoop {
         }
     }
 
-    /** Whether Netty, also a shaded one, runs the calling thread. It may be the one that reads the store's replies. */
+    /**
+     * Returns whether the calling thread belongs to Netty, including a shaded copy of Netty. Such a thread may be the
+     * one that reads the store's replies, so it must not wait for them.
+     */
     public static boolean isNettyThread() {
         return DeclaredTypes.superclasses(Thread.currentThread().getClass()).stream()
                 .anyMatch(type -> type.getName().endsWith(".FastThreadLocalThread"));

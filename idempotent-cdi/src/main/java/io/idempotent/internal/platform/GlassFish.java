@@ -7,24 +7,29 @@ import java.util.concurrent.ThreadFactory;
 import io.idempotent.internal.settings.ServerLookup;
 
 /**
- * GlassFish, and Payara, which derives from it. {@link PayaraPool} has their connection pool.
+ * Works around the peculiarities of GlassFish, and of Payara, which derives from it. {@link PayaraPool} deals with
+ * their connection pool.
  *
- * <p>Products: Payara 6.2025 and 7.2026, GlassFish 7.0. Tests: {@code ServerSuite} deploys a specializing bean and runs Flyway,
- * {@code RedeploySuite.redeploy} finds leaked threads on the other servers, {@code PayaraMicro7IT} deploys a repository.
+ * <p>Products: Payara 6.2025 and 7.2026, GlassFish 7.0. Tests: {@code ServerSuite} deploys a specializing bean and runs
+ * Flyway, {@code RedeploySuite.redeploy} finds leaked threads on the other servers, {@code PayaraMicro7IT} deploys a
+ * repository.
  */
 public final class GlassFish {
     private GlassFish() {}
 
     /**
-     * Whether transactions need threads of this managed factory: these servers log a warning for each transaction that a plain
-     * thread begins. Other servers do not, and WildFly and Open Liberty retain what their factories made, and with it the
-     * application, after undeployment.
+     * Returns whether threads that begin transactions should come from this managed thread factory. GlassFish and
+     * Payara log a warning for each transaction that a plain thread begins. Other servers do not, and WildFly and Open
+     * Liberty retain managed threads after undeployment, which keeps the application in memory.
      */
     public static boolean needsManagedThreads(ThreadFactory managed) {
         return managed.getClass().getName().startsWith("org.glassfish.");
     }
 
-    /** Whether a library gets CDI's startup events before the {@code @Startup} singletons and the web modules have started. */
+    /**
+     * Returns whether the server fires CDI's startup events in a library before the {@code @Startup} singletons and the
+     * web modules have started.
+     */
     public static boolean firesStartupEarly(ServerLookup server) {
         return isGlassFishOrPayara(server);
     }
@@ -40,18 +45,22 @@ public final class GlassFish {
     }
 
     /**
-     * The class by which the container finds the archive of a synthetic bean. Payara makes a new archive for a class that is no
-     * bean's, and then cannot deploy an application with {@code @Specializes}. ArC needs the true class.
+     * Returns the bean class to declare for a synthetic bean. The container uses that class to find the bean's archive.
+     * If it is not the class of an existing bean, Payara creates a new archive and then cannot deploy an application
+     * with {@code @Specializes}. So this method returns {@code anyBean}, except on ArC, which needs the real class.
      *
-     * @param components of the container
-     * @param anyBean the class of a bean in this library's archive
+     * @param components the container's {@code SyntheticComponents}, by which ArC is recognized
+     * @param anyBean the class of any bean in this library's archive
      */
-    @SuppressWarnings("unchecked") // only the archive is taken from it
+    @SuppressWarnings("unchecked") // The container uses the class only to find the archive.
     public static <T> Class<T> syntheticBeanClass(Object components, Class<T> type, Class<?> anyBean) {
         return Quarkus.isArc(components) ? type : (Class<T>) anyBean;
     }
 
-    /** Whether this is Payara, whose Jakarta Data repositories are proxies that apply no interceptor binding of their interface. */
+    /**
+     * Returns whether the server ignores interceptor bindings on a Jakarta Data repository interface. Payara does,
+     * because its repositories are proxies that apply no such bindings.
+     */
     public static boolean ignoresBindingsOfRepositories() {
         return isPayara();
     }

@@ -11,8 +11,9 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Submits a task again until it has started. GlassFish's managed executor accepts a task and then drops it if it cannot set up the
- * application's context, as happens while any application is being deployed. A task never runs twice. Thread-safe.
+ * Wraps GlassFish's managed executor, and resubmits each task until it has started. That executor accepts a task and
+ * then drops it if it cannot set up the application's context, which happens while any application is being deployed. A
+ * task never runs twice. This class is thread-safe.
  *
  * <p>Products: GlassFish 7.0, and Payara, which has the same executor. Test: {@code GlassFishExecutorTest}.
  */
@@ -29,7 +30,7 @@ public final class GlassFishExecutor implements Executor {
         this.firstWait = firstWait;
     }
 
-    /** The executor itself on other servers. */
+    /** Wraps the managed executor on GlassFish and Payara, and returns it unchanged on other servers. */
     public static Executor around(Executor managed, ScheduledExecutorService clock) {
         return managed.getClass().getName().startsWith("org.glassfish.")
                 ? new GlassFishExecutor(managed, clock, FIRST_WAIT)
@@ -48,11 +49,14 @@ public final class GlassFishExecutor implements Executor {
         watch(once, started, firstWait);
     }
 
-    /** The wait doubles, so that an executor that is only busy gets few copies. */
-    @SuppressWarnings("FutureReturnValueIgnored") // cancelling does not fail
+    /**
+     * Submits the task again if it has not started after the wait. The wait doubles each time, so that an executor that
+     * is merely busy gets few copies of the task.
+     */
+    @SuppressWarnings("FutureReturnValueIgnored") // The ignored future only cancels the timer, which cannot fail.
     private void watch(Runnable once, CompletableFuture<Boolean> started, Duration wait) {
         Runnable again = () -> {
-            // First, since the executor may reject the task this time.
+            // Schedule the next check first, because the executor may reject the task and throw.
             watch(once, started, wait.multipliedBy(2));
             managed.execute(once);
         };
@@ -60,7 +64,7 @@ public final class GlassFishExecutor implements Executor {
             Future<?> pending = clock.schedule(again, wait.toNanos(), TimeUnit.NANOSECONDS);
             started.thenRun(() -> pending.cancel(false));
         } catch (RejectedExecutionException stopping) {
-            // The application stops, and leaves its work to other nodes.
+            // The application is stopping, so the task is left to other nodes.
         }
     }
 }

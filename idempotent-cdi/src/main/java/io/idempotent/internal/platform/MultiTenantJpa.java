@@ -15,7 +15,8 @@ import java.util.stream.StreamSupport;
 import org.eclipse.microprofile.config.Config;
 
 /**
- * Recognises a multi-tenant persistence unit, for which JPA has no standard. It starts no provider, and loads no entity.
+ * Detects whether a persistence unit is multi-tenant. JPA has no standard for that, so this class looks for each
+ * provider's settings, beans and annotations. It starts no provider and loads no entity class.
  *
  * <p>Products: Hibernate 6.6 and 7.2, EclipseLink 4.0, Quarkus 3.33. Tests: {@code MultiTenantUnitsTest},
  * {@code WildFlyIT.tenantsWithoutResolver}.
@@ -33,7 +34,7 @@ public final class MultiTenantJpa {
 
     private static final Pattern XML_COMMENT = Pattern.compile("(?s)<!--.*?-->");
 
-    /** A property of persistence.xml, or an element of a mapping file. */
+    /** Matches a multi-tenancy property in {@code persistence.xml}, or a multi-tenancy element in a mapping file. */
     private static final Pattern IN_XML =
             Pattern.compile("hibernate\\.(tenant_identifier_resolver|multi_tenant_connection_provider)"
                     + "|hibernate\\.multi_tenant\\.\\w+|eclipselink\\.(tenant-id|multitenant\\.[\\w-]+)"
@@ -42,11 +43,11 @@ public final class MultiTenantJpa {
     private MultiTenantJpa() {}
 
     /**
-     * The first sign of multi-tenancy.
+     * Returns the first evidence of multi-tenancy in the settings, the beans or the persistence units.
      *
      * @param beanTypes the types of all beans
-     * @param application finds the persistence units
-     * @return where it is, for a message; empty if there is none
+     * @param application the class loader that finds the persistence units
+     * @return a description of the evidence, for use in a message; empty if there is none
      */
     public static Optional<String> sign(Config config, Stream<Type> beanTypes, ClassLoader application) {
         return inSettings(config)

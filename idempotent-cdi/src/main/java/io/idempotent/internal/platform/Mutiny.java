@@ -10,7 +10,7 @@ import io.idempotent.internal.settings.ServerLookup;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Recognises Mutiny by name, so that {@link Unis} is loaded only if it is there.
+ * Detects Mutiny by class name, so that {@link Unis} is loaded only if Mutiny is on the class path.
  *
  * <p>Products: Mutiny 3.1. Test: {@code WithoutLibrariesTest}.
  */
@@ -21,7 +21,10 @@ public final class Mutiny {
 
     private Mutiny() {}
 
-    /** Something around a method, which it calls. For a {@code Uni} it gets a stage, and returns one. */
+    /**
+     * Wraps the invocation of a method, like an interceptor. If the method returns a {@code Uni}, the wrapper gets a
+     * {@code CompletionStage} from the {@code Callable} instead, and must return one.
+     */
     @FunctionalInterface
     public interface Around {
         @Nullable

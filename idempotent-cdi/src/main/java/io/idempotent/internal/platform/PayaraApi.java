@@ -10,21 +10,25 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The public methods of Payara and GlassFish for their components. The constructor finds them all.
+ * Gives reflective access to the public API with which Payara and GlassFish track the running component, such as a
+ * servlet or an EJB. The constructor looks up all methods, so it fails at once if one is missing.
  *
  * <p>Products: Payara 6.2025 and 7.2026, GlassFish 7.0. Test: {@code ServerGuaranteeIT}.
  */
 public final class PayaraApi {
-    /** Unlike the one in JNDI, this manager leaves the component alone when it suspends or resumes. */
+    /**
+     * The server's internal transaction manager. Unlike the manager in JNDI, it does not change the current component
+     * when it suspends or resumes a transaction.
+     */
     public final Object manager;
 
-    /** The transaction in which the component's connections are enlisted. */
+    /** Accesses the transaction in which a component's connections are enlisted. */
     public final Property transaction;
 
-    /** The object that decides whether the component may use {@code UserTransaction}. */
+    /** Accesses the object that decides whether a component may use {@code UserTransaction}. */
     public final Property permission;
 
-    /** The object that has the list of the component's open connections. */
+    /** Accesses the object that holds the list of a component's open connections. */
     final Property handler;
 
     private final Object invocations;
@@ -75,17 +79,23 @@ public final class PayaraApi {
         return "SERVLET_INVOCATION".equals(String.valueOf(call(kind, component)));
     }
 
-    /** Gives the current component the thread's transaction, and enlists its open connections there. */
+    /**
+     * Associates the current component with the thread's transaction, and enlists the component's open connections in
+     * that transaction.
+     */
     public void enlistCurrentComponent() {
         call(enlist, manager);
     }
 
-    @SuppressWarnings("unchecked") // The elements are only moved between such lists.
+    @SuppressWarnings("unchecked") // The elements are never read, only moved between the server's connection lists.
     public List<Object> connections(Object component) {
         return (List<Object>) Objects.requireNonNull(call(connections, manager, call(instance, component), component));
     }
 
-    /** Returns a value for {@link #handler}. */
+    /**
+     * Returns a value for {@link #handler} that makes the server use the given list as the component's open
+     * connections.
+     */
     Object handlerOf(List<Object> open) {
         Class<?> type = handler.getter().getReturnType();
         return Proxy.newProxyInstance(

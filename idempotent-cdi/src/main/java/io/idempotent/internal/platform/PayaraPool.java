@@ -10,14 +10,18 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A pool of Payara or GlassFish without XA. While JPA has the connection of a transaction open, the pool returns that same connection
- * only when it has another one idle. Transactions that fill the pool would all wait at their commit points. So the library takes
- * the connection from the transaction. No standard API does that.
+ * Identifies a non-XA connection pool of Payara or GlassFish, and takes a transaction's connection directly from the
+ * transaction. No standard API does that.
+ *
+ * <p>While JPA holds a transaction's connection open, the pool hands out that same connection again only if it has
+ * another idle one. If transactions filled the pool, each would wait for a connection when the library writes its
+ * record before the commit.
  *
  * <p>Products: Payara 6.2025 and 7.2026, GlassFish 7.0. Tests: {@code callWithJpa_needsNoSecondConnection} and
- * {@code callFromAnObserverOfTheCommit_rollsBackWithIt} in {@code EnterpriseIT}. Startup warns if the server's classes have changed.
+ * {@code callFromAnObserverOfTheCommit_rollsBackWithIt} in {@code EnterpriseIT}. Startup warns if the server's classes
+ * have changed.
  *
- * @param identity what the server knows the pool by
+ * @param identity the object by which the server identifies the pool
  */
 public record PayaraPool(Object identity) {
 
@@ -26,10 +30,12 @@ public record PayaraPool(Object identity) {
     }
 
     /**
-     * The pool from which a transaction has its one connection without XA.
+     * Returns the pool of the transaction's single non-XA connection, or empty if the transaction has no such
+     * connection.
      *
-     * @param transaction its key in the registry, which is the transaction itself
-     * @throws IllegalStateException if the server's classes are not the known ones
+     * @param transaction the key from {@code TransactionSynchronizationRegistry}, which on these servers is the
+     *     transaction itself
+     * @throws IllegalStateException if the server's classes lack the expected methods
      */
     public static Optional<PayaraPool> of(Object transaction) {
         return resource(transaction).flatMap(PayaraPool::ofResource);
@@ -41,7 +47,10 @@ public record PayaraPool(Object identity) {
                 .map(PayaraPool::new);
     }
 
-    /** The connection that a transaction has from this pool. It is the transaction's to close. */
+    /**
+     * Returns the connection that the transaction holds from this pool, if any. The caller must not close the
+     * connection, because the transaction owns it.
+     */
     public Optional<Connection> connectionOf(Object transaction) {
         return resource(transaction)
                 .filter(resource -> ofResource(resource).equals(Optional.of(this)))
@@ -53,7 +62,10 @@ public record PayaraPool(Object identity) {
         return Optional.ofNullable(read(transaction, "getNonXAResource"));
     }
 
-    /** One is not public. Others are inherited in pools that keep connections with threads. */
+    /**
+     * Finds a getter that the class declares or inherits. One of the server's getters is not public, and others are
+     * inherited if the pool associates connections with threads.
+     */
     private static Method method(Class<?> type, String getter) throws NoSuchMethodException {
         try {
             Method method = type.getDeclaredMethod(getter);

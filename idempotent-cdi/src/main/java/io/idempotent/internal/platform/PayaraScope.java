@@ -8,7 +8,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives a component of Payara another transaction, and hides its open connections, until {@link #close}.
+ * Temporarily associates a Payara component, such as a servlet or an EJB, with another transaction, and hides the
+ * component's open connections from the server. {@link #close} undoes both.
  *
  * <p>Products: Payara 6.2025 and 7.2026, GlassFish 7.0. Test: {@code ServerGuaranteeIT}.
  */
@@ -19,7 +20,10 @@ public final class PayaraScope {
     private final @Nullable Object handler;
     private final List<Object> ofCaller;
 
-    /** The work may also close a connection that its caller has opened. */
+    /**
+     * The connections that were opened inside this scope. Removal falls back to the caller's list, because code in the
+     * scope may close a connection that the caller opened.
+     */
     private final List<Object> opened = new ArrayList<>() {
         @Override
         public boolean remove(@Nullable Object closed) {
@@ -37,7 +41,10 @@ public final class PayaraScope {
         api.transaction.set(component, present);
     }
 
-    /** Restores the component, which gets the connections that are still open. */
+    /**
+     * Restores the component's transaction and connection list. Connections that were opened inside the scope and are
+     * still open are added to that list.
+     */
     public void close() {
         opened.forEach(ofCaller::add);
         api.handler.set(component, handler);

@@ -15,7 +15,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Searches the classes and XML files of an application's persistence units: those that a persistence.xml names, and those beside it.
+ * Searches the class files and XML files of an application's persistence units. It covers the files that a
+ * {@code persistence.xml} lists, and the files in the same jar or directory.
  *
  * <p>Products: WildFly 39, Open Liberty 26.0. Tests: {@code MultiTenantUnitsTest},
  * {@code WildFlyIT.tenantsWithoutResolver}.
@@ -34,9 +35,10 @@ final class PersistenceUnitFiles {
     }
 
     /**
-     * The first thing found. A unit that cannot be read has none.
+     * Returns the first result that {@code search} finds in a file of any persistence unit. Units that cannot be read
+     * are skipped.
      *
-     * @param search gets the name of a file and its bytes as ISO 8859-1
+     * @param search receives the name of a file and its content, decoded as ISO 8859-1
      */
     static Optional<String> find(ClassLoader application, BiFunction<String, String, Optional<String>> search) {
         PersistenceUnitFiles files = new PersistenceUnitFiles(application, search);
@@ -46,7 +48,7 @@ final class PersistenceUnitFiles {
                 .findFirst();
     }
 
-    /** The content of each readable persistence.xml. */
+    /** Returns the content of each readable {@code persistence.xml} of the module. */
     static Stream<String> descriptors(ClassLoader module) {
         return module.resources(DESCRIPTOR).flatMap(descriptor -> {
             try {

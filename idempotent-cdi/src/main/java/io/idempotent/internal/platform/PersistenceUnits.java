@@ -13,12 +13,13 @@ import io.idempotent.internal.settings.ServerLookup;
 import org.eclipse.microprofile.config.Config;
 
 /**
- * The datasources of an application's persistence units, from persistence.xml or the settings of Quarkus.
+ * Finds the datasources that an application's persistence units use, in {@code persistence.xml} or in the Quarkus
+ * settings.
  *
  * <p>Products: WildFly 39, Quarkus 3.33. Tests: {@code StartupReportTest}, {@code WildFlyIT.secondDatasource}.
  */
 public final class PersistenceUnits {
-    /** What a unit uses if it names nothing. */
+    /** The JNDI name of the datasource that a persistence unit uses if it names none. */
     public static final String DEFAULT_DATASOURCE = "java:comp/DefaultDataSource";
 
     private static final Pattern UNIT = Pattern.compile("(?s)<persistence-unit\\b(?:[^>]*/>|.*?</persistence-unit>)");
@@ -29,7 +30,10 @@ public final class PersistenceUnits {
 
     private PersistenceUnits() {}
 
-    /** Their names, as {@code idempotent.datasource} takes them. None if any unit gets its connections in another way. */
+    /**
+     * Returns the datasource names of the persistence units, in the form that {@code idempotent.datasource} accepts.
+     * The list is empty if any unit gets its connections in another way, for example from a JDBC URL.
+     */
     public static List<String> datasources(List<ClassLoader> modules, Config config) {
         List<Optional<String>> declared = modules.stream()
                 .flatMap(PersistenceUnitFiles::descriptors)

@@ -5,8 +5,8 @@ package io.idempotent.internal.platform;
 import java.util.Arrays;
 
 /**
- * Quarkus and ArC, its CDI container. Deployment checks run at build time there, ArC intercepts self-invocation and ignores
- * {@code beans.xml}.
+ * Detects Quarkus and ArC, its CDI container, which differ from other servers. The deployment checks run at build time
+ * there, and ArC intercepts self-invocation and ignores {@code beans.xml}.
  *
  * <p>Products: Quarkus 3.33. Tests: {@code LiteTest}, {@code QuarkusIT}.
  */
@@ -14,18 +14,27 @@ public final class Quarkus {
     /** ArC's counterpart of {@code InterceptionFactory}. */
     public static final String INTERCEPTION_PROXY = "io.quarkus.arc.InterceptionProxy";
 
-    /** Messaging extensions bring the annotations of MicroProfile Health, which the build knows only if this class is there, too. */
+    /**
+     * The name of a class that is present only if Quarkus has its health extension. The MicroProfile Health API alone
+     * proves nothing: messaging extensions bring its annotations too, but the build supports them only with this class.
+     */
     public static final String HEALTH_EXTENSION = "io.smallrye.health.SmallRyeHealthReporter";
 
     private Quarkus() {}
 
-    /** Whether any other bean of its type replaces a bean. */
+    /**
+     * Returns whether the class has ArC's {@code @DefaultBean}, which means that any other bean of the same type
+     * replaces it.
+     */
     public static boolean isDefaultBean(Class<?> beanClass) {
         return Arrays.stream(beanClass.getAnnotations())
                 .anyMatch(annotation -> annotation.annotationType().getName().equals("io.quarkus.arc.DefaultBean"));
     }
 
-    /** Whether a library's class is there only during the build, like the Servlet API beside Micrometer. */
+    /**
+     * Returns whether the class is available during the Quarkus build but not at run time. An example is the Servlet
+     * API in an application that uses Micrometer.
+     */
     public static boolean isBuildOnly(String className) {
         try {
             return !(Boolean) Class.forName("io.quarkus.bootstrap.classloading.QuarkusClassLoader")
@@ -36,7 +45,7 @@ public final class Quarkus {
         }
     }
 
-    /** Whether an object that the container has made is one of ArC. */
+    /** Returns whether the container is ArC, judging by the class of any object that the container has created. */
     public static boolean isArc(Object ofTheContainer) {
         return ofTheContainer.getClass().getName().startsWith("io.quarkus.arc.");
     }

@@ -9,7 +9,8 @@ import java.util.Optional;
 import io.idempotent.internal.types.PerClass;
 
 /**
- * Finds a transaction of Hibernate Reactive, whose sessions are kept in the Vert.x context. JTA knows nothing of it.
+ * Detects an open Hibernate Reactive transaction. JTA does not know such transactions, so this class looks for their
+ * sessions in the Vert.x context.
  *
  * <p>Products: Quarkus 3.33, Vert.x 4.5. Test: {@code ReactiveCallsTest}.
  */
@@ -20,7 +21,9 @@ public final class ReactiveTransactions {
 
     private ReactiveTransactions() {}
 
-    /** Whether the calling thread's context has one. */
+    /**
+     * Returns whether the calling thread's Vert.x context has a Hibernate Reactive session with an open transaction.
+     */
     public static boolean isOpen() {
         return CallersLoop.HAS_VERTX && VertxContexts.locals().stream().anyMatch(ReactiveTransactions::hasTransaction);
     }

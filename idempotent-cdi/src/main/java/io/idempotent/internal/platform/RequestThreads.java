@@ -5,15 +5,19 @@ package io.idempotent.internal.platform;
 import io.idempotent.internal.settings.ServerLookup;
 
 /**
- * No standard reports how many request threads a server has, so this class knows the defaults: 5 on GlassFish, 16 per
- * processor on WildFly, and at least 200 on Payara and Quarkus. Open Liberty and Helidon add threads on demand.
+ * Estimates how many request threads the library may block. No standard API reports the size of a server's thread pool,
+ * so this class relies on the defaults: 5 on GlassFish, 16 per processor on WildFly, and at least 200 on Payara and
+ * Quarkus. Open Liberty and Helidon add threads on demand.
  *
  * <p>Products: GlassFish 7.0, WildFly 39, Payara 6.2025 and 7.2026, Quarkus 3.33. Test: {@code ServerGuaranteeIT}.
  */
 public final class RequestThreads {
     private RequestThreads() {}
 
-    /** Returns how many threads may wait, so that at least half of them remain for other requests. */
+    /**
+     * Returns how many request threads may wait for running calls, so that at least half of the threads remain for
+     * other requests.
+     */
     public static int spare(ServerLookup server) {
         return GlassFish.isGlassFishItself(server)
                 ? 2

@@ -3,12 +3,13 @@
 package io.idempotent.internal.platform;
 
 /**
- * Quarkus REST has a response class of its own, which the HTTP module stores like the standard one.
+ * Names {@code RestResponse}, the response class of Quarkus REST. The HTTP module stores it like the standard JAX-RS
+ * {@code Response}.
  *
  * <p>Products: Quarkus 3.33. Tests: {@code QuarkusIT.sameResponsesWithJackson}.
  */
 public final class RestResponses {
-    /** The name of that class. */
+    /** The fully qualified name of Quarkus's {@code RestResponse}. */
     public static final String TYPE = "org.jboss.resteasy.reactive.RestResponse";
 
     private RestResponses() {}

@@ -22,7 +22,8 @@ import io.idempotent.internal.settings.ServerLookup;
 import io.idempotent.internal.settings.SettingsReader;
 
 /**
- * Asks the scheduler of a job for its {@link Schedule}. Quarkus's public API is called by name, since it is optional.
+ * Gets the {@link Schedule} of a job from its EJB timer or from the Quarkus scheduler. The public API of Quarkus is
+ * called by reflection, because it is an optional dependency.
  *
  * <p>Products: Quarkus 3.33. Tests: {@code IntervalJobsIT}, {@code PeriodTest}.
  */
@@ -34,7 +35,10 @@ public final class Schedulers {
 
     private Schedulers() {}
 
-    /** Never fails: a job also runs if its timer has no further tick, or is a test's mock. */
+    /**
+     * Returns the schedule of the job that is being invoked, or {@link Schedule#UNKNOWN} if it cannot be read. This
+     * method never throws, because the job must also run if its timer will not fire again or is a mock in a test.
+     */
     public static Schedule of(InvocationContext invocation, ServerLookup server) {
         List<Object> given = Stream.concat(
                         Stream.ofNullable(invocation.getTimer()),
@@ -85,7 +89,10 @@ public final class Schedulers {
         return Optional.empty();
     }
 
-    /** A test that calls the method itself must not depend on the time of day. */
+    /**
+     * Returns whether the Quarkus scheduler is on the call stack. If a test calls the job's method directly, the next
+     * fire time is ignored, so that the test does not depend on the time of day.
+     */
     private static boolean isCalledByScheduler() {
         return StackWalker.getInstance()
                 .walk(frames -> frames.anyMatch(frame -> frame.getClassName().startsWith(QUARKUS)));
@@ -120,7 +127,10 @@ public final class Schedulers {
         return setting.matches() ? SettingsReader.value(setting.group(1)).orElse(setting.group(2)) : text;
     }
 
-    /** Quarkus accepts ISO-8601, also without its prefix, and plain seconds or milliseconds. */
+    /**
+     * Parses the {@code every} attribute of {@code @Scheduled}. Quarkus accepts ISO-8601 with or without the {@code P}
+     * or {@code PT} prefix, a bare number of seconds, and milliseconds such as {@code 500ms}.
+     */
     private static Optional<Duration> duration(String every) {
         String text = every.strip().toUpperCase(Locale.ROOT);
         if (text.matches("\\d+MS")) {

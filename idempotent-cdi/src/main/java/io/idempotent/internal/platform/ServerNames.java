@@ -10,51 +10,71 @@ import java.util.regex.Pattern;
 import io.idempotent.internal.settings.Problem;
 
 /**
- * Things that the specifications leave unnamed, and what the products call them.
+ * Recognizes the product-specific names of things that no specification names, such as the anonymous principal or the
+ * transaction interceptor.
  *
- * <p>Products: Payara 6.2025 and 7.2026, GlassFish 7.0, WildFly 39, Open Liberty 26.0, Helidon 4.2, Quarkus 3.33, Jersey 3.1.
- * Tests: {@code PrincipalTest} and {@code ServerSuite.callersWithoutLogin}, {@code InterceptorOrderTest}, {@code WrongResourcesTest}.
+ * <p>Products: Payara 6.2025 and 7.2026, GlassFish 7.0, WildFly 39, Open Liberty 26.0, Helidon 4.2, Quarkus 3.33,
+ * Jersey 3.1. Tests: {@code PrincipalTest} and {@code ServerSuite.callersWithoutLogin}, {@code InterceptorOrderTest},
+ * {@code WrongResourcesTest}.
  */
 public final class ServerNames {
-    /** Jersey's result type for a response that is sent in pieces. */
+    /** The name of Jersey's result type for a response that is sent in chunks. */
     public static final String CHUNKED_OUTPUT = "org.glassfish.jersey.server.ChunkedOutput";
 
     /**
-     * Unauthenticated callers, without angle brackets: on GlassFish, Payara, WildFly and Helidon; on Open Liberty; with Spring
-     * Security. Others give them no name or an empty one.
+     * The principal names of unauthenticated callers, in lower case and without angle brackets. GlassFish, Payara,
+     * WildFly and Helidon use the first, Open Liberty the second, and Spring Security the third. Other products give
+     * such callers no name or an empty one.
      */
     private static final Set<String> UNAUTHENTICATED = Set.of("anonymous", "unauthenticated", "anonymoususer");
 
-    /** These classes stand for an unauthenticated caller, and have no name: on Quarkus, and with SmallRye JWT. */
+    /**
+     * Matches the classes of the nameless principals that Quarkus and SmallRye JWT use for an unauthenticated caller.
+     */
     private static final Pattern NOBODY =
             Pattern.compile("io\\.(quarkus|smallrye)\\..*(AnonymousIdentityProvider|NullJsonWebToken).*");
 
     private static final Pattern BRACKETS = Pattern.compile("^<|>$");
 
-    /** A part of the class name on Narayana, GlassFish and Payara, of the package name on Open Liberty. */
+    /**
+     * Matches the name of the interceptor that begins transactions: its class name on Narayana, GlassFish and Payara,
+     * and its package name on Open Liberty.
+     */
     private static final Pattern TRANSACTIONAL = Pattern.compile("Transaction|\\.tx\\.");
 
-    /** In memory, or in the temporary directory that Payara Micro makes at each start. */
+    /**
+     * Matches the JDBC URL of a database in memory, or in the temporary directory that Payara Micro creates at each
+     * start.
+     */
     private static final Pattern TEMPORARY_DATABASE = Pattern.compile(":(mem|memory):|payaramicro-rt\\d+tmp");
 
-    /** The words of Agroal, WildFly, GlassFish and Payara, and Open Liberty. */
+    /**
+     * Matches the error messages with which Agroal, WildFly, GlassFish, Payara and Open Liberty reject a second non-XA
+     * connection in one transaction.
+     */
     private static final Pattern SECOND_RESOURCE = Pattern.compile(
             "another datasource is already enlisted|Unable to enlist connection to existing|IJ000461|non-XA Resource|multiple (1PC|one.phase)");
 
     private ServerNames() {}
 
-    /** Whether a JNDI name is that of a server's default datasource. At the level of an EAR, WildFly resolves only its own name. */
+    /**
+     * Returns whether the JNDI name denotes a server's default datasource. The servers' own names are included, because
+     * at the level of an EAR, WildFly resolves only its own name and not the standard one.
+     */
     public static boolean isDefaultDatasource(String name) {
         return Set.of(PersistenceUnits.DEFAULT_DATASOURCE, "java:jboss/datasources/ExampleDS", "jdbc/__default")
                 .contains(name);
     }
 
-    /** Whether the database of a JDBC URL ends with the server's process. */
+    /** Returns whether the database at the JDBC URL is lost when the server's process ends. */
     public static boolean isTemporaryDatabase(String url) {
         return TEMPORARY_DATABASE.matcher(url).find();
     }
 
-    /** Whether a pool has refused a connection because the transaction has another one without XA. */
+    /**
+     * Returns whether the failure means that a pool rejected a connection because the transaction already has another
+     * non-XA connection.
+     */
     public static boolean needsXa(Throwable failure) {
         return Problem.causes(failure)
                 .anyMatch(cause -> SECOND_RESOURCE
@@ -62,25 +82,37 @@ public final class ServerNames {
                         .find());
     }
 
-    /** Whether the name of a principal is that of an authenticated caller. */
+    /**
+     * Returns whether a principal's name belongs to an authenticated caller, and is not empty or a placeholder such as
+     * "anonymous".
+     */
     public static boolean isAuthenticated(String name) {
         String plain = BRACKETS.matcher(name.strip().toLowerCase(Locale.ROOT)).replaceAll("");
         return !plain.isEmpty() && !UNAUTHENTICATED.contains(plain);
     }
 
-    /** Whether a request's principal is a user without a name. JAX-RS gives an unauthenticated request none at all. */
+    /**
+     * Returns whether the principal is an authenticated user who has no name. JAX-RS gives an unauthenticated request
+     * no principal at all, apart from the placeholder classes in {@code NOBODY}.
+     */
     public static boolean lacksName(Principal principal) {
         String name = principal.getName();
         return (name == null || name.isBlank())
                 && !NOBODY.matcher(principal.getClass().getName()).matches();
     }
 
-    /** Whether the server is known to ignore the interceptor bindings of a WebSocket endpoint without a scope: Open Liberty. */
+    /**
+     * Returns whether the server is known to ignore the interceptor bindings of a WebSocket endpoint that has no scope.
+     * Open Liberty does that.
+     */
     public static boolean ignoresUnscopedEndpoints() {
         return System.getProperty("wlp.install.dir") != null;
     }
 
-    /** Whether an interceptor begins transactions. Servers bind more than that one to {@code @Transactional}. */
+    /**
+     * Returns whether the interceptor is the one that begins transactions. Servers bind other interceptors to
+     * {@code @Transactional} too.
+     */
     public static boolean isTransactionInterceptor(Class<?> interceptor) {
         return TRANSACTIONAL.matcher(interceptor.getName()).find();
     }

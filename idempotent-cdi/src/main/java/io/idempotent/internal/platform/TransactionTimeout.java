@@ -7,8 +7,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Reads the timeout of the calling thread's transaction, for which Jakarta Transactions has no method. It knows the
- * public API of the managers that roll back while the thread is still running. Others only mark the transaction.
+ * Reads the timeout of the calling thread's transaction, for which Jakarta Transactions has no method. It supports the
+ * transaction managers that roll back a timed-out transaction while its thread is still running, and uses their public
+ * API. Other managers only mark the transaction for rollback.
  *
  * <p>Products: WildFly 39, and Narayana 7 as in Quarkus and Helidon. Test: {@code SlowPollTest}.
  */
@@ -20,7 +21,10 @@ public final class TransactionTimeout {
 
     private TransactionTimeout() {}
 
-    /** Returns empty if there is no timeout, or the manager is another one. */
+    /**
+     * Returns the timeout of the current transaction, or empty if there is no timeout or the transaction manager is not
+     * a supported one.
+     */
     public static Optional<Duration> current() {
         return MANAGERS.stream().flatMap(manager -> manager.timeout().stream()).findFirst();
     }

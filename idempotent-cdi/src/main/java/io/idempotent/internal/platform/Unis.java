@@ -20,33 +20,38 @@ import io.smallrye.mutiny.subscription.UniEmitter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adapts Mutiny's {@code Uni}, which is lazy and can be subscribed to again, to the stages that the protocol works with. The only class
- * that refers to Mutiny, which need not be there.
+ * Converts between Mutiny's {@code Uni} and the {@code CompletionStage} that the rest of the library works with. Unlike
+ * a stage, a {@code Uni} is lazy and can be subscribed to several times. This is the only class that refers to Mutiny,
+ * which is optional.
  *
  * <p>Products: Mutiny 3.1. Tests: {@code ReactiveCallsTest}, {@code QuarkusIT}.
  */
 public final class Unis {
     private Unis() {}
 
-    /** What a subscription starts. It returns a stage. */
+    /** Starts an idempotent call, for example when a {@code Uni} is subscribed to. */
     @FunctionalInterface
     public interface Start {
         /**
-         * Starts it.
+         * Starts the call, and returns a {@code CompletionStage} of its outcome.
          *
-         * @param subscribing calls a method that returns a {@code Uni}, and returns the stage of a subscription to that
+         * @param subscribing calls a method that returns a {@code Uni}, subscribes to that {@code Uni}, and returns a
+         *     stage of its outcome
          */
         @Nullable
         Object start(Around subscribing) throws Exception;
     }
 
-    /** Runs tasks in the contexts that Mutiny propagates from the calling thread. */
+    /** Returns an executor that runs tasks with the contexts that Mutiny captures from the calling thread now. */
     static Executor inCurrentContext() {
         Consumer<Runnable> run = Runnable::run;
         return Infrastructure.decorate(run)::accept;
     }
 
-    /** A {@code Uni} that starts something for each subscription. A cancellation only keeps a method from being called. */
+    /**
+     * Returns a {@code Uni} that starts a new call for each subscription. Cancelling a subscription prevents the method
+     * from being called, but does not stop a method that has already started.
+     */
     public static Object lazy(Start start) {
         return Uni.createFrom().<@Nullable Object>emitter(subscriber -> {
             AtomicBoolean isOver = new AtomicBoolean();
@@ -63,7 +68,10 @@ public final class Unis {
         });
     }
 
-    /** Starts something now. All subscriptions to the {@code Uni} share its outcome, and none can cancel it. */
+    /**
+     * Starts the call now, and returns a {@code Uni} of its outcome. All subscriptions share that outcome, and none can
+     * cancel the call.
+     */
     public static Object eager(Start start) throws Exception {
         Object stage = start.start(method -> subscribe(method.call(), Context.empty()));
         return lazy(unused -> stage);
@@ -74,8 +82,8 @@ public final class Unis {
     }
 
     /**
-     * Calls a method now, and puts something around each subscription to its {@code Uni}. Interceptors outside can subscribe and
-     * cancel as they could without it.
+     * Calls the method now, and returns a {@code Uni} that applies the {@code around} wrapper to each subscription to
+     * the method's {@code Uni}. Outer interceptors can subscribe and cancel just as they could without the wrapper.
      */
     public static @Nullable Object around(Around around, Callable<@Nullable Object> method) throws Exception {
         AtomicReference<@Nullable Object> returned = new AtomicReference<>();
@@ -113,7 +121,7 @@ public final class Unis {
         return run;
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // The outcome is in the run.
+    @SuppressWarnings("FutureReturnValueIgnored") // The outcome is reported through the future "run".
     private static void subscribe(Uni<?> uni, Context context, CompletableFuture<@Nullable Object> run) {
         Cancellable subscription = uni.subscribe().with(context, run::complete, run::completeExceptionally);
         run.whenComplete((item, failure) -> {
@@ -123,7 +131,11 @@ public final class Unis {
         });
     }
 
-    /** Mutiny logs a failure that has no subscriber any more, which the subscriber's own cancellation does not deserve. */
+    /**
+     * Runs {@code start}, and passes the outcome of its stage to the subscriber. A {@code CancellationException} is
+     * dropped if the subscription has already ended. Otherwise Mutiny would log the subscriber's own cancellation as a
+     * failure that nobody received.
+     */
     private static void emit(
             UniEmitter<? super @Nullable Object> subscriber, AtomicBoolean isOver, Callable<@Nullable Object> start) {
         CompletionStage<?> stage;

@@ -15,7 +15,8 @@ import io.vertx.core.Vertx;
 import io.vertx.core.impl.ContextInternal;
 
 /**
- * The only class that refers to Vert.x, which need not be there.
+ * Runs tasks in the caller's Vert.x context, and reads that context's data. This is the only class that refers to
+ * Vert.x, which is optional.
  *
  * <p>Products: Quarkus 3.33, Vert.x 4.5. Test: {@code ReactiveCallsTest}.
  */
@@ -33,12 +34,16 @@ final class VertxContexts {
         try {
             context.runOnContext(nothing -> task.run());
         } catch (RejectedExecutionException stopped) {
-            // The attempt must still end, or its lease would be renewed.
+            // The event loop has stopped, so run the task here. The attempt must still end, or its lease would go on
+            // being renewed.
             task.run();
         }
     }
 
-    /** Unordered: a duplicate that waits must not hold up the other calls of its context. */
+    /**
+     * Runs the task on a worker thread. The tasks are unordered, so that a waiting duplicate does not hold up the other
+     * calls of the same Vert.x context.
+     */
     private static void onWorker(Context context, Runnable task) {
         context.executeBlocking(
                         () -> {
@@ -52,7 +57,10 @@ final class VertxContexts {
                         failure));
     }
 
-    /** What the current context holds for one request. Vert.x has no public way to list that. */
+    /**
+     * Returns the request-local values of the current Vert.x context. This uses an internal interface, because Vert.x
+     * has no public API that lists them.
+     */
     static Collection<Object> locals() {
         try {
             return Vertx.currentContext() instanceof ContextInternal context

@@ -9,11 +9,11 @@ import java.util.List;
 import io.idempotent.internal.types.DeclaredTypes;
 
 /**
- * What persistence providers and other bytecode tools add to an application's classes. None of it identifies an object or
- * belongs to its state.
+ * Recognizes the fields, methods and proxies that persistence providers and other bytecode tools add to an
+ * application's classes. These additions are not part of an object's identity or state.
  *
- * <p>Products: EclipseLink 4.0 and Hibernate ORM 6.6; by their naming conventions also Ebean, AspectJ and Groovy. Tests:
- * {@code AccidentalKeysTest}, {@code KeyTemplateTest}, {@code EntitiesTest}.
+ * <p>Products: EclipseLink 4.0 and Hibernate ORM 6.6; by their naming conventions also Ebean, AspectJ and Groovy.
+ * Tests: {@code AccidentalKeysTest}, {@code KeyTemplateTest}, {@code EntitiesTest}.
  */
 public final class Weaving {
     private static final List<String> PREFIXES = List.of("_persistence_", "$$", "_ebean_", "ajc$");
@@ -21,7 +21,7 @@ public final class Weaving {
 
     private Weaving() {}
 
-    /** Whether a compiler or a tool has added a field or method. */
+    /** Returns whether the field or method was added by a compiler or a bytecode tool. */
     public static boolean isWoven(Member member) {
         String name = member.getName();
         return member.isSynthetic()
@@ -29,12 +29,15 @@ public final class Weaving {
                 || (member instanceof Method method && returnsInternals(method));
     }
 
-    /** Whether a method returns a tool's own object, as {@code getHibernateLazyInitializer()} does. */
+    /**
+     * Returns whether the method returns an internal object of a bytecode tool, as
+     * {@code getHibernateLazyInitializer()} does.
+     */
     public static boolean returnsInternals(Method method) {
         return TYPES.stream().anyMatch(method.getReturnType().getName()::startsWith);
     }
 
-    /** Whether a class stands in for an entity that Hibernate loads lazily. Its own fields stay empty. */
+    /** Returns whether the class is a Hibernate proxy for a lazily loaded entity. The proxy's own fields stay empty. */
     public static boolean isLazyProxy(Class<?> type) {
         return DeclaredTypes.hierarchy(type).stream()
                 .anyMatch(each -> each.getName().equals("org.hibernate.proxy.HibernateProxy"));

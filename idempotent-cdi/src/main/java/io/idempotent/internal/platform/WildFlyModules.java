@@ -5,8 +5,9 @@ package io.idempotent.internal.platform;
 import java.util.Optional;
 
 /**
- * WildFly builds the OpenAPI document of a WAR before CDI has started, and without the WAR's class loader. From an EAR's shared
- * jars, only its module system leads there.
+ * Finds the class loader of a WAR through WildFly's module system. WildFly builds a WAR's OpenAPI document before CDI
+ * has started, and without the WAR's class loader. If the library is among the EAR's shared jars, only the module
+ * system leads to that loader.
  *
  * <p>Products: WildFly 39. Tests: {@code WildFlyIT.libraryOfAllModules}.
  */
@@ -14,9 +15,10 @@ public final class WildFlyModules {
     private WildFlyModules() {}
 
     /**
-     * The class loader of a module in the library's EAR. Empty on other servers, and if there is no such module.
+     * Returns the class loader of a module in the EAR that contains the library. The result is empty on other servers,
+     * and if there is no such module.
      *
-     * @param path of the module within the EAR
+     * @param path the path of the module within the EAR
      */
     public static Optional<ClassLoader> loaderOf(String path) {
         try {

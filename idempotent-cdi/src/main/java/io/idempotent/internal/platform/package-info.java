@@ -1,7 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
 /**
- * Workarounds for servers and providers. Each names its product, the versions that need it, and its test.
+ * Workarounds for particular servers and providers. Each class names the products and versions that need it, and its
+ * tests.
+ *
+ * <p>The classes are mostly independent, and other packages call them so that only this package has to recognize a
+ * product. Optional APIs are used by reflection, or from a class that is loaded only after a check: {@code Mutiny}
+ * checks for {@code Unis}, {@code CallersLoop} for {@code VertxContexts}, and {@code Schedulers} for {@code EjbTimers}.
  *
  * <p>Internal: may change any day.
  */
