@@ -16,21 +16,26 @@ import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.ConfigValue;
 
 /**
- * Recovers the first setting of a file that begins with a byte order mark. {@link java.util.Properties} takes the mark
- * for a part of the name. Thread-safe.
+ * Recovers the first setting of a properties file that begins with a byte order mark. {@link java.util.Properties}
+ * treats the mark as part of that setting's name. This class is thread-safe.
  */
 public final class ByteOrderMarks {
-    /** The mark of UTF-8, as it is read in UTF-8 and in ISO 8859-1. */
+    /**
+     * Matches a UTF-8 byte order mark at the start of a name, whether the file was decoded as UTF-8 or as ISO 8859-1.
+     */
     private static final Pattern MARK = Pattern.compile("^(\uFEFF|\u00EF\u00BB\u00BF)+");
 
     private static final Pattern OWN_NAME = Pattern.compile("(%[^.]+\\.)?idempotent\\..*|[^#!].*/Idempotent/.*");
 
-    /** Listing all names is too slow to repeat for each setting. */
+    /**
+     * Caches, for each configuration, the library's property names that begin with a byte order mark. Listing all names
+     * is too slow to repeat for each setting.
+     */
     private static final Map<Config, List<String>> MARKED = Collections.synchronizedMap(new WeakHashMap<>());
 
     private ByteOrderMarks() {}
 
-    /** The value that a setting would have if no file had a mark. */
+    /** Returns the value that the setting would have if no file began with a byte order mark. */
     static Optional<String> value(Config config, String name) {
         for (String marked : MARKED.computeIfAbsent(config, ByteOrderMarks::markedNames)) {
             if (means(config, without(marked), name) && overrides(config, marked, name)) {
@@ -40,7 +45,7 @@ public final class ByteOrderMarks {
         return config.getOptionalValue(name, String.class);
     }
 
-    /** A name as it was written. */
+    /** Returns the property name without a leading byte order mark. */
     public static String without(String name) {
         return MARK.matcher(name).replaceFirst("");
     }
@@ -63,7 +68,11 @@ public final class ByteOrderMarks {
                 .anyMatch(active -> !Collections.disjoint(active, profiles));
     }
 
-    /** Within one file, a profile's value wins, and otherwise the later line. */
+    /**
+     * Returns whether the property with the byte order mark takes precedence over the one with the plain name. The
+     * source with the higher ordinal wins. Within one file, a profile's value wins, and otherwise the plain name, which
+     * is on a later line.
+     */
     private static boolean overrides(Config config, String marked, String name) {
         ConfigValue other = config.getConfigValue(name);
         int order = Integer.compare(config.getConfigValue(marked).getSourceOrdinal(), other.getSourceOrdinal());
@@ -72,7 +81,10 @@ public final class ByteOrderMarks {
                 || (order == 0 && without(marked).startsWith("%"));
     }
 
-    /** Reports the settings that the server has misread. */
+    /**
+     * Returns a warning for each of the library's settings that the server has misread, because it follows a byte order
+     * mark or its file is in UTF-16.
+     */
     public static List<Problem> warnings(Config config) {
         List<Problem> warnings = new ArrayList<>();
         for (String name : MARKED.computeIfAbsent(config, ByteOrderMarks::markedNames)) {

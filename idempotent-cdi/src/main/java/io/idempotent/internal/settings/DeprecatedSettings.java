@@ -11,10 +11,11 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Settings of the first release that have since become constants. A configured value still replaces the constant. The second
- * release ignored them, so an invalid value is a warning and does not fail deployment.
+ * Holds the deprecated settings of the first release, whose values are now constants. A configured value still
+ * overrides the constant. An invalid value only causes a warning, because the second release ignored these settings and
+ * so deployed with it.
  *
- * @param warnings the values that are ignored, and why
+ * @param warnings one warning for each configured value that is ignored, with the reason
  */
 public record DeprecatedSettings(
         Optional<Duration> maximumHold,
@@ -35,7 +36,7 @@ public record DeprecatedSettings(
         Optional<Integer> tokenCallers,
         List<Problem> warnings) {
 
-    /** Settings with nothing left to control, and why. */
+    /** Maps each setting that has no effect to the reason, which is shown in the warning. */
     private static final Map<String, String> OBSOLETE = Map.of(
             "idempotent.redis.breaker-open", "Redis is used again as soon as it responds to a background probe",
             "idempotent.sql.reservations-per-transaction", "each reservation has its own transaction",
@@ -94,7 +95,7 @@ public record DeprecatedSettings(
                     return value;
                 }
             } catch (DateTimeParseException | NumberFormatException malformed) {
-                // Reported below, like a value that is out of range.
+                // A malformed value gets the same warning below as a value that is out of range.
             }
             warnings.add(new Problem(Message.IGNORED_SETTING, "setting " + name, "is ignored: it must be " + allowed));
             return Optional.empty();

@@ -8,9 +8,12 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads and writes the durations of annotations and settings. */
+/** Parses and formats the durations in annotations and settings. */
 public final class Durations {
-    /** Units are in lower case only, since the author of {@code 6M} may mean months. */
+    /**
+     * Matches a number with a unit, such as {@code 30s}. Units must be in lower case, because someone who writes
+     * {@code 6M} may mean months and not minutes.
+     */
     private static final Pattern SHORT = Pattern.compile("(\\d{1,12})([a-z]+)");
 
     private static final List<Unit> UNITS = List.of(
@@ -25,9 +28,9 @@ public final class Durations {
     private Durations() {}
 
     /**
-     * Parses a whole number with a unit, such as {@code 30s}, or ISO-8601.
+     * Parses a whole number with a unit, such as {@code 30s}, or an ISO-8601 duration.
      *
-     * @throws java.time.format.DateTimeParseException for anything else, such as a bare number
+     * @throws java.time.format.DateTimeParseException if the text has any other form, such as a number without a unit
      */
     public static Duration parse(String text) {
         Matcher parts = SHORT.matcher(text);
@@ -38,12 +41,12 @@ public final class Durations {
                 .orElseGet(() -> Duration.parse(text));
     }
 
-    /** Writes a duration in the largest unit that divides it, or else in ISO-8601. */
+    /** Formats a duration in the largest unit that gives a whole number, or in ISO-8601 if there is no such unit. */
     public static String format(Duration duration) {
         if (duration.isZero()) {
             return "0s";
         }
-        // ISO-8601 can express more milliseconds than a long holds.
+        // A duration that was given in ISO-8601 can have more milliseconds than fit into a long.
         boolean isCountable = !duration.isNegative() && duration.toSeconds() < Long.MAX_VALUE / 1000;
         return UNITS.stream()
                 .filter(unit ->
@@ -53,12 +56,12 @@ public final class Durations {
                 .orElseGet(duration::toString);
     }
 
-    /** Describes the allowed values of a setting. */
+    /** Describes the allowed range and syntax of a duration setting, for an error message. */
     static String describe(Duration least, Duration most) {
         return "a duration from " + range(least, most) + ", with a unit (ms, s, m, h, d) or in ISO-8601";
     }
 
-    /** Writes two bounds for a message. */
+    /** Formats a range of durations for a message, for example "1s to 5m". */
     public static String range(Duration least, Duration most) {
         return format(least) + " to " + format(most);
     }

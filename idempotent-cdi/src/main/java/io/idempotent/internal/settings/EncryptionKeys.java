@@ -11,19 +11,22 @@ import io.idempotent.spi.Bytes;
 import org.eclipse.microprofile.config.Config;
 
 /**
- * The keys that encrypt stored outcomes.
+ * The configured keys that encrypt and decrypt stored results.
  *
- * @param primary the id of the key that encrypts; empty if new outcomes are stored in clear text
- * @param secrets all keys that decrypt, by their ids
+ * @param primary the id of the key that encrypts new results; empty if they are stored in clear text
+ * @param secrets all keys that can decrypt, by id
  */
 public record EncryptionKeys(Optional<String> primary, Map<String, Bytes> secrets) {
     public static final String SETTING = "idempotent.encryption.keys";
     public static final EncryptionKeys NONE = new EncryptionKeys(Optional.empty(), Map.of());
 
-    /** The keys that sign tokens have such ids, too. */
+    /** Matches a valid key id. The ids of the keys that sign one-time tokens have the same syntax. */
     public static final Pattern ID = Pattern.compile("[A-Za-z0-9._-]{1,32}");
 
-    /** MicroProfile Config takes a value with an undefined variable for none, which turns encryption off. */
+    /**
+     * Returns a warning if the setting for the encryption keys is present but has no value. MicroProfile Config treats
+     * a value with an undefined variable as missing, which would silently turn encryption off.
+     */
     public static Optional<Problem> warning(Config config) {
         boolean isEmpty = ByteOrderMarks.value(config, SETTING)
                         .filter(value -> !value.isBlank())

@@ -11,10 +11,11 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /**
- * Applies {@code idempotent.suppress-checks} to what checks find, and reports each warning once. Thread-safe.
+ * Filters the problems that checks find by the setting {@code idempotent.suppress-checks}, and reports each warning
+ * once. This class is thread-safe.
  *
- * <p>A check is suppressed for the class or operation that its message names. Any warning can be; an error only if the check
- * can be mistaken, and the operation works without it.
+ * <p>The setting suppresses a check for the class or operation that the message names. Any warning can be suppressed.
+ * An error can be suppressed only if its check can be mistaken and the operation works without the check.
  */
 public final class Findings {
     private static final System.Logger LOG = System.getLogger("io.idempotent");
@@ -26,10 +27,11 @@ public final class Findings {
     private final Set<Problem> reported = ConcurrentHashMap.newKeySet();
 
     /**
-     * One entry of the setting.
+     * One entry of {@code idempotent.suppress-checks}.
      *
-     * @param subject a class or an operation, or {@code *} for a warning anywhere; a nested class may be written with a dot or a dollar sign
-     * @param id the number of the message
+     * @param subject the name of a class or an operation, or {@code *} to suppress a warning everywhere; a nested class
+     *     may be written with a dot or a dollar sign
+     * @param id the number of the suppressed message
      */
     public record Suppression(String subject, String id) {
         private static final Pattern SUBJECT = Pattern.compile("operation '(.*)'|([^#]*).*", Pattern.DOTALL);
@@ -43,12 +45,12 @@ public final class Findings {
         }
     }
 
-    /** Logs warnings. */
+    /** Creates an instance that writes warnings to the log. */
     public Findings(Settings settings) {
         this(settings, warning -> LOG.log(System.Logger.Level.WARNING, warning.toString()));
     }
 
-    /** Hands warnings to a consumer. */
+    /** Creates an instance that passes warnings to the given consumer instead of the log. */
     public Findings(Settings settings, Consumer<Problem> warnings) {
         this.suppressed = settings.suppressedChecks();
         this.warnings = warnings;
@@ -65,7 +67,10 @@ public final class Findings {
         return suppressed.contains(Suppression.of(warning)) || suppressed.contains(new Suppression("*", warning.id()));
     }
 
-    /** The errors that are not suppressed. */
+    /**
+     * Returns the errors that are not suppressed. If the application tries to suppress an error that cannot be
+     * suppressed, a note is added to the error's text.
+     */
     public List<Problem> remaining(Collection<Problem> errors) {
         return errors.stream().flatMap(error -> remaining(error).stream()).toList();
     }

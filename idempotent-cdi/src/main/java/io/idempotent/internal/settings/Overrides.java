@@ -9,19 +9,29 @@ import java.util.stream.Stream;
 
 import io.idempotent.spi.Binding;
 
-/** The names under which configuration overrides an annotation. As in MicroProfile Fault Tolerance: class, method, annotation, attribute. */
+/**
+ * Builds the names of the configuration properties that override attributes of {@code @Idempotent}. As in MicroProfile
+ * Fault Tolerance, a name has the form {@code <class>/<method>/Idempotent/<attribute>}.
+ */
 public final class Overrides {
     private static final String ANNOTATION = "/Idempotent/";
 
     private Overrides() {}
 
-    /** The class that names an operation. Beans that inherit one method are told apart by the class that is annotated. */
+    /**
+     * Returns the class after which the method's operation is named. That is the annotated class if it inherits the
+     * method, and otherwise the declaring class. So beans that inherit the same method get different names if each has
+     * its own annotation.
+     */
     public static Class<?> owner(Method method, Binding binding) {
         Class<?> declaring = method.getDeclaringClass();
         return binding.boundClass().filter(declaring::isAssignableFrom).orElse(declaring);
     }
 
-    /** What precedes the attribute in the overrides of a method, in order of precedence. */
+    /**
+     * Returns the prefixes of the properties that can override the method's attributes, in order of precedence. A
+     * prefix is the property name without the attribute, such as {@code com.acme.Orders/pay/Idempotent/}.
+     */
     public static List<String> prefixes(Method method, Binding binding) {
         List<String> classes = Stream.concat(
                         Stream.of(owner(method, binding), method.getDeclaringClass()), binding.boundClass().stream())
@@ -35,7 +45,9 @@ public final class Overrides {
                 .toList();
     }
 
-    /** What precedes the attribute in a configured name; empty if the name is no override. */
+    /**
+     * Returns the property name up to and including {@code /Idempotent/}, or empty if the property is not an override.
+     */
     public static Optional<String> prefix(String name) {
         int start = name.lastIndexOf(ANNOTATION);
         return start < 0 ? Optional.empty() : Optional.of(name.substring(0, start + ANNOTATION.length()));

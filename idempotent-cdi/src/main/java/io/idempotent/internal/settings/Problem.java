@@ -13,17 +13,17 @@ import io.idempotent.Refusal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something that a program or its configuration gets wrong.
+ * A mistake in the application or its configuration, which is reported as a numbered warning or error.
  *
- * @param message its entry in the catalogue
- * @param place where it is
+ * @param message the entry in the message catalogue, which has the number and the severity
+ * @param place where the mistake is, for example a method, an operation or a setting
  * @param text what is wrong and how to fix it
  */
 public record Problem(Message message, String place, String text) {
 
     private static final int DEEPEST_CAUSE = 20;
 
-    /** How problems name a method. */
+    /** Formats a method as the place of a problem, for example {@code com.acme.Orders#pay(String)}. */
     public static String place(Method method) {
         return method.getDeclaringClass().getName() + "#" + method.getName()
                 + Arrays.stream(method.getParameterTypes())
@@ -31,12 +31,12 @@ public record Problem(Message message, String place, String text) {
                         .collect(Collectors.joining(", ", "(", ")"));
     }
 
-    /** A failure and its causes, the outermost first. Causes can go in a circle, so there is a limit. */
+    /** Returns the failure and its causes, outermost first. The length is limited, because causes can form a cycle. */
     public static Stream<Throwable> causes(@Nullable Throwable failure) {
         return Stream.iterate(failure, Objects::nonNull, Throwable::getCause).limit(DEEPEST_CAUSE);
     }
 
-    /** The innermost cause of a failure, which tells most of a problem. */
+    /** Returns the innermost cause of the failure, which usually describes the problem best. */
     public static Throwable rootCause(Throwable failure) {
         return causes(failure).reduce(failure, (outer, inner) -> inner);
     }
@@ -46,7 +46,7 @@ public record Problem(Message message, String place, String text) {
         return message.number();
     }
 
-    /** Rejects a call that only now shows what is wrong. */
+    /** Returns the exception that rejects a call, for a problem that is detected at call time and not at deployment. */
     public IdempotencyException refusal(String operation) {
         return IdempotencyException.of(Refusal.INVALID_OPERATION, operation, toString(), null);
     }

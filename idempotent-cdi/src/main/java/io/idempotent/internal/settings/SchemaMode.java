@@ -2,12 +2,12 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.settings;
 
-/** What is done about the tables at start. */
+/** The values of {@code idempotent.schema}, which sets what the library does with its database tables at startup. */
 public enum SchemaMode {
-    /** Creates what is missing, then validates. Safe when several nodes start at once. */
+    /** Creates the missing tables, and then validates all of them. This is safe if several nodes start at once. */
     CREATE,
-    /** Rejects tables that do not fit. */
+    /** Creates nothing, and reports an error if the tables do not have the expected structure. */
     VALIDATE,
-    /** Nothing. */
+    /** Neither creates nor validates the tables. */
     NONE
 }

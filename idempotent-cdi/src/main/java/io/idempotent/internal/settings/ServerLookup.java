@@ -8,11 +8,11 @@ import java.util.Optional;
 public interface ServerLookup {
 
     /**
-     * Whether the server or the application brings a library that this one can do without. If it does not, nothing may be
-     * loaded that refers to it.
+     * Returns whether an optional dependency is on the class path. If it is not, callers must not load any class that
+     * refers to it.
      *
-     * @param name the full name of a class of that library
-     * @return whether there is such a class
+     * @param name the fully qualified name of a class of that dependency
+     * @return whether the class exists
      */
     static boolean hasClass(String name) {
         try {
@@ -24,32 +24,33 @@ public interface ServerLookup {
     }
 
     /**
-     * The bean of a type that an injection point without qualifiers gets; else the only one, whatever its qualifiers.
+     * Returns the bean that an injection point of this type without qualifiers would get. If there is none, it returns
+     * the only bean of the type, whatever its qualifiers.
      *
-     * @param type the type
-     * @param <T> the type
+     * @param type the class of the bean type
+     * @param <T> the bean type
      * @return the bean; empty if there is none
-     * @throws IllegalStateException if there are several to choose from
+     * @throws IllegalStateException if there are several beans to choose from
      */
     <T> Optional<T> bean(Class<T> type);
 
     /**
-     * The bean of a type with a name.
+     * Returns the bean with the given type and name.
      *
-     * @param type the type
-     * @param name its {@code @Named} value
-     * @param <T> the type
+     * @param type the class of the bean type
+     * @param name the bean's {@code @Named} value
+     * @param <T> the bean type
      * @return the bean; empty if there is none
      */
     <T> Optional<T> bean(Class<T> type, String name);
 
     /**
-     * A JNDI resource.
+     * Looks up a resource in JNDI.
      *
-     * @param type the type
-     * @param name its full name
-     * @param <T> the type
-     * @return the resource; empty if there is no JNDI, no such name, or another type under it
+     * @param type the expected class of the resource
+     * @param name the full JNDI name
+     * @param <T> the type of the resource
+     * @return the resource; empty if JNDI is not available, the name is not bound, or the bound object has another type
      */
     <T> Optional<T> jndi(Class<T> type, String name);
 }

@@ -11,8 +11,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Logs warnings at run time, unless {@code idempotent.suppress-checks} lists them. An instance has those of one operation, which are
- * suppressed by its name or by its method's class. Thread-safe.
+ * Logs warnings at run time, unless {@code idempotent.suppress-checks} lists them. An instance logs the warnings of one
+ * operation, which can be suppressed by the operation's name or by the class of its method. This class is thread-safe.
  */
 public final class Warnings {
     private static final System.Logger LOG = System.getLogger("io.idempotent");
@@ -24,9 +24,9 @@ public final class Warnings {
     private final Map<Message, Boolean> checks = new ConcurrentHashMap<>();
 
     /**
-     * The warnings of an operation.
+     * Creates the logger for the warnings of one operation.
      *
-     * @param classes those that declare or inherit its method, if it has one
+     * @param classes the names of the classes that declare or inherit the operation's method, if it has a method
      */
     public Warnings(String operation, List<String> classes) {
         this.operation = operation;
@@ -34,14 +34,20 @@ public final class Warnings {
         this.classes = List.copyOf(classes);
     }
 
-    /** For a mistake in the program, which each call would report again. */
+    /**
+     * Logs a warning only the first time that it occurs for this operation. Use it for a mistake in the program, which
+     * every call would otherwise report again.
+     */
     public void once(Message message, String text) {
         if (logged.add(message)) {
             each(message, text);
         }
     }
 
-    /** Rejects a call, unless the check is suppressed. It also logs, since a fallback can swallow the exception. */
+    /**
+     * Rejects the current call with an exception, unless the check is suppressed. The problem is also logged once,
+     * because a fallback can swallow the exception.
+     */
     public void reject(Message message, String text) {
         if (!isListed(message)) {
             once(message, text);
@@ -49,19 +55,22 @@ public final class Warnings {
         }
     }
 
-    /** For an incident of one call. */
+    /** Logs a warning every time. Use it for an incident that concerns a single call. */
     public void each(Message message, String text) {
         each(message, text, null);
     }
 
-    /** The same with a stack trace. */
+    /** Logs a warning every time, with the stack trace of its cause. */
     public void each(Message message, String text, @Nullable Throwable cause) {
         if (!isListed(message)) {
             LOG.log(System.Logger.Level.WARNING, new Problem(message, place, text).toString(), cause);
         }
     }
 
-    /** Whether the application has turned a check off for this operation. Each call asks, so the answer is cached. */
+    /**
+     * Returns whether the application has suppressed the check for this operation. The result is cached, because this
+     * method runs for every call.
+     */
     public boolean isSuppressed(Message message) {
         return checks.computeIfAbsent(message, this::isListed);
     }
@@ -72,19 +81,22 @@ public final class Warnings {
                 .anyMatch(subject -> Findings.isSuppressed(new Problem(message, subject, ""), suppressed));
     }
 
-    /** Logs a warning that belongs to no operation, each time. */
+    /** Logs a warning that belongs to no operation. Repeated warnings are logged again. */
     public static void log(Problem warning) {
         log(warning, null);
     }
 
-    /** The same with a stack trace. */
+    /** Logs a warning that belongs to no operation, with the stack trace of its cause. */
     public static void log(Problem warning, @Nullable Throwable cause) {
         if (!Findings.isSuppressed(warning, suppressed())) {
             LOG.log(System.Logger.Level.WARNING, warning.toString(), cause);
         }
     }
 
-    /** Warnings are rare, so the setting is read for each. A thread or a tool without the configuration suppresses nothing. */
+    /**
+     * Reads {@code idempotent.suppress-checks}. The setting is not cached, because warnings are rare. If the thread or
+     * tool has no access to the configuration, nothing is suppressed.
+     */
     private static Set<Findings.Suppression> suppressed() {
         try {
             return SettingsReader.suppressedChecks();

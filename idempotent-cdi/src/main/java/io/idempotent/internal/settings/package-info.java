@@ -2,7 +2,11 @@
 // Copyright the Idempotent for Jakarta EE authors
 
 /**
- * Settings, their one reader, and the problems found in them.
+ * Reads the library's settings, and reports problems in the application and its configuration.
+ *
+ * <p>{@code SettingsReader} reads MicroProfile Config into {@code Settings}. A {@code Problem} is one finding, with a
+ * number from the catalogue {@code Message}. {@code Findings} reports the problems that checks find, and
+ * {@code Warnings} logs those that occur at run time. Both apply {@code idempotent.suppress-checks}.
  *
  * <p>Internal: may change any day.
  */
