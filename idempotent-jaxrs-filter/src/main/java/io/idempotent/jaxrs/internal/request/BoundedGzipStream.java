@@ -7,7 +7,10 @@ import java.io.InputStream;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.zip.GZIPInputStream;
 
-/** Rejects a long run of empty gzip members. {@link GZIPInputStream} recurses once for each, until the stack overflows. */
+/**
+ * Decompresses gzip, and rejects a body with too many consecutive empty gzip members. {@link GZIPInputStream} recurses
+ * once for each empty member, so such a body could overflow the stack.
+ */
 final class BoundedGzipStream extends GZIPInputStream {
     private static final int MAX_EMPTY_MEMBERS = 100;
 

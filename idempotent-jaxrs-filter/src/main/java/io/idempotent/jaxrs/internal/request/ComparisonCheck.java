@@ -21,16 +21,20 @@ import io.idempotent.jaxrs.RequestComparison;
 import io.idempotent.jaxrs.internal.platform.VendorParameters;
 import io.idempotent.jaxrs.internal.replay.Resource;
 
-/** The deployment warnings about what an operation compares: IDEMPOTENT-175 and IDEMPOTENT-179. */
+/**
+ * Warns at deployment about the headers and cookies that are compared between a request and its retry. IDEMPOTENT-175
+ * reports a value that is injected but not compared, and IDEMPOTENT-179 an ineffective or contradictory
+ * {@code @RequestComparison}.
+ */
 public final class ComparisonCheck {
-    /** They describe the body, which is compared. */
+    /** The headers that describe the body. They need no comparison of their own, because the body is compared. */
     private static final List<String> BODY_HEADERS = List.of("Content-Type", "Content-Length", "Content-Encoding");
 
     private final Resource resource;
     private final BiConsumer<String, String> warnings;
 
     /**
-     * The check of one method.
+     * Creates the check for one resource method.
      *
      * @param warnings receives the number and the text of each warning
      */
@@ -39,7 +43,10 @@ public final class ComparisonCheck {
         this.warnings = warnings;
     }
 
-    /** For a method whose key does not come with the request. */
+    /**
+     * Warns if the method has {@code @RequestComparison}. Call this for a method whose key does not come from the HTTP
+     * request, where the annotation has no effect.
+     */
     public void warnIfAnnotated() {
         if (resource.declarations().anyMatch(method -> method.isAnnotationPresent(RequestComparison.class))) {
             warnings.accept(
@@ -49,7 +56,10 @@ public final class ComparisonCheck {
         }
     }
 
-    /** For a method whose key does. */
+    /**
+     * Checks a method whose key comes from the HTTP request. It warns of each header or cookie that is both compared
+     * and ignored, or that is injected but neither compared nor ignored.
+     */
     public void withRequestKey(ComparisonRules rules, String keyHeader) {
         if (resource.unsafeHttpMethod().isEmpty()) {
             return;
@@ -68,7 +78,10 @@ public final class ComparisonCheck {
         injected().filter(known::add).forEach(this::warnOfUndeclared);
     }
 
-    /** Whether the method takes a header that may differ on a retry, such as a signature. */
+    /**
+     * Returns whether the method receives a header that is not compared, and so may differ on a retry, such as a
+     * signature.
+     */
     public boolean readsUncomparedHeader(ComparisonRules rules, String keyHeader) {
         Set<HeaderOrCookie> compared = new HashSet<>(rules.compared());
         compared.add(HeaderOrCookie.header(keyHeader));
@@ -88,7 +101,10 @@ public final class ComparisonCheck {
                         + " if it may change on a retry");
     }
 
-    /** Some runtimes take a class of parameters without {@code @BeanParam}, so the type of every parameter is searched. */
+    /**
+     * Returns the headers and cookies that are injected into the method or its resource class. The class of every
+     * parameter is searched too, because some runtimes accept a parameter bean without {@code @BeanParam}.
+     */
     private Stream<HeaderOrCookie> injected() {
         Set<Class<?>> seen = new HashSet<>();
         return Stream.concat(
@@ -116,7 +132,8 @@ public final class ComparisonCheck {
                                     .flatMap(constructor -> inParameters(constructor, seen)))
                     .flatMap(found -> found);
         } catch (LinkageError memberOfAMissingClass) {
-            // No runtime can inject into such a class.
+            // A member refers to a missing class. No runtime can inject into this class, so it reads no headers or
+            // cookies.
             return Stream.empty();
         }
     }

@@ -17,10 +17,12 @@ import io.idempotent.jaxrs.RequestComparison;
 import io.idempotent.jaxrs.internal.replay.Resource;
 
 /**
- * What the {@link RequestComparison} annotations of one resource method add up to.
+ * The combined rules of all {@link RequestComparison} annotations that apply to one resource method. They decide which
+ * parts of a retry must equal the first request.
  *
- * @param fields each header and cookie that they name, and whether it is compared
- * @param ignoredBodyFields paths in JSON, or names in a form
+ * @param fields each header and cookie that the annotations name, mapped to true if it is compared and to false if it
+ *     is ignored
+ * @param ignoredBodyFields the JSON paths or form field names that are not compared
  */
 public record ComparisonRules(SortedMap<HeaderOrCookie, Boolean> fields, Set<String> ignoredBodyFields) {
 
@@ -35,7 +37,10 @@ public record ComparisonRules(SortedMap<HeaderOrCookie, Boolean> fields, Set<Str
         return new ComparisonRules(Collections.unmodifiableSortedMap(fields), Set.copyOf(ignoredBodyFields));
     }
 
-    /** The closest first. */
+    /**
+     * Returns the annotations that apply to the resource method, in order of precedence: those on the method come
+     * before those on its class.
+     */
     static List<RequestComparison> annotations(Resource resource) {
         return Stream.<AnnotatedElement>concat(resource.declarations(), Resource.hierarchy(resource.type()))
                 .flatMap(place -> annotations(place, new HashSet<>()))
@@ -58,7 +63,7 @@ public record ComparisonRules(SortedMap<HeaderOrCookie, Boolean> fields, Set<Str
         return HeaderOrCookie.all(annotation.ignoredHeaders(), annotation.ignoredCookies());
     }
 
-    /** In the order in which they enter the fingerprint. */
+    /** Returns the compared headers and cookies, in the order in which they are hashed into the fingerprint. */
     List<HeaderOrCookie> compared() {
         return fields.entrySet().stream()
                 .filter(Map.Entry::getValue)

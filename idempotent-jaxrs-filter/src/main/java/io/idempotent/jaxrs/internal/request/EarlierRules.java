@@ -9,15 +9,16 @@ import java.util.Optional;
 import io.idempotent.spi.Fingerprint;
 
 /**
- * Recognises the retry of a request that was stored before its operation compared a header or cookie, or ignored body fields. Such
- * a record is compared as it was stored: a 422 would tell the client to pay again with a new key.
+ * Recognizes the retry of a request that was stored before the application changed its {@code @RequestComparison}, by
+ * comparing another header or cookie or by ignoring body fields. The retry is compared under the rules of the stored
+ * record, because a 422 response would tell the client to pay again with a new key.
  *
  * @param rules the current rules
- * @param current the request under these
- * @param withAllFields the request with the body fields that they ignore
+ * @param current the request's fingerprint under the current rules
+ * @param withAllFields computes the request's fingerprint including the body fields that the current rules ignore
  */
 record EarlierRules(ComparisonRules rules, RequestFingerprint current, Reading withAllFields) {
-    /** Reads the body once more. */
+    /** Reads the request body again to compute another fingerprint. */
     @FunctionalInterface
     interface Reading {
         Optional<RequestFingerprint> read() throws IOException;

@@ -15,14 +15,20 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** The fields of forms and queries, names with the values that each has in their order; and the segments of paths. */
+/**
+ * Converts forms, query strings and paths to canonical strings, so that requests compare equal however they are
+ * encoded. The order of different fields does not matter, but the order of one field's values does.
+ */
 final class FormFields {
-    /** What a decoder puts in the place of what it does not know. */
+    /** The Unicode replacement character, which a decoder substitutes for bytes that it cannot decode. */
     private static final char UNKNOWN = '\ufffd';
 
     private FormFields() {}
 
-    /** One string for all ways to write the same fields; empty if they cannot be read without a loss. */
+    /**
+     * Returns a string that is the same for all encodings of the same form fields, without the ignored fields. The
+     * result is empty if the form cannot be decoded without loss.
+     */
     static Optional<String> canonical(String form, Charset charset, Set<String> ignored) {
         Map<String, StringBuilder> fields = new TreeMap<>();
         for (String field : form.split("&", -1)) {
@@ -46,7 +52,10 @@ final class FormFields {
                 .collect(Collectors.joining()));
     }
 
-    /** One string for all ways to encode the same path, matrix parameters included; empty if it cannot be read without a loss. */
+    /**
+     * Returns a string that is the same for all encodings of the same path, including its matrix parameters. The result
+     * is empty if the path cannot be decoded without loss.
+     */
     static Optional<String> canonicalPath(String path) {
         List<Optional<String>> pieces = Arrays.stream(path.split("(?<=[/;=,])|(?=[/;=,])"))
                 .map(piece -> piece.matches("[/;=,]")
@@ -72,11 +81,11 @@ final class FormFields {
     }
 
     /**
-     * Writes a form again of which only a servlet's parameters are left.
+     * Rebuilds a URL-encoded form from the servlet request's parameters, after the container has consumed the body.
      *
-     * @param parameters the fields, each behind the values that the query has under its name
-     * @param query the query's parameters
-     * @param charset how to write them
+     * @param parameters the servlet parameters; under each name, the query's values come before the form's values
+     * @param query the query parameters, whose values are left out
+     * @param charset the charset in which the form is encoded
      */
     static String encoded(Map<String, String[]> parameters, Map<String, List<String>> query, Charset charset) {
         List<String> fields = new ArrayList<>();

@@ -9,16 +9,25 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The orders in which a client may have sent the fields of a form. A servlet container parses a form and forgets its order. */
+/**
+ * Lists the orders in which a client may have sent the fields of a form. A servlet container loses the order when it
+ * parses the form, but the oldest fingerprint format depends on the exact bytes of the body.
+ */
 final class FormOrders {
-    /** Together they limit the work for one request to 720 orders and 3 MB. */
+    /**
+     * The maximum number of fields in a form whose orders are tried. Together with {@link #MOST_BYTES}, it limits the
+     * work for one request to 720 orders and 3 MB.
+     */
     private static final int MOST_FIELDS = 6;
 
     private static final int MOST_BYTES = 4096;
 
     private FormOrders() {}
 
-    /** The form in each order of its fields; none if it is too large. Values of one name keep their order, which has a meaning. */
+    /**
+     * Returns the form's bytes for each order of its fields, or nothing if the form is too large. The values of one
+     * field name stay in their order, because that order is significant.
+     */
     static Stream<byte[]> of(SpooledBody form) throws IOException {
         if (!form.hasAtMost(MOST_BYTES)) {
             return Stream.empty();

@@ -12,10 +12,10 @@ import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.core.Cookie;
 
 /**
- * The name of a request's header or cookie.
+ * Identifies a header or a cookie of a request by its name.
  *
- * @param kind "header" or "cookie"; stored fingerprints depend on these words
- * @param name in lower case for a header
+ * @param kind "header" or "cookie"; these words are hashed into stored fingerprints, so they must not change
+ * @param name the name, in lower case for a header
  */
 public record HeaderOrCookie(String kind, String name) implements Comparable<HeaderOrCookie> {
     private static final Comparator<HeaderOrCookie> ORDER =
@@ -39,7 +39,10 @@ public record HeaderOrCookie(String kind, String name) implements Comparable<Hea
         return kind.equals("header");
     }
 
-    /** Several lines of a header are joined as a proxy joins them. */
+    /**
+     * Returns the value of this header or cookie in the request, or empty if it is absent. Several lines of one header
+     * are joined with commas, as a proxy would join them.
+     */
     Optional<String> value(ContainerRequestContext request) {
         return isHeader()
                 ? Optional.ofNullable(request.getHeaders().get(name))

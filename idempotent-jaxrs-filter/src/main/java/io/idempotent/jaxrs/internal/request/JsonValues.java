@@ -12,9 +12,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * JSON by its values: two strings have one canonical form exactly if they hold the same values, whatever the order of
- * members, the blanks, the escapes and the spelling of numbers. No number is ever written out. A string without a canonical
- * form is no JSON, names a member twice, or is nested too deeply.
+ * Converts JSON to a canonical string. Two documents have the same canonical string exactly if they hold the same
+ * values, whatever their member order, whitespace, escapes and number notation. An exponent is never expanded into
+ * digits. A text has no canonical string if it is not JSON, has a duplicate member name, or is nested too deeply.
  */
 final class JsonValues {
     private static final int DEEPEST = 100;
@@ -24,14 +24,17 @@ final class JsonValues {
     private static final String ESCAPES = "\"\\/bfnrt";
     private static final String ESCAPED = "\"\\/\b\f\n\r\t";
 
-    /** What was read stands before its position. */
+    /** The JSON text. The buffer's position is the next character to read. */
     private final CharBuffer text;
 
     private JsonValues(String text) {
         this.text = CharBuffer.wrap(text);
     }
 
-    /** What keeps a string from having a canonical form. Without a trace: it is no fault, and bodies are read often. */
+    /**
+     * Signals that the text has no canonical form. The exception has no stack trace, because this is not an error and
+     * may happen for many requests.
+     */
     private static final class NoValueException extends Exception {
         private static final long serialVersionUID = 1L;
 
@@ -40,7 +43,11 @@ final class JsonValues {
         }
     }
 
-    /** Without the members at the given paths: names joined by dots, through arrays. */
+    /**
+     * Returns the canonical form of the JSON text without the ignored members, or empty if the text has no canonical
+     * form. An ignored member is given as a path of names joined by dots. The path passes through arrays, and applies
+     * to each element.
+     */
     static Optional<String> canonical(String text, Set<String> ignored) {
         JsonValues reader = new JsonValues(text);
         try {
@@ -51,7 +58,7 @@ final class JsonValues {
         }
     }
 
-    /** The next character that is no blank, which stays; 0 at the end. */
+    /** Skips whitespace, and returns the next character without consuming it. At the end of the text it returns 0. */
     private char next() throws NoValueException {
         while (text.hasRemaining() && " \t\r\n".indexOf(text.charAt(0)) >= 0) {
             text.get();
@@ -136,7 +143,10 @@ final class JsonValues {
         return text.get();
     }
 
-    /** Its length goes before it, so that it cannot be taken for anything else. */
+    /**
+     * Prefixes a string with a quote and its length, so that its content cannot be confused with the surrounding
+     * structure.
+     */
     private static String framed(String content) {
         return "\"" + content.length() + ":" + content;
     }
@@ -175,7 +185,10 @@ final class JsonValues {
         return canonical;
     }
 
-    /** Its digits without zeros at either end, and the exponent of the last of them. */
+    /**
+     * Returns the canonical form of a number: its digits without leading or trailing zeros, and the power of ten of the
+     * last digit. For example, {@code 1.50} becomes {@code 15e-1;}.
+     */
     private static String canonical(Matcher number) throws NoValueException {
         String fraction = Optional.ofNullable(number.group(3)).orElse("");
         String exponent = Optional.ofNullable(number.group(5)).orElse("");

@@ -11,12 +11,12 @@ import io.idempotent.KeyInvalidException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the key from a header: a string as RFC 9651 writes it, in quotes and with parameters that do not count, or the same
- * characters bare. Both name one key. A list and a second header line are rejected, since it would be a guess which key is
- * meant.
+ * Parses the idempotency key from a request header. The value is either a quoted string as in RFC 9651, whose
+ * parameters are ignored, or the same characters without quotes. Both forms give the same key. A list of values or a
+ * second header line is rejected, because it is unclear which key is meant.
  */
 public final class KeyHeader {
-    /** The header's name, unless the application has configured another one. */
+    /** The default name of the header, which the application can change in its configuration. */
     public static final String NAME = "Idempotency-Key";
 
     private static final int LONGEST_KEY = 255;
@@ -37,7 +37,10 @@ public final class KeyHeader {
         this.operation = operation;
     }
 
-    /** The key; rejects the request if there is none. */
+    /**
+     * Returns the key from the header's lines. It throws {@link KeyInvalidException} if the key is missing or
+     * malformed.
+     */
     public String key(@Nullable List<String> lines) {
         if (lines == null || lines.isEmpty()) {
             throw KeyInvalidException.missing(operation, part(), "is missing");
@@ -63,7 +66,7 @@ public final class KeyHeader {
         return key;
     }
 
-    /** As {@link #key}, but also rejects a key without quotes. */
+    /** Returns the key like {@link #key}, but also rejects a key that is not in quotes. */
     public String quotedKey(@Nullable List<String> lines) {
         String key = key(lines);
         if (lines != null && !lines.get(0).strip().startsWith("\"")) {
@@ -76,7 +79,10 @@ public final class KeyHeader {
         return PLACE + name;
     }
 
-    /** Whether a part of a key is the header; clients may be told its name, and no other part's. */
+    /**
+     * Returns whether the key part that a {@link KeyInvalidException} names is a request header. Error responses may
+     * tell the client the name of a header, but not the name of any other key part.
+     */
     public static boolean isPart(String part) {
         return part.startsWith(PLACE);
     }

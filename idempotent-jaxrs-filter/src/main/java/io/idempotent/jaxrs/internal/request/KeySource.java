@@ -7,9 +7,10 @@ import io.idempotent.spi.Binding;
 import io.idempotent.spi.HttpSettings;
 
 /**
- * The header from which one resource method takes its key.
+ * The header from which a resource method takes its key.
  *
- * @param needsQuotes never for a header that the method names itself: senders of webhooks do not quote their ids
+ * @param needsQuotes whether an unquoted key is rejected; always false for a header that the method names in
+ *     {@code keyHeader}, because webhook senders do not quote their ids
  */
 public record KeySource(String header, boolean needsQuotes) {
     public static KeySource of(Resource resource, HttpSettings settings) {

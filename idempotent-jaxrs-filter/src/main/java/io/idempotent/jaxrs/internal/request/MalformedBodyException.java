@@ -2,7 +2,9 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.jaxrs.internal.request;
 
-/** A body that must not reach the application's readers. The client gets 400. */
+/**
+ * Signals a request body that must not reach the application's message body readers. The client gets a 400 response.
+ */
 public final class MalformedBodyException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -13,7 +15,7 @@ public final class MalformedBodyException extends RuntimeException {
         this.detail = detail;
     }
 
-    /** The detail of the problem document. */
+    /** Returns the text for the {@code detail} field of the problem document that the client gets. */
     public String detail() {
         return detail;
     }

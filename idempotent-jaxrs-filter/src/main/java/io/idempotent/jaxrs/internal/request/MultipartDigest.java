@@ -10,22 +10,30 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The digest of the digests of a body's parts, without the ignored ones. Without a boundary there is one part. */
+/**
+ * Computes a digest of a multipart body that does not depend on its boundary. It hashes each part, and then hashes the
+ * digests of the parts that are not ignored. If the boundary is empty, the whole body counts as one part.
+ */
 final class MultipartDigest {
     private static final int MAX_HEAD = 2048;
     private static final Pattern DISPOSITION = Pattern.compile("(?i)\r\ncontent-disposition:([^\r\n]*+)\r\n");
 
-    /** A servlet container's parts have the header's value in brackets. */
+    /**
+     * Matches a parameter of {@code Content-Disposition}. An unquoted value also ends at a closing bracket, because in
+     * the parts from a servlet container the header's value is enclosed in brackets.
+     */
     private static final Pattern PARAMETER = Pattern.compile(";[ \t]*+([^=;]++)=(?:\"([^\"]*+)\"|([^;\\] \t]*+))");
 
     private final MessageDigest whole = RequestFingerprint.sha256();
     private final MessageDigest part = RequestFingerprint.sha256();
     private final Set<String> ignoredFields;
 
-    /** The beginning of the current part. */
+    /** The first bytes of the current part, from whose headers the field name is read. */
     private final ByteBuffer head;
 
-    /** What has matched stands before its position. */
+    /**
+     * The delimiter between parts. The buffer's position is the number of its bytes that the input has matched so far.
+     */
     private final ByteBuffer delimiter;
 
     MultipartDigest(String boundary, Set<String> ignoredFields) {
@@ -35,7 +43,7 @@ final class MultipartDigest {
         if (boundary.isEmpty()) {
             delimiter.limit(0);
         } else {
-            // The first delimiter needs no new line before it.
+            // The first delimiter has no line break before it, so the CRLF counts as already matched.
             delimiter.position(2);
         }
     }
@@ -56,7 +64,8 @@ final class MultipartDigest {
                 }
             } else if (matched > 0) {
                 append(delimiter.array(), 0, matched);
-                // The delimiter's first character occurs in it once, so nothing but it begins a new one.
+                // CR occurs only at the start of the delimiter, so no new match can begin within the bytes that were
+                // matched. Only the current byte can begin one.
                 boolean begins = bytes[i] == delimiter.get(0);
                 from = begins ? i + 1 : i;
                 delimiter.position(begins ? 1 : 0);
@@ -67,7 +76,10 @@ final class MultipartDigest {
         }
     }
 
-    /** The last part always counts: no delimiter says that it is complete. */
+    /**
+     * Returns the digest of the whole body. The bytes after the last delimiter are never ignored, because no delimiter
+     * shows that they form a complete part.
+     */
     byte[] digest() {
         append(delimiter.array(), 0, delimiter.position());
         whole.update(part.digest());

@@ -32,18 +32,24 @@ import io.idempotent.jaxrs.internal.provider.LeavesEntity;
 import io.idempotent.jaxrs.internal.replay.Resource;
 
 /**
- * Reads the bodies of requests, so that the method and the servlet container find what they would find without this
- * library. A servlet container reads a form by itself when its first parameter or part is asked for; whatever reads the body
- * before keeps it from finding any, and whatever comes later finds no body. So the container reads first if the method
- * takes nothing of the body itself.
+ * Reads a request body in such a way that the resource method and the servlet container still find what they would find
+ * without this library.
+ *
+ * <p>A servlet container parses a form itself when the first parameter or part is requested. If the body was read
+ * earlier, the container finds no fields, and once the container has parsed the form, nobody else finds a body. So if
+ * the method takes no argument from the body, this class lets the container parse first, and rebuilds the body from the
+ * parsed fields.
  */
 public final class RequestBody {
-    /** Under this name a request has the body that {@link Multipart} has read. */
+    /**
+     * The name of the request property in which {@link Multipart} stores the body that it has read, or the exception if
+     * reading failed.
+     */
     private static final String BODY_PROPERTY = "io.idempotent.body";
 
     private RequestBody() {}
 
-    /** Reads a multipart body before the filters of the runtime do. */
+    /** A filter that reads a multipart body before the JAX-RS runtime's own filters consume it. */
     @Priority(Resteasy.BEFORE_MULTIPART_FILTER)
     @LeavesEntity
     public static final class Multipart implements ContainerRequestFilter, ContainerResponseFilter {
@@ -52,11 +58,12 @@ public final class RequestBody {
         private final long limit;
 
         /**
-         * For one method.
+         * Creates the filter for one resource method.
          *
-         * @param resource serves the requests
-         * @param keyHeader without it a request is rejected, or is left alone
-         * @param limit how many bytes there may be
+         * @param resource the resource method that serves the requests
+         * @param keyHeader the name of the key's header; without that header the body is not read, because the request
+         *     is either rejected or not deduplicated
+         * @param limit the maximum size of the body in bytes
          */
         public Multipart(Resource resource, String keyHeader, long limit) {
             this.resource = resource;
@@ -96,7 +103,10 @@ public final class RequestBody {
             return SpooledBody.read(request.getEntityStream(), limit);
         }
 
-        /** If a filter of the application, or a rejection, has responded in the method's place. */
+        /**
+         * Closes the buffered body if nothing has taken it over. That happens if an application filter or a rejection
+         * has responded instead of the method.
+         */
         @Override
         public void filter(ContainerRequestContext request, ContainerResponseContext response) {
             if (request.getProperty(BODY_PROPERTY) instanceof Optional<?> stored) {
@@ -106,13 +116,13 @@ public final class RequestBody {
     }
 
     /**
-     * Reads a body whole.
+     * Reads the whole body of a request, or takes over the body that {@link Multipart} has already read.
      *
      * @param request the request
-     * @param resource serves it
-     * @param limit how many bytes there may be
-     * @return the body; empty if it is longer
-     * @throws IOException as {@link SpooledBody#read}, or if the servlet container stopped at the limit
+     * @param resource the resource method that serves the request
+     * @param limit the maximum size of the body in bytes
+     * @return the body; empty if it exceeds the limit
+     * @throws IOException if {@link SpooledBody#read} fails, or if the servlet container stopped reading at the limit
      */
     public static Optional<SpooledBody> read(ContainerRequestContext request, Resource resource, long limit)
             throws IOException {
@@ -141,7 +151,7 @@ public final class RequestBody {
         return body;
     }
 
-    /** A form that the container has parsed, as a body. */
+    /** Rebuilds the bytes of a URL-encoded form from the parameters that the servlet container has parsed. */
     private static byte[] rebuiltForm(ServletBody servlet, ContainerRequestContext request) {
         return FormFields.encoded(
                         servlet.parameters(),
@@ -150,7 +160,10 @@ public final class RequestBody {
                 .getBytes(StandardCharsets.US_ASCII);
     }
 
-    /** The annotations of the arguments that take fields of a form. */
+    /**
+     * Returns the annotations that mark the method's arguments as taking form fields. These are {@code @FormParam}, and
+     * also {@code @BeanParam} if a parameter bean may contain form fields.
+     */
     private static Set<Class<?>> formArguments(Resource resource) {
         boolean hasFormInBean = resource.declarations()
                 .flatMap(declared -> Arrays.stream(declared.getParameters()))
@@ -171,11 +184,11 @@ public final class RequestBody {
     }
 
     /**
-     * Whether one of a method's arguments is made of the body. JAX-RS annotates all but the body itself, maybe on an
-     * interface.
+     * Returns whether any argument of the method is built from the request body. The entity parameter is recognized by
+     * having no JAX-RS annotation, either on the method or on a method that it overrides or implements.
      *
-     * @param resource the method
-     * @param parts the annotations of arguments that are parts of the body
+     * @param resource the resource method
+     * @param parts the annotations of the arguments that take a part of the body, such as {@code @FormParam}
      */
     private static boolean takesBody(Resource resource, Set<Class<?>> parts) {
         return IntStream.range(0, resource.method().getParameterCount())

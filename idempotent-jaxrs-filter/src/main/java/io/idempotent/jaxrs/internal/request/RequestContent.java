@@ -25,19 +25,22 @@ import jakarta.ws.rs.core.MediaType;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the body of a request says, however it is written. A client that retries a request may compress it anew, name its
- * charset, order the members of its JSON otherwise, or choose another boundary.
+ * Computes a digest of a request body that does not depend on how the body is encoded. A client that retries a request
+ * may compress it again, name its charset, reorder the members of its JSON, or choose another multipart boundary.
  *
  * <ul>
- *   <li>The content encoding is taken off.
- *   <li>JSON counts by its values, a form by its fields, as long as they are short.
- *   <li>A multipart body counts without its boundary.
- *   <li>Fields that the operation ignores are left out of these three.
- *   <li>Everything else, and what is not what its media type says, counts by its bytes.
+ *   <li>A compressed body is decompressed first.
+ *   <li>JSON is compared by its values and a form by its fields, up to a size limit.
+ *   <li>A multipart body is compared without its boundary.
+ *   <li>The fields that the operation ignores are left out of JSON, forms and multipart bodies.
+ *   <li>Any other body, and a body that does not match its media type, is compared byte for byte.
  * </ul>
  */
 final class RequestContent {
-    /** Stored fingerprints depend on this limit and the next. */
+    /**
+     * The maximum size in bytes of JSON or a form that is compared by its values; a larger body is compared byte for
+     * byte. Stored fingerprints depend on this limit and the next, so neither may change.
+     */
     private static final int LONGEST_TEXT = 64 * 1024;
 
     private static final int LONGEST_TEXT_WITH_IGNORED_FIELDS = 1024 * 1024;
@@ -58,7 +61,7 @@ final class RequestContent {
         this.type = named.map(known -> known.getType() + "/" + known.getSubtype())
                 .orElse("")
                 .toLowerCase(Locale.ROOT);
-        // Some runtimes leave the quotes where they are.
+        // Remove the quotes around parameter values, because some runtimes leave them in.
         named.ifPresent(known ->
                 known.getParameters().forEach((name, value) -> parameters.put(name, value.replaceAll("^\"|\"$", ""))));
         this.encoding = Optional.ofNullable(encoding)
@@ -68,7 +71,10 @@ final class RequestContent {
         this.ignoredFields = ignoredFields;
     }
 
-    /** The media type without what tells how the body is written. A string in UTF-8 need not say so. */
+    /**
+     * Returns the media type without the parameters that only describe the encoding. The boundary is always dropped.
+     * The charset is dropped for JSON and forms, and for any body in UTF-8, which is the default.
+     */
     String type() {
         Map<String, String> counted = new TreeMap<>(parameters);
         counted.remove(BOUNDARY);
@@ -86,7 +92,10 @@ final class RequestContent {
         return type.endsWith("/json") || type.endsWith("+json");
     }
 
-    /** UTF-8 by default, which US-ASCII is a part of. */
+    /**
+     * Returns the body's charset, which is UTF-8 by default. US-ASCII is treated as UTF-8, of which it is a subset, and
+     * an unknown charset as ISO 8859-1.
+     */
     Charset charset() {
         try {
             Charset known = Charset.forName(parameters.getOrDefault(MediaType.CHARSET_PARAMETER, "UTF-8"));
@@ -96,7 +105,7 @@ final class RequestContent {
         }
     }
 
-    /** The digest of what a body says; empty if it is too long without its encoding. */
+    /** Returns the digest of the body's content, or empty if the body exceeds the size limit after decompression. */
     Optional<byte[]> digest(SpooledBody body) throws IOException {
         if (!encoding.equals("identity")) {
             try (InputStream decoded = decoded(body.content())) {
@@ -128,7 +137,10 @@ final class RequestContent {
                 : bytes(new SequenceInputStream(new ByteArrayInputStream(beginning), content));
     }
 
-    /** Empty if the bytes are not what their media type says. */
+    /**
+     * Returns the canonical string of a JSON or form body, or empty if the bytes are not valid for their media type and
+     * charset.
+     */
     private Optional<String> values(byte[] content) {
         try {
             String text =
@@ -141,7 +153,10 @@ final class RequestContent {
         }
     }
 
-    /** By its characters: an encoding would merge those that it does not know. */
+    /**
+     * Hashes the string's UTF-16 code units directly. Encoding it in a charset would replace all unmappable characters
+     * with the same byte, so different strings could get the same digest.
+     */
     private static byte[] digest(String values) {
         ByteBuffer characters = ByteBuffer.allocate(values.length() * Character.BYTES);
         characters.asCharBuffer().put(values);

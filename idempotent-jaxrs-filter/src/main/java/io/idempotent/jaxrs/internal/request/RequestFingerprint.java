@@ -24,14 +24,17 @@ import io.idempotent.spi.Fingerprint;
 import io.idempotent.spi.KeyedOperation;
 
 /**
- * The fingerprint of a request: everything that must not change under one key. The first 16 bytes of the SHA-256 of, each
- * framed by its length: a version, the operation of a token, the method, the path, the query, the media type and the
- * {@link RequestContent}; then the kind, name and value of each compared {@link HeaderOrCookie}, also of a missing one.
+ * Computes the fingerprint of a request, a hash of everything that must stay the same when a key is used again.
+ *
+ * <p>The fingerprint is the first 16 bytes of the SHA-256 of these parts, each prefixed by its length: a version, the
+ * operation name if the key is a token, the HTTP method, the path, the query, the media type and the digest from
+ * {@link RequestContent}. They are followed by the kind, name and value of each compared {@link HeaderOrCookie}, even
+ * if the request lacks it.
  */
 final class RequestFingerprint {
     private static final String VERSION = "idempotent/request/3";
 
-    /** All subsets of so many headers and cookies are tried. */
+    /** The maximum number of compared headers and cookies for which {@link #matchesWithSubsetOf} tries every subset. */
     private static final int MAX_COMBINED = 8;
 
     private final ContainerRequestContext request;
@@ -42,7 +45,10 @@ final class RequestFingerprint {
         this.parts = parts;
     }
 
-    /** Reads a request; empty if its body is too long without its content encoding. */
+    /**
+     * Collects the parts of the request's fingerprint. The result is empty if the body exceeds the size limit after
+     * decompression.
+     */
     static Optional<RequestFingerprint> of(
             ContainerRequestContext request, KeyedOperation operation, RequestContent content, SpooledBody body)
             throws IOException {
@@ -51,7 +57,8 @@ final class RequestFingerprint {
                         request,
                         List.of(
                                 VERSION,
-                                // A token is for any operation, and for one only.
+                                // A token may be valid for any operation, but must be used for only one, so the
+                                // operation's name is hashed too.
                                 operation.type() == KeyType.TOKEN ? operation.name() : "",
                                 request.getMethod(),
                                 path(request.getUriInfo()),
@@ -60,7 +67,7 @@ final class RequestFingerprint {
                                 new String(digest, StandardCharsets.ISO_8859_1))));
     }
 
-    /** The fingerprint of an operation that compares these headers and cookies. */
+    /** Returns the request's fingerprint, including the values of the given headers and cookies. */
     Fingerprint with(List<HeaderOrCookie> compared) {
         List<String> all = new ArrayList<>(parts);
         for (HeaderOrCookie field : compared) {
@@ -72,8 +79,9 @@ final class RequestFingerprint {
     }
 
     /**
-     * Whether this request was stored while its operation compared only some of these headers and cookies, or none. A fingerprint
-     * includes the names, so a record never matches by fewer than it was stored with.
+     * Returns whether the stored fingerprint matches this request if only some of the given headers and cookies are
+     * compared, or none. The record may have been stored when the operation compared fewer of them. A fingerprint
+     * includes their names, so a record never matches on fewer fields than it was stored with.
      */
     boolean matchesWithSubsetOf(List<HeaderOrCookie> compared, Fingerprint stored) {
         if (compared.size() > MAX_COMBINED) {
@@ -93,7 +101,10 @@ final class RequestFingerprint {
         return FormFields.canonicalPath(path).orElse("%" + path);
     }
 
-    /** By its parameters, as a form; a client may write them in another order. */
+    /**
+     * Returns the query in canonical form, because a client may send its parameters in another order. If the query
+     * cannot be decoded, its raw text is used.
+     */
     private static String query(UriInfo uri) {
         String query = Optional.ofNullable(uri.getRequestUri().getRawQuery()).orElse("");
         return FormFields.canonical(query, StandardCharsets.UTF_8, Set.of()).orElse("%" + query);

@@ -27,10 +27,12 @@ import io.idempotent.spi.Fingerprint;
 import io.idempotent.spi.KeyedOperation;
 
 /**
- * The fingerprints that a request had under earlier rules.
+ * Compares a request with a fingerprint that was stored under earlier comparison rules, or in format 1 by an earlier
+ * release.
  *
- * <p>Format 1 is the first 16 bytes of the SHA-256 of a version, the operation of a token, the method, the raw path, the raw
- * query and the media type, each prefixed by its length, followed by the body as the client sent it. It must never change.
+ * <p>Format 1 is the first 16 bytes of the SHA-256 of these parts, each prefixed by its length: a version, the
+ * operation name if the key is a token, the HTTP method, the raw path, the raw query and the media type. They are
+ * followed by the body as the client sent it. This format must never change.
  */
 final class RequestHistory implements EarlierFingerprints {
     private final ContainerRequestContext request;
@@ -73,7 +75,10 @@ final class RequestHistory implements EarlierFingerprints {
                 && FormOrders.of(body).anyMatch(form -> isStored(format1Head().digest(form), stored));
     }
 
-    /** The servlet container may have parsed the body, and a filter of the application may have decoded it. */
+    /**
+     * Returns whether the buffered body seems to hold exactly the bytes that the client sent. It may not, because the
+     * servlet container may have parsed the body, or an application filter may have decoded it.
+     */
     private boolean isAsSent(long length) {
         long declared = RequestReader.length(request);
         return !body.isRebuilt() && (declared < 0 || declared == length);

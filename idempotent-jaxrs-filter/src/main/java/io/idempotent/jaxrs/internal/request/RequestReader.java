@@ -26,13 +26,13 @@ import io.idempotent.spi.Attempts;
 import io.idempotent.spi.KeyedOperation;
 import io.idempotent.spi.KeyedRequest;
 
-/** Reads what an idempotent request brings: its key, whose the key is, and what the request says. No store is asked. */
+/** Reads the key, the caller and the fingerprint of an idempotent request. It does not look up the key in a store. */
 @ApplicationScoped
 public class RequestReader {
     private final Optional<Attempts> attempts;
     private final Optional<Tokens> tokens;
 
-    /** For client proxies. */
+    /** Exists only so that CDI can create a client proxy. */
     public RequestReader() {
         this.attempts = Optional.empty();
         this.tokens = Optional.empty();
@@ -45,22 +45,23 @@ public class RequestReader {
     }
 
     /**
-     * A request that was read.
+     * The result of reading a request.
      *
-     * @param request what the protocol must know
-     * @param body its body, to be read again and then closed
+     * @param request the key, caller and fingerprint that the idempotency protocol needs
+     * @param body the buffered body, which can be read again and must then be closed
      */
     public record Read(KeyedRequest request, SpooledBody body) {}
 
     /**
-     * Reads a request, or rejects it by an exception.
+     * Reads the key and the body of a request, and computes its fingerprint. It throws an exception that rejects the
+     * request if, for example, the key is invalid or the body is too large.
      *
      * @param request the request
-     * @param resource serves it
-     * @param source where its key is
-     * @param rules what the operation compares
-     * @param operation what it is for
-     * @return the request; empty if it has no key and needs none
+     * @param resource the resource method that serves the request
+     * @param source the header that holds the key
+     * @param rules the headers, cookies and body fields that are compared or ignored
+     * @param operation the operation that the request calls
+     * @return the request's data; empty if the key is optional and the request has none
      */
     public Optional<Read> read(
             ContainerRequestContext request,
@@ -124,7 +125,10 @@ public class RequestReader {
         return RequestBody.read(request, resource, limit).orElseThrow(() -> tooLarge(operation));
     }
 
-    /** Some runtimes know no length above 2 GB. */
+    /**
+     * Returns the request's {@code Content-Length}, or -1 if it is unknown. The header is parsed here because some
+     * runtimes cannot report a length above 2 GB.
+     */
     static long length(ContainerRequestContext request) {
         try {
             return Long.parseLong(Optional.ofNullable(request.getHeaderString(HttpHeaders.CONTENT_LENGTH))

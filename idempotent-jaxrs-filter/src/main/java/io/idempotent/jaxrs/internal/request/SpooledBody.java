@@ -21,12 +21,13 @@ import jakarta.ws.rs.container.ContainerRequestContext;
 import io.idempotent.spi.Bytes;
 
 /**
- * A request's body, read whole so that it can be read again: a short one in memory, a longer one in a temporary file that nothing else
- * sees and that is gone with the request: closed with its response, or with the request scope. If a runtime ends
- * neither, the channel closes itself when nothing refers to it any more.
+ * Buffers a whole request body so that it can be read several times. A short body is held in memory, and a longer one
+ * in a private temporary file. The file is deleted when the body is closed, which happens with the response or at the
+ * end of the request scope. If a runtime signals neither, the file's channel closes itself when it is garbage
+ * collected.
  */
 public final class SpooledBody implements AutoCloseable {
-    /** The longest body that stays in memory. */
+    /** The maximum size in bytes of a body that is held in memory. */
     static final int IN_MEMORY = 64 * 1024;
 
     private static final int PIECE = 8 * 1024;
@@ -42,7 +43,7 @@ public final class SpooledBody implements AutoCloseable {
         this.file = file;
     }
 
-    /** The client broke off, so that there is no whole request. */
+    /** Signals that the client aborted the request before it had sent the whole body. */
     public static final class IncompleteException extends IOException {
         private static final long serialVersionUID = 1L;
 
@@ -52,13 +53,13 @@ public final class SpooledBody implements AutoCloseable {
     }
 
     /**
-     * Reads a body.
+     * Reads a stream to its end and buffers the content.
      *
-     * @param body the body
-     * @param limit how many bytes there may be
-     * @return the body; empty if it is longer than the limit
+     * @param body the stream of the request body
+     * @param limit the maximum size of the body in bytes
+     * @return the buffered body; empty if it exceeds the limit
      * @throws IncompleteException if the body cannot be read to its end
-     * @throws IOException if the disk cannot take it
+     * @throws IOException if the temporary file cannot be written
      */
     public static Optional<SpooledBody> read(InputStream body, long limit) throws IOException {
         byte[] beginning = next(body, (int) Math.min(IN_MEMORY, limit) + 1);
@@ -93,7 +94,10 @@ public final class SpooledBody implements AutoCloseable {
         return isWhole ? Optional.of(new SpooledBody(new byte[0], Optional.of(file), false)) : Optional.empty();
     }
 
-    /** Whether the whole body was copied; it stops behind the limit. */
+    /**
+     * Copies {@code beginning} and the rest of the body to the file. It stops and returns false as soon as the limit is
+     * exceeded, and returns true if the whole body was copied.
+     */
     static boolean copy(byte[] beginning, InputStream body, WritableByteChannel file, long limit) throws IOException {
         long left = limit;
         for (byte[] piece = beginning; piece.length > 0; piece = next(body, PIECE)) {
@@ -102,7 +106,7 @@ public final class SpooledBody implements AutoCloseable {
                 return false;
             }
             ByteBuffer bytes = ByteBuffer.wrap(piece);
-            // A channel may take less than it is given, as a disk does that is nearly full.
+            // A channel may write fewer bytes than it is given, for example if the disk is nearly full.
             while (bytes.hasRemaining()) {
                 file.write(bytes);
             }
@@ -110,12 +114,18 @@ public final class SpooledBody implements AutoCloseable {
         return true;
     }
 
-    /** Readable by its owner alone, and without a name as soon as the system allows: no crash leaves it behind. */
+    /**
+     * Creates a temporary file that only its owner can read. The file is unlinked as soon as the operating system
+     * allows, so that a crash does not leave it behind.
+     */
     private static FileChannel temporaryFile() throws IOException {
         return opened(Files.createTempFile("idempotent-", ".body"));
     }
 
-    /** Opens a file that goes with its channel, or at once if there can be none: descriptors are limited. */
+    /**
+     * Opens the file so that it is deleted when its channel closes. If opening fails, for example because no file
+     * descriptor is left, the file is deleted at once.
+     */
     static FileChannel opened(Path path) throws IOException {
         try {
             return FileChannel.open(
@@ -126,26 +136,33 @@ public final class SpooledBody implements AutoCloseable {
         }
     }
 
-    /** The body from its beginning. Readers do not disturb each other, and leave the file open. */
+    /**
+     * Returns a new stream that reads the body from its beginning. The streams are independent of each other, and
+     * closing one leaves the temporary file open.
+     */
     public InputStream content() {
         return file.isPresent()
                 ? new BufferedInputStream(new Content(file.get()), PIECE) {
                     @Override
                     public void close() {
-                        // As with a short body, a filter may close it and the method read on.
+                        // Closing does nothing, just as for a body in memory: a filter may close the stream before the
+                        // method reads it.
                     }
                 }
                 : new ByteArrayInputStream(beginning);
     }
 
-    /** Lets a request read this body. Only the first time counts: filters may have wrapped or replaced the stream since. */
+    /**
+     * Sets this body as the request's entity stream. Only the first call has an effect, because filters may have
+     * wrapped or replaced the stream since then.
+     */
     public void giveTo(ContainerRequestContext request) {
         if (isGiven.compareAndSet(false, true)) {
             request.setEntityStream(content());
         }
     }
 
-    /** Reads a file from a position of its own. */
+    /** Reads the temporary file with its own position, so that several streams can share one channel. */
     private static final class Content extends InputStream {
         private final FileChannel file;
         private final AtomicLong position = new AtomicLong();
@@ -177,12 +194,18 @@ public final class SpooledBody implements AutoCloseable {
         return file.isEmpty() && beginning.length <= bytes;
     }
 
-    /** Of a body that is in memory. */
+    /**
+     * Returns a new body with the given bytes appended, marked as rebuilt. This body must be one that is held in
+     * memory.
+     */
     SpooledBody followedBy(byte[] rest) {
         return of(Bytes.joined(beginning, rest).toArray()).rebuilt();
     }
 
-    /** This body, marked as rebuilt from what the servlet container parsed. Its bytes may differ from the client's. */
+    /**
+     * Returns this body, marked as rebuilt from the fields that the servlet container parsed. The bytes of a rebuilt
+     * body may differ from those that the client sent.
+     */
     SpooledBody rebuilt() {
         return new SpooledBody(beginning, file, true);
     }
@@ -197,7 +220,7 @@ public final class SpooledBody implements AutoCloseable {
             try {
                 file.get().close();
             } catch (IOException stillThere) {
-                // The system removes it when the process ends.
+                // Closing failed, but the operating system removes the file when the process ends.
             }
         }
     }
