@@ -7,26 +7,36 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
-/** Guesses whether opaque providers depend on a resource method. It can miss that, so no ordinary retry relies on it. */
+/**
+ * Guesses whether a resource method sets state that JAX-RS providers read when they write the response, such as a
+ * thread-local that selects the visible fields. A replay skips the method, so that state would be missing. The guess
+ * can miss a dependency, so no ordinary retry relies on it.
+ */
 public final class MethodAnalysis {
     private final Shaping shaping;
 
     /**
-     * Analyses a method.
+     * Analyzes a resource method together with the providers that process its response.
      *
-     * @param layers the classes of filters and interceptors
-     * @param writers the classes of writers and context resolvers
+     * @param layers the classes of the filters and interceptors
+     * @param writers the classes of the message body writers and context resolvers
      */
     public MethodAnalysis(Method method, Class<?> type, Stream<Class<?>> layers, Stream<Class<?>> writers) {
         this.shaping = Shaping.of(method, type, layers, writers);
     }
 
-    /** Is called before the method runs. Afterwards, the result tells whether a provider depends on that run. */
+    /**
+     * Takes a snapshot of the providers' state, and must be called before the method runs. After the method has run,
+     * the returned supplier reports whether a provider depends on that run.
+     */
     public BooleanSupplier watch() {
         return new StateSnapshot(shaping)::dependsOnMethod;
     }
 
-    /** Returns the static thread-locals of the providers, also those behind the interfaces of beans. */
+    /**
+     * Returns the static thread-locals that the providers use, including those that they reach through the interfaces
+     * of beans.
+     */
     public List<ThreadLocal<?>> threadLocals() {
         return shaping.threadLocals();
     }

@@ -19,18 +19,20 @@ import io.idempotent.jaxrs.internal.platform.Runtimes;
 import io.idempotent.spi.Attempts;
 
 /**
- * The state that the application's providers share with a resource method, as far as their class files show it.
+ * The state that the application's JAX-RS providers read to shape a response, and that a resource method may set, as
+ * far as their class files show.
  *
- * @param threadLocals the static ones that those providers use
- * @param beans the request-scoped ones that they use, and that the method does not visibly use
+ * @param dependsOnMethod whether the method's code may change any of that state
+ * @param threadLocals the static thread-locals that the providers use
+ * @param beans the request-scoped beans that the providers use, and that the method does not visibly use
  */
 record Shaping(boolean dependsOnMethod, List<ThreadLocal<?>> threadLocals, List<Bean<?>> beans) {
 
     /**
-     * Analyses one resource method.
+     * Analyzes which state one resource method shares with the providers.
      *
-     * @param layers the classes of filters, interceptors and dynamic features
-     * @param writers the classes of writers and context resolvers
+     * @param layers the classes of the filters, interceptors and dynamic features
+     * @param writers the classes of the message body writers and context resolvers
      */
     static Shaping of(Method method, Class<?> type, Stream<Class<?>> layers, Stream<Class<?>> writers) {
         Attempts code = CDI.current().select(Attempts.class).get();
@@ -55,7 +57,10 @@ record Shaping(boolean dependsOnMethod, List<ThreadLocal<?>> threadLocals, List<
         return new Shaping(ofMethod.changed().anyMatch(state::contains), threadLocals, ofMethod.unusedBeans(state));
     }
 
-    /** False only for a filter that evidently leaves entity and writer alone, as one for CORS does. */
+    /**
+     * Returns whether the filter or interceptor may influence the response body. The result is false only for a filter
+     * that evidently touches neither the entity nor its writer, such as a CORS filter.
+     */
     private static boolean mayShape(Class<?> layer, Attempts code) {
         Set<Attempts.Member> used = code.usedBy(layer, any -> true);
         return used.isEmpty()

@@ -28,12 +28,18 @@ import io.idempotent.jaxrs.internal.provider.EntityGraph;
 import io.idempotent.spi.Attempts;
 import io.idempotent.spi.Attempts.Member;
 
-/** Names the thread-locals, request-scoped beans and request properties that code reaches, also through the interfaces of beans. */
+/**
+ * Finds the thread-locals, request-scoped beans and request properties that a provider or a resource method uses. Calls
+ * through a bean's interface are followed into the bean's class. Each piece of state is identified by a string.
+ */
 final class SharedState {
     private static final Set<String> REQUEST_PROPERTIES =
             Set.of("getProperty", "setProperty", "getAttribute", "setAttribute");
 
-    /** The dots also match the slashes of a descriptor. */
+    /**
+     * A regular expression for the names of common immutable types. Its dots are unescaped, so that they also match the
+     * slashes in a JVM descriptor.
+     */
     private static final String IMMUTABLE =
             "java.(lang.(String|Long|Integer|Boolean)|util.(UUID|Locale)|security.Principal)";
 
@@ -57,7 +63,10 @@ final class SharedState {
         return state;
     }
 
-    /** With its interceptors, which a replay skips as well. */
+    /**
+     * Finds the state that the resource method and its interceptors use. The interceptors are included because a replay
+     * skips them too.
+     */
     static SharedState ofMethod(Method method, Class<?> type, Attempts code) {
         SharedState state = new SharedState(type, code);
         state.add(type, method.getName()::equals);
@@ -102,7 +111,10 @@ final class SharedState {
         }
     }
 
-    /** Empty for a bean that a producer makes. */
+    /**
+     * Returns the application class that implements the bean, or empty if there is none, for example because a producer
+     * creates the bean.
+     */
     private static Optional<Class<?>> implementation(Bean<?> bean) {
         return Optional.<Class<?>>ofNullable(bean.getBeanClass())
                 .filter(type -> isOfApplication(type)
@@ -126,7 +138,7 @@ final class SharedState {
         return members.stream().flatMap(this::state);
     }
 
-    /** The request-scoped beans among this state that the code does not reach. */
+    /** Returns the request-scoped beans that are named in {@code state} and that the analyzed code does not use. */
     List<Bean<?>> unusedBeans(Set<String> state) {
         List<String> used = used().toList();
         return state.stream()
@@ -137,14 +149,18 @@ final class SharedState {
                 .toList();
     }
 
-    /** Without what is evidently only read, as the current user's name is. */
+    /**
+     * Returns the state that the analyzed code may change. State that it evidently only reads, such as the current
+     * user's name, is left out.
+     */
     Stream<String> changed() {
         return members.stream().flatMap(member -> state(member).filter(name -> !isRead(member, name)));
     }
 
     private boolean isRead(Member member, String state) {
         if (member.name().isEmpty()) {
-            // Only the reference to a bean: the calls decide, if there are any.
+            // This member is only a reference to a bean. If the code calls methods of the bean, those calls decide
+            // whether it is changed. Otherwise it counts as changed.
             return members.stream()
                     .anyMatch(call ->
                             call.owner().equals(member.owner()) && !call.name().isEmpty());
@@ -175,7 +191,10 @@ final class SharedState {
         return EntityGraph.fields(bean).anyMatch(field -> ThreadLocal.class.isAssignableFrom(field.getType()));
     }
 
-    /** Empty for other state. */
+    /**
+     * Returns the static thread-local that the string {@code state} names, or empty if the string names another kind of
+     * state or the field cannot be read.
+     */
     static Optional<ThreadLocal<?>> threadLocal(String state, Class<?> user) {
         Optional<Field> field = field(state, user).filter(Field::trySetAccessible);
         try {

@@ -18,8 +18,9 @@ import io.idempotent.jaxrs.internal.provider.EntityGraph;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state that providers use, as it was before the method ran. It shows a view that was chosen where {@link SharedState} cannot
- * follow, such as in an observer.
+ * Records the state that the JAX-RS providers use before the resource method runs, to compare it afterwards. The
+ * comparison reveals changes that the class file analysis of {@link SharedState} cannot find, for example if a CDI
+ * observer selects a JSON view.
  */
 final class StateSnapshot {
     private final Shaping shaping;
@@ -31,7 +32,11 @@ final class StateSnapshot {
         this.before = values(shaping);
     }
 
-    /** Is asked once the method has returned. Another thread has nothing to compare. */
+    /**
+     * Returns whether the providers depend on state that the method sets, and must be called after the method has
+     * returned. On another thread than the one that took the snapshot, the values cannot be compared, so only the class
+     * file analysis counts.
+     */
     boolean dependsOnMethod() {
         return shaping.dependsOnMethod() || (thread.equals(Thread.currentThread()) && !before.equals(values(shaping)));
     }
@@ -71,7 +76,10 @@ final class StateSnapshot {
                 .forEach(field -> values.add(copy(EntityGraph.read(field, owner))));
     }
 
-    /** Only the JDK's collections are read: those of JPA would load their relations. */
+    /**
+     * Copies a JDK collection or map, so that later changes to it are noticed, and returns any other value as it is.
+     * JPA collections are not copied, because reading them would load their relations.
+     */
     private static @Nullable Object copy(@Nullable Object value) {
         if (value == null || !EntityGraph.isOfJdk(value.getClass())) {
             return value;

@@ -10,17 +10,20 @@ import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.jspecify.annotations.Nullable;
 
-/** Logs warnings that {@code idempotent.suppress-checks} does not list. It needs no CDI, which a client may lack. */
+/**
+ * Logs the warnings of the HTTP module, unless {@code idempotent.suppress-checks} lists them. This class does not use
+ * CDI, because a JAX-RS client may run without it.
+ */
 public final class Warnings {
     private static final System.Logger LOG = System.getLogger("io.idempotent");
 
     private Warnings() {}
 
     /**
-     * Logs a warning.
+     * Logs a warning, unless it is suppressed.
      *
-     * @param id the prefix and the number of the message
-     * @param place what it concerns; a method is suppressed by its class
+     * @param id the message's id with its prefix, such as {@code IDEMPOTENT-175}
+     * @param place what the warning concerns; a warning about a method is suppressed by the name of its class
      */
     public static void log(String id, String place, String text, @Nullable Throwable cause) {
         String subject = place.replaceFirst("#.*", "").replace('$', '.');
@@ -34,7 +37,8 @@ public final class Warnings {
     private static String suppressed() {
         try {
             Config config = ConfigProvider.getConfig();
-            // The first name of a file includes its byte order mark, read in UTF-8 or in ISO 8859-1.
+            // If the setting is the first in its file, its name may begin with a byte order mark, decoded as UTF-8 or
+            // as ISO 8859-1.
             return Stream.of("", "\uFEFF", "\u00EF\u00BB\u00BF")
                     .flatMap(
                             mark -> config.getOptionalValue(mark + "idempotent.suppress-checks", String.class).stream())

@@ -17,15 +17,18 @@ import io.idempotent.jaxrs.internal.replay.Resource;
 import io.idempotent.spi.Binding;
 
 /**
- * An idempotent resource method as a document of an API names it.
+ * Describes an idempotent resource method by the HTTP method and path under which an OpenAPI document lists it.
  *
  * @param verb the HTTP method
- * @param template the path within the application, as in {@code orders/{id}}
- * @param type where its key comes from
- * @param keyHeader the header that it names itself
+ * @param template the path within the application, such as {@code orders/{id}}
+ * @param type where the method's key comes from
+ * @param keyHeader the name of the key's header, if the method's annotation sets one
  */
 public record DocumentedMethod(String verb, String template, KeyType type, Optional<String> keyHeader) {
-    /** The idempotent methods of a class. A class without a path serves below another one, which names no path for it. */
+    /**
+     * Returns the resource methods of the class that take their key from the request. The list is empty for a class
+     * without {@code @Path}, because the path of such a sub-resource is unknown.
+     */
     public static List<DocumentedMethod> of(Class<?> resourceClass) {
         return first(Resource.hierarchy(resourceClass), DocumentedMethod::path)
                 .map(path -> Arrays.stream(resourceClass.getMethods())
@@ -45,7 +48,10 @@ public record DocumentedMethod(String verb, String template, KeyType type, Optio
                                 Binding.keyHeader(method, resourceClass))));
     }
 
-    /** Whether a path of a document, which begins with where the application lives, is this one. */
+    /**
+     * Returns whether a path from the OpenAPI document denotes this method's path. Only the end is compared, because
+     * the documented path may begin with the application's base path.
+     */
     public boolean isAt(String documented) {
         return ("/" + joined(documented, Optional.empty())).endsWith("/" + template);
     }
@@ -58,7 +64,10 @@ public record DocumentedMethod(String verb, String template, KeyType type, Optio
                 .orElse("");
     }
 
-    /** Without slashes at its ends, and without the patterns of parameters. */
+    /**
+     * Returns the path without leading and trailing slashes, and without the regular expressions of its path
+     * parameters.
+     */
     private static String plain(String path) {
         return path.replaceAll("\\{\\s*([\\w.-]+)\\s*:(?:[^{}]|\\{[^{}]*})*}", "{$1}")
                 .replaceAll("^/+|/+$", "");

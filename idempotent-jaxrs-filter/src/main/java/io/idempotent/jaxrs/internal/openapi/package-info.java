@@ -2,7 +2,10 @@
 // Copyright the Idempotent for Jakarta EE authors
 
 /**
- * Idempotent methods as documents of an API name them.
+ * Matches idempotent resource methods with the paths of an OpenAPI document.
+ *
+ * <p>{@code DocumentedMethod} finds those methods in a resource class, so that their key header can be added to the
+ * document.
  *
  * <p>Internal: may change any day.
  */

@@ -13,7 +13,10 @@ import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
 
-/** The page on which operators see calls and settle those in doubt, and the files that it needs. */
+/**
+ * Serves the HTML page of the operator console, with its script, styles and icon. On that page, operators inspect calls
+ * and resolve those whose outcome is in doubt.
+ */
 public final class ConsolePage {
     private static final String PAGE = "page.html";
 
@@ -27,7 +30,10 @@ public final class ConsolePage {
             "icon.svg",
             "image/svg+xml");
 
-    /** Scripts and styles of this jar alone, no markup that is made from text, and no frame of another page around it. */
+    /**
+     * The page's Content Security Policy. It allows only scripts and styles from the page's own origin, forbids
+     * building markup from strings, and forbids embedding the page in a frame.
+     */
     private static final String POLICY = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self';"
             + " connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none';"
             + " require-trusted-types-for 'script'; trusted-types 'none'";
@@ -35,11 +41,11 @@ public final class ConsolePage {
     private ConsolePage() {}
 
     /**
-     * One of the files.
+     * Returns the response for one file of the console.
      *
-     * @param name what follows the page's own address and a slash; nothing for the page
-     * @param address that was asked for
-     * @return the response
+     * @param name the file name that follows the page's URL and a slash; empty for the page itself
+     * @param address the URL that was requested
+     * @return the file, with its security headers
      * @throws NotFoundException if there is no such file
      */
     public static Response file(String name, URI address) {
@@ -58,7 +64,10 @@ public final class ConsolePage {
                 .build();
     }
 
-    /** The links of the page are relative, and a slash at the end of its address changes what they mean. */
+    /**
+     * Adjusts the page's relative links for a URL that ends with a slash, because the browser then resolves them one
+     * level deeper.
+     */
     private static String seenFromBelow(String page) {
         return page.replace("\"console/", "\"");
     }

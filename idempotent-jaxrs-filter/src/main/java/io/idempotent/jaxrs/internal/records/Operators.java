@@ -12,16 +12,19 @@ import jakarta.ws.rs.core.SecurityContext;
 import io.idempotent.spi.Attempts;
 import org.jspecify.annotations.Nullable;
 
-/** Those who have the role of {@code idempotent.http.operators-role}. To all others, their addresses do not exist. */
+/**
+ * Restricts the operator endpoints to callers with the role that {@code idempotent.http.operators-role} names. All
+ * other callers get a 404 response, as if the endpoints did not exist.
+ */
 public final class Operators {
     private Operators() {}
 
     /**
-     * Lets operators pass.
+     * Checks that the caller is an operator.
      *
-     * @param caller who asks
+     * @param caller the security context of the request
      * @return the operator's name
-     * @throws NotFoundException if no role is named, or the caller does not have it
+     * @throws NotFoundException if no role is configured, or the caller does not have the role
      */
     public static String require(@Nullable SecurityContext caller) {
         return CDI.current()

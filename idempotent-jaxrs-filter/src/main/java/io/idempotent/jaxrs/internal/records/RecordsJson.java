@@ -38,9 +38,12 @@ import io.idempotent.spi.Monitoring.Minute;
 import io.idempotent.spi.Monitoring.State;
 import org.jspecify.annotations.Nullable;
 
-/** The documents that operators get and send. They hold no token, payload or result. */
+/** Writes and reads the JSON documents of the operator endpoints. The documents contain no token, payload or result. */
 public final class RecordsJson {
-    /** Each is looked up by itself. */
+    /**
+     * The maximum number of candidate keys that {@link #keys} returns. It is limited because each candidate needs its
+     * own lookup.
+     */
     private static final int MOST_MEANINGS = 1024;
 
     private static final List<Function<String, Object>> TYPES = List.of(
@@ -54,7 +57,7 @@ public final class RecordsJson {
 
     private RecordsJson() {}
 
-    /** A list of records. */
+    /** Returns a JSON document that lists the records. */
     public static JsonObject of(Collection<IdempotencyRecord> records) {
         return ProblemDocument.JSON
                 .createObjectBuilder()
@@ -62,7 +65,7 @@ public final class RecordsJson {
                 .build();
     }
 
-    /** Writes a list of jobs. */
+    /** Returns a JSON document that lists the periodic jobs. */
     public static JsonObject ofJobs(List<PeriodicJob> jobs) {
         return ProblemDocument.JSON
                 .createObjectBuilder()
@@ -103,7 +106,10 @@ public final class RecordsJson {
         return json.build();
     }
 
-    /** What happens on this node, and what is in doubt on all. A store that does not reply is reported, not thrown. */
+    /**
+     * Returns the status document, with the activity of this node and the number of calls in doubt on all nodes. A
+     * store that does not reply is reported in the document, and causes no exception.
+     */
     public static JsonObject of(Monitoring monitoring, Instant now) {
         Map<String, State> stores = monitoring.stores();
         JsonObjectBuilder json = ProblemDocument.JSON
@@ -199,8 +205,9 @@ public final class RecordsJson {
     }
 
     /**
-     * What a key can be whose parts came as JSON. The digest of a key tells the number 7 from the string "7", and JSON has no
-     * dates and no UUIDs; so a string also stands for what it can be read as.
+     * Returns all keys that the given JSON values can stand for, one value per key part. A key's digest depends on the
+     * types of its parts, so the number 7 differs from the string "7", and JSON has no type for dates or UUIDs. Each
+     * string is therefore also tried as every other type that it can be parsed as.
      */
     public static List<@Nullable Object[]> keys(JsonArray parts) {
         List<@Nullable Object[]> keys = new ArrayList<>();
@@ -247,7 +254,7 @@ public final class RecordsJson {
                     meanings.add(read);
                 }
             } catch (IllegalArgumentException | DateTimeException other) {
-                // It is a string, or of another type.
+                // The text is not a value of this type, so try the next type.
             }
         }
         return meanings;

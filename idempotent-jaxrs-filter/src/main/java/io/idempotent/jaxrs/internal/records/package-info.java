@@ -2,7 +2,10 @@
 // Copyright the Idempotent for Jakarta EE authors
 
 /**
- * Records for operators, over HTTP.
+ * Supports the HTTP endpoints with which operators inspect and resolve idempotency records.
+ *
+ * <p>{@code Operators} checks the caller's role, {@code RecordsJson} converts records, jobs and monitoring data to
+ * JSON, and {@code ConsolePage} serves the web page that shows them.
  *
  * <p>Internal: may change any day.
  */

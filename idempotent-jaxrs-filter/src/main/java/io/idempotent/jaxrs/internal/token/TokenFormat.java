@@ -14,15 +14,15 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * How tokens look, in Base64url:
+ * Writes and parses one-time tokens. A token is the Base64url encoding of these fields:
  *
  * <pre>
- *   byte   format version, 1
- *   byte   length of the key's id, and the id
- *   byte   1 if the token is for one operation, else 0
- *   long   until when it can be used, in seconds of the epoch
- *   16 bytes   a random number, by which the token is known once it is used
- *   32 bytes   HMAC-SHA-256 of all that, and of whom and what the token is for
+ *   byte       the format version, 1
+ *   byte       the length of the signing key's id, followed by that id
+ *   byte       1 if the token is valid for one operation only, otherwise 0
+ *   long       the expiry time, in seconds since the epoch
+ *   16 bytes   a random nonce, which identifies the token in the store once it is used
+ *   32 bytes   the HMAC-SHA-256 of the fields above, the tenant, the caller and, if limited to one, the operation
  * </pre>
  */
 public final class TokenFormat {
@@ -33,25 +33,26 @@ public final class TokenFormat {
     private TokenFormat() {}
 
     /**
-     * What a token says.
+     * The fields that are written in a token.
      *
-     * @param keyId which key signed it
-     * @param isForOneOperation whether its operation is signed too
-     * @param expiry until when it can be used, in seconds of the epoch
-     * @param nonce its number in Base64url
+     * @param keyId the id of the key that signed the token
+     * @param isForOneOperation whether the token is valid for one operation only, whose name is then signed too
+     * @param expiry the expiry time, in seconds since the epoch
+     * @param nonce the random number that identifies the token, in Base64url
      */
     public record Claims(String keyId, boolean isForOneOperation, long expiry, String nonce) {}
 
     /**
-     * Whom and what a token is for; this is signed and not written.
+     * The caller and the operation that a token is issued for. These values are covered by the signature, but are not
+     * written in the token.
      *
-     * @param tenant the tenant, if there are tenants
-     * @param principal the caller
-     * @param operation the operation
+     * @param tenant the tenant, if the application has tenants
+     * @param principal the name of the caller
+     * @param operation the name of the operation
      */
     public record Audience(Optional<String> tenant, String principal, String operation) {}
 
-    /** A token, read and not yet verified. Not a record: arrays. */
+    /** A token that has been parsed but not yet verified. This is not a record, because it holds arrays. */
     public static final class Read {
         private final Claims claims;
         private final byte[] signed;
@@ -67,7 +68,10 @@ public final class TokenFormat {
             return claims;
         }
 
-        /** Takes the same time whatever is wrong. */
+        /**
+         * Returns whether the token was signed with this secret for this audience. The comparison takes constant time,
+         * so its duration reveals nothing about the signature.
+         */
         public boolean isSignedBy(byte[] secret, Audience audience) {
             return MessageDigest.isEqual(mac, mac(secret, signed, claims.isForOneOperation(), audience));
         }
@@ -92,7 +96,10 @@ public final class TokenFormat {
         return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
     }
 
-    /** Empty for what is no token. Two spellings of one token have one number: what counts is the number. */
+    /**
+     * Parses a token without verifying it, and returns empty if the string is malformed. Base64 allows several
+     * spellings of one token, but all of them give the same nonce, and only the nonce identifies the token.
+     */
     public static Optional<Read> read(String token) {
         try {
             return read(Base64.getUrlDecoder().decode(token));

@@ -9,8 +9,9 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /**
- * How many tokens a caller gets from this node: so many at once, and as many again in a minute. The table is bounded; who
- * has not asked for longest is forgotten first. Thread-safe.
+ * Limits how many one-time tokens each caller gets from this node. A caller can get {@code perMinute} tokens at once,
+ * and that allowance refills over one minute. The number of tracked callers is limited, and the least recently seen
+ * caller is evicted first. This class is thread-safe.
  */
 public final class TokenRate {
     private static final long MINUTE = Duration.ofMinutes(1).toNanos();
@@ -26,10 +27,13 @@ public final class TokenRate {
         this.nanos = nanos;
     }
 
-    /** Who asks. */
+    /** Identifies a caller for the rate limit, by tenant and principal name. */
     public record Caller(Optional<String> tenant, String principal) {}
 
-    /** Counts a token; returns how long to wait if there is none. */
+    /**
+     * Takes one token from the caller's allowance and returns empty. If the allowance is used up, it returns how long
+     * the caller must wait instead.
+     */
     public synchronized Optional<Duration> retryAfter(Caller caller) {
         long now = nanos.getAsLong();
         Long known = fullAt.get(caller);

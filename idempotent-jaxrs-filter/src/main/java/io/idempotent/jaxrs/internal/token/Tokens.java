@@ -21,10 +21,16 @@ import io.idempotent.spi.Bytes;
 import io.idempotent.spi.HttpSettings;
 import io.idempotent.spi.TenantResolver;
 
-/** Gives one-time tokens out and checks them. Nothing is stored of a token until it is used. Thread-safe. */
+/**
+ * Issues and verifies one-time tokens. Tokens are signed, so nothing is stored for a token until it is used. This class
+ * is thread-safe.
+ */
 @ApplicationScoped
 public class Tokens {
-    /** More than the clocks of one installation differ: a use is remembered for as long as any node accepts the token. */
+    /**
+     * An upper bound for the clock skew between nodes. The record of a used token is retained this much longer than the
+     * token is valid, so that it exists for as long as any node accepts the token.
+     */
     private static final Duration CLOCK_DIFFERENCE = Duration.ofMinutes(5);
 
     private static final Duration BETWEEN_READINGS = Duration.ofSeconds(1);
@@ -34,10 +40,12 @@ public class Tokens {
     private final Clock clock = Clock.systemUTC();
     private final Optional<Sources> sources;
 
-    /** By tenant: with a database per tenant, each database has its own secret. */
+    /**
+     * Caches the shared signing secret of each tenant. With a database per tenant, each database has its own secret.
+     */
     private final Map<Optional<String>, Shared> shared = new ConcurrentHashMap<>();
 
-    /** For client proxies. */
+    /** Exists only so that CDI can create a client proxy. */
     public Tokens() {
         this.sources = Optional.empty();
     }
@@ -55,15 +63,15 @@ public class Tokens {
     private record Sources(
             HttpSettings settings, Attempts attempts, Optional<TenantResolver> tenants, TokenRate rate) {}
 
-    /** The secret that all nodes share, and when this node has read it. */
+    /** The signing secret that all nodes share through the store, and the time at which this node read it. */
     private record Shared(Bytes secret, Instant readAt) {}
 
     /**
-     * A token that can be used.
+     * A token that has been verified and has not expired.
      *
-     * @param key the key that it stands for
-     * @param until until when it can be used
-     * @param retention how long its use must be remembered at least
+     * @param key the idempotency key that the token stands for
+     * @param until the time at which the token expires
+     * @param retention the minimum time for which the record of the token's use must be retained
      */
     public record Usable(String key, Instant until, Duration retention) {}
 
@@ -75,7 +83,10 @@ public class Tokens {
         return sources().settings().tokenLifetime();
     }
 
-    /** A new token for a caller, for one operation or for any; rejects one that got too many. */
+    /**
+     * Issues a new token to the caller, valid for the given operation, or for any operation if none is given. It throws
+     * an {@link IdempotencyException} if the caller has exceeded the rate limit.
+     */
     public String mint(String caller, Optional<String> operation) {
         sources().rate().retryAfter(new TokenRate.Caller(tenant(), caller)).ifPresent(delay -> {
             throw new IdempotencyException(Refusal.TOKEN_RATE, "idempotent/token", delay);
@@ -91,7 +102,10 @@ public class Tokens {
         return TokenFormat.write(claims, key.getValue().toArray(), audience(caller, operation.orElse("")));
     }
 
-    /** What a token stands for; rejects one that is forged, was given to another caller or for another operation, or ended. */
+    /**
+     * Verifies a token, and returns its idempotency key and expiry. It throws an {@link IdempotencyException} if the
+     * token is forged, has expired, or was issued to another caller or for another operation.
+     */
     public Usable verify(String token, String caller, String operation) {
         TokenFormat.Read read =
                 TokenFormat.read(token).orElseThrow(() -> IdempotencyException.of(Refusal.TOKEN_INVALID, operation));
@@ -140,7 +154,11 @@ public class Tokens {
         return secret;
     }
 
-    /** The nodes have another secret since their store has lost the first one. Forged tokens must not cost a trip each. */
+    /**
+     * Reads the shared secret from the store again, and returns whether it did so. Other nodes may be using a new
+     * secret because the store lost the first one. The secret is reread at most once a second, so that forged tokens do
+     * not each cost a round trip.
+     */
     private boolean readAgain() {
         Shared known = shared.get(tenant());
         boolean isDue = known != null && known.readAt().plus(BETWEEN_READINGS).isBefore(clock.instant());
