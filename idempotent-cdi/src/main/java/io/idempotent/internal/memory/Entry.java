@@ -18,18 +18,18 @@ import io.idempotent.spi.Owner;
 import io.idempotent.spi.Reservation;
 
 /**
- * A record; without an outcome and a doubt it is in progress.
+ * One record of the {@link MemoryStore}. Its call is in progress if it has neither an outcome nor a doubt.
  *
- * @param digest which
- * @param fingerprint what must not change under the key
- * @param owner whose
- * @param reservation how it was reserved; empty for one that was completed after it had gone
- * @param outcome what is replayed to duplicates
- * @param doubt why it is not known what became of it
- * @param timesAsked how often the application was asked about that
- * @param reservedAtNanos when it was reserved
- * @param doubtedAtNanos since when it is in doubt
- * @param endsAtNanos when its lease or its retention ends; in doubt, when the application is to be asked
+ * @param digest identifies the record
+ * @param fingerprint the hash of the payload, which a retry must match
+ * @param owner identifies the attempt that holds or completed the record
+ * @param reservation the reservation that created the record; empty if the call completed after its record had expired
+ * @param outcome the stored outcome that is replayed to duplicates
+ * @param doubt the reason why the attempt's outcome is unknown, if the record is in doubt
+ * @param timesAsked how often the reconciler was called for the record
+ * @param reservedAtNanos when the key was reserved
+ * @param doubtedAtNanos when the record was put in doubt
+ * @param endsAtNanos when the lease or the retention expires; for a record in doubt, when the reconciler is due
  */
 record Entry(
         Digest digest,
@@ -117,7 +117,10 @@ record Entry(
                 digest, fingerprint, owner, reservation, outcome, doubt, times, reservedAtNanos, doubtedAtNanos, nanos);
     }
 
-    /** With a new owner: the former one must not take it for its own success. */
+    /**
+     * Returns this record as completed with the outcome that a reconciler found. The record gets a new owner, so that
+     * the original attempt cannot mistake the outcome for its own success.
+     */
     Entry foundDone(Bytes found, long now) {
         return done(
                 reservation,

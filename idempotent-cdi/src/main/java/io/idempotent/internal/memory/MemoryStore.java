@@ -36,9 +36,9 @@ import io.idempotent.spi.Reservation;
 import io.idempotent.spi.Transition;
 
 /**
- * Records in one process: for tests and first steps. They die with the process and are unknown to every other one.
- * Expired records are dropped when their digest is asked for again, and in a sweep now and then. Thread-safe: one lock is held
- * for each step.
+ * Stores records in the memory of one process, for tests and for trying the library out. The records are lost when the
+ * process ends, and other processes do not see them. An expired record is dropped when its key is next used, or by an
+ * occasional sweep. One lock makes the store thread-safe.
  */
 public final class MemoryStore implements IdempotencyStore, InDoubtRecords, StoreClock, JobStore {
     private static final int SWEEP_EVERY = 1024;
@@ -49,9 +49,9 @@ public final class MemoryStore implements IdempotencyStore, InDoubtRecords, Stor
     private final LongSupplier ticker;
 
     /**
-     * An empty store.
+     * Creates an empty store.
      *
-     * @param ticker the clock of leases and retentions
+     * @param ticker the clock for leases and retention, in nanoseconds
      */
     public MemoryStore(LongSupplier ticker) {
         this.ticker = ticker;
@@ -117,7 +117,9 @@ public final class MemoryStore implements IdempotencyStore, InDoubtRecords, Stor
         return held.isPresent() ? Renewal.Answer.CONFIRMED : Renewal.Answer.LOST;
     }
 
-    /** What this owner completed before stays as it is. */
+    /**
+     * Stores the outcome of the hold's attempt. If the same owner has already stored an outcome, that outcome stays.
+     */
     @Override
     public synchronized Transition complete(Hold hold, Completion completion) {
         Optional<Entry> present = present(hold.digest());
@@ -180,7 +182,7 @@ public final class MemoryStore implements IdempotencyStore, InDoubtRecords, Stor
 
     @Override
     public void endExpired(int batch, Consumer<InDoubtRecord> ended) {
-        // Reading an expired record updates it.
+        // Nothing to do: this store puts an expired record in doubt whenever it reads that record.
     }
 
     @Override
@@ -236,7 +238,10 @@ public final class MemoryStore implements IdempotencyStore, InDoubtRecords, Stor
         return entry.seen(Clock.systemUTC().instant(), now());
     }
 
-    /** The record, if it is still in doubt as it was seen. */
+    /**
+     * Returns the current entry of a record, if it is still in doubt with the same owner and the same number of
+     * reconciler calls as in {@code seen}.
+     */
     private Optional<Entry> unchanged(InDoubtRecord seen) {
         return present(seen.hold().digest())
                 .filter(entry -> entry.owner().equals(seen.owner()))
@@ -250,7 +255,7 @@ public final class MemoryStore implements IdempotencyStore, InDoubtRecords, Stor
     /**
      * Removes records, for example between two tests.
      *
-     * @param whose which of them, by the origin of their calls
+     * @param whose selects the records to remove by the origin of their calls
      */
     public synchronized void forget(Predicate<Reservation.Origin> whose) {
         entries.values()
@@ -261,9 +266,9 @@ public final class MemoryStore implements IdempotencyStore, InDoubtRecords, Stor
     }
 
     /**
-     * Expires leases and retentions as if time had passed.
+     * Advances the store's clock, so that leases and records expire as if time had passed.
      *
-     * @param time how much
+     * @param time the amount by which the clock advances
      */
     public void letPass(Duration time) {
         passed.addAndGet(time.toNanos());
@@ -294,14 +299,17 @@ public final class MemoryStore implements IdempotencyStore, InDoubtRecords, Stor
         return false;
     }
 
-    /** The record, unless it has expired. */
+    /** Returns the current record for a digest. An expired record is first removed, or put in doubt. */
     private Optional<Entry> present(Digest digest) {
         Optional<Entry> present = Optional.ofNullable(entries.get(digest)).flatMap(this::afterExpiry);
         keep(digest, present);
         return present;
     }
 
-    /** An expired record is absent, or in doubt. */
+    /**
+     * Applies expiry to a record. Returns the record unchanged if it has not expired or is already in doubt. Otherwise
+     * returns it as in doubt if its attempt needs reconciliation, and empty if not.
+     */
     private Optional<Entry> afterExpiry(Entry entry) {
         if (entry.doubt().isPresent() || entry.endsAtNanos() - now() > 0) {
             return Optional.of(entry);

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
 /**
- * The store inside one process, for tests and first steps: it keeps no promise past the end of the process. Depends on
- * the protocol and what lies below it.
+ * Stores records in the memory of one process, for tests and for trying the library out. Its guarantees end with the
+ * process. {@code MemoryStore} holds one immutable {@code Entry} per key, and replaces it under a lock at each change.
  *
  * <p>Internal: may change any day.
  */

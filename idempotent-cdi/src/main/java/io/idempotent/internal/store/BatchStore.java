@@ -18,37 +18,45 @@ import io.idempotent.spi.Transition;
 /** A store that claims many keys at once. */
 public interface BatchStore extends IdempotencyStore {
     /**
-     * Claims each record as {@link #claim} does, in the order of the list.
+     * Claims the key of each reservation as {@link #claim} does, in the order of the list.
      *
-     * @param reservations of different keys
-     * @return the replies in that order. They end with the first one that is neither acquired nor succeeded. Later keys may be
-     *     claimed all the same, so the transaction must then roll back
+     * @param reservations the reservations, each for a different key
+     * @return the replies in the same order. The list ends with the first reply that is neither {@code Acquired} nor
+     *     {@code Succeeded}. Later keys may have been claimed nevertheless, so the transaction must then roll back
      */
     List<Acquisition> claimAll(List<Reservation> reservations, Completion presumed);
 
     /**
-     * Begins to watch the calling thread's transaction for a rollback, if batches are to be completed together.
+     * Returns a {@link Completer} that stores the completions of a whole batch at once, and begins to watch the calling
+     * thread's transaction for a rollback. Returns empty if each item must be completed by itself.
      *
      * @throws IllegalStateException if the database fails, which must fail the batch
      */
     Optional<Completer> deferCompletions();
 
     /**
-     * Sets a savepoint in the calling thread's transaction, if that is cheap.
+     * Sets a savepoint in the calling thread's transaction, if savepoints are cheap in this database.
      *
-     * @return what releases it, and returns false if a commit or a rollback has removed it
-     * @throws IllegalStateException if the database fails at either step
+     * @return a function that releases the savepoint, and returns false if a commit or a rollback has already removed
+     *     it; empty if no savepoint was set
+     * @throws IllegalStateException if the database fails to set or to release the savepoint
      */
     Optional<BooleanSupplier> setSavepoint();
 
     /** Completes the claims of a batch after its last item. */
     @FunctionalInterface
     interface Completer {
-        /** Stores successes. The reply is not owner if the database may have rolled an item back. */
+        /**
+         * Stores the successful completions of the batch. Returns {@code NOT_OWNER} if the database may have rolled an
+         * item back.
+         */
         Transition complete(Map<Hold, Completion> completions);
     }
 
-    /** Returns true if another transaction is known to hold the key, and a claim would wait before it reports that. */
+    /**
+     * Returns true if another transaction is known to hold the key, and a claim would have to wait before it could
+     * report that the key is in progress.
+     */
     default boolean claimWouldWait(Digest digest) {
         return false;
     }

@@ -13,10 +13,12 @@ import io.idempotent.spi.Hold;
 import io.idempotent.spi.Transition;
 
 /**
- * The payload of a failed attempt, which the receiver of its child keys may have seen.
+ * Records that a failed attempt may have sent a child key to another system, and the fingerprints of that attempt's
+ * payload. A child key is an idempotency key that an attempt derives for its own outgoing calls.
  *
- * <p>It is stored in place of the outcome of an unfinished or released record, where no earlier release reads one: a
- * zero byte, 1 or 0 for {@code isCertain}, the fingerprint, and the second fingerprint if there is one.
+ * <p>This value is stored in the outcome field of an unfinished or released record, which earlier releases do not read
+ * in those states. The format is a zero byte, 1 or 0 for {@code isCertain}, the fingerprint, and the second fingerprint
+ * if there is one.
  *
  * @param isCertain false if the attempt's lease expired, so that it never reported whether it had used a child key
  */
@@ -24,12 +26,21 @@ public record ChildKeyUse(boolean isCertain, Fingerprint fingerprint, Optional<F
     private static final int SHORT = 2 + Fingerprint.LENGTH;
     private static final int LONG = SHORT + Fingerprint.LENGTH;
 
-    /** A store whose records survive a failed attempt. */
+    /**
+     * A store that retains a record after a failed attempt, so that it can tell the retry whether that attempt may have
+     * sent a child key to another system.
+     */
     public interface Store {
-        /** Returns the use that the record had when it was acquired, once. */
+        /**
+         * Returns the {@link ChildKeyUse} that an earlier, failed attempt left in the record that the current attempt
+         * has acquired. The value is returned only once.
+         */
         Optional<ChildKeyUse> takeEarlierUse(Hold hold);
 
-        /** Notes a use in a record that this owner has released, and retains that record. */
+        /**
+         * Writes a {@link ChildKeyUse} into a record that the hold's owner has released, and retains that record for
+         * the given time.
+         */
         Transition recordUse(Hold hold, ChildKeyUse use, Duration retention);
     }
 
@@ -42,7 +53,10 @@ public record ChildKeyUse(boolean isCertain, Fingerprint fingerprint, Optional<F
         return Bytes.of(content.array());
     }
 
-    /** Returns nothing for an outcome, which never begins with a zero byte. */
+    /**
+     * Parses the format of {@link #toBytes}. Returns empty if the bytes are an ordinary outcome, which never begins
+     * with a zero byte.
+     */
     public static Optional<ChildKeyUse> read(Bytes stored) {
         if ((stored.length() != SHORT && stored.length() != LONG) || stored.byteAt(0) != 0) {
             return Optional.empty();

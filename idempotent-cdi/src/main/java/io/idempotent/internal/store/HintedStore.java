@@ -7,7 +7,10 @@ import io.idempotent.spi.Completion;
 import io.idempotent.spi.IdempotencyStore;
 import io.idempotent.spi.Reservation;
 
-/** A store that chooses its first statement by a {@link KeyHint}. */
+/**
+ * A store that uses a {@link KeyHint} to choose its first SQL statement, for example a read instead of an insert if the
+ * key probably has a record.
+ */
 public interface HintedStore extends IdempotencyStore {
     Acquisition acquire(Reservation reservation, KeyHint hint);
 

@@ -8,11 +8,20 @@ import java.util.Optional;
 import io.idempotent.spi.Digest;
 import io.idempotent.spi.Hold;
 
-/** A store that helps {@code Ticks} with late runs. Neither method throws. */
+/**
+ * A store that can inspect and end the retention of a periodic job's record. {@code Ticks} needs both if a timer fires
+ * late. Neither method throws.
+ */
 public interface JobStore {
-    /** Returns how long ago the record of a success has expired: negative if it has not, and empty if unknown. */
+    /**
+     * Returns how long ago the record of a successful call expired. The duration is negative if the record has not
+     * expired yet. Returns empty if the time is unknown.
+     */
     Optional<Duration> sinceExpiry(Digest digest);
 
-    /** Ends the retention of this owner's success, if it still has the record. Returns false if the store failed. */
+    /**
+     * Makes the record of a successful call expire now, if the hold's owner still owns that record. Returns false if
+     * the store failed.
+     */
     boolean expire(Hold hold);
 }

@@ -2,15 +2,18 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.store;
 
-/** What is expected of a key before the database is asked. A wrong hint costs round trips or a lock wait, and changes no record. */
+/**
+ * Predicts whether a key already has a record, before the database is queried. A wrong hint costs extra round trips or
+ * a lock wait, but never changes a record.
+ */
 public enum KeyHint {
-    /** The cache had no record of it. */
+    /** The cache had no record of the key, so the call is probably the first one. */
     NEW,
     UNKNOWN,
-    /** This node has reason to expect a duplicate. */
+    /** The call is probably a duplicate, because this node has recently seen the key or other duplicates. */
     REPEATED,
-    /** The cache has marked it as completed. */
+    /** The cache has marked the key as completed. */
     COMPLETED,
-    /** It has a period: all nodes claim it again and again, often at the same moment. */
+    /** The key belongs to a periodic job. All nodes claim it repeatedly, often at the same moment. */
     RECURRING
 }

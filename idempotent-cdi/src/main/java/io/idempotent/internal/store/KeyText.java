@@ -4,17 +4,20 @@ package io.idempotent.internal.store;
 
 import java.util.Optional;
 
-/** What a record holds in place of its key's text. Never an empty string, which some databases take for NULL. */
+/**
+ * Defines the placeholders that a record holds instead of its key's text. A placeholder is never an empty string, which
+ * some databases treat as NULL.
+ */
 public final class KeyText {
-    /** Under {@code idempotent.records.store-keys=false}. */
+    /** The placeholder that is stored if {@code idempotent.records.store-keys} is false. */
     public static final String NOT_STORED = "(not stored)";
 
-    /** After an operator has erased it. */
+    /** The placeholder that is stored after an operator has erased the key's text. */
     public static final String ERASED = "(erased)";
 
     private KeyText() {}
 
-    /** The key, unless the record holds a placeholder. */
+    /** Returns the stored key text, or empty if the record holds a placeholder instead. */
     public static Optional<String> of(String stored) {
         return stored.equals(NOT_STORED) || stored.equals(ERASED) ? Optional.empty() : Optional.of(stored);
     }

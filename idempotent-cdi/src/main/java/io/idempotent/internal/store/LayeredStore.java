@@ -4,16 +4,16 @@ package io.idempotent.internal.store;
 
 import io.idempotent.spi.IdempotencyStore;
 
-/** A store in front of another one, which has the authoritative records. */
+/** A store that wraps another store, for example to add a cache. The wrapped store has the authoritative records. */
 public interface LayeredStore extends IdempotencyStore {
     /**
-     * The store behind this one.
+     * Returns the store that this store wraps.
      *
-     * @throws io.idempotent.StoreUnavailableException if it cannot be opened now
+     * @throws io.idempotent.StoreUnavailableException if the wrapped store cannot be opened now
      */
     IdempotencyStore behind();
 
-    /** A store without all that is in front of it. */
+    /** Unwraps all layers of a store, and returns the store that has the authoritative records. */
     static IdempotencyStore innermost(IdempotencyStore store) {
         return store instanceof LayeredStore layered ? innermost(layered.behind()) : store;
     }

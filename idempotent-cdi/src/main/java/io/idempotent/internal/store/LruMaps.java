@@ -10,7 +10,7 @@ import java.util.Map;
 public final class LruMaps {
     private LruMaps() {}
 
-    /** Returns a thread-safe map of at most this many entries. */
+    /** Returns a thread-safe map that holds at most the given number of entries. */
     public static <K, V> Map<K, V> create(int most) {
         return Collections.synchronizedMap(new LinkedHashMap<>(16, 0.75f, true) {
             @Override

@@ -8,7 +8,7 @@ import io.idempotent.IdempotencyException;
 import io.idempotent.Refusal;
 import io.idempotent.internal.settings.Problem;
 
-/** The cause of an unavailable store if no retry can help. */
+/** Reports that a store is unavailable because of its configuration, so that retrying cannot help. */
 public final class MisconfiguredStoreException extends IllegalStateException {
     private static final long serialVersionUID = 1L;
 
@@ -16,7 +16,10 @@ public final class MisconfiguredStoreException extends IllegalStateException {
         super(problem.toString());
     }
 
-    /** A rejection that asks for no retry, if this is why a store is unavailable. */
+    /**
+     * Returns an {@code INVALID_OPERATION} rejection, which tells the caller not to retry, if a misconfigured store
+     * caused the failure. Returns empty for any other failure.
+     */
     public static Optional<IdempotencyException> rejection(String operation, Throwable failure) {
         return Problem.causes(failure)
                 .filter(MisconfiguredStoreException.class::isInstance)

@@ -18,10 +18,10 @@ import io.idempotent.spi.Reservation;
 import io.idempotent.spi.Transition;
 
 /**
- * The store of a call without a key: it admits every call and stores nothing. So the call is an ordinary attempt, with the same
- * context and transaction rules as one that has a key.
+ * The store for a call without a key. It lets every call run and stores nothing. The call can therefore run as an
+ * ordinary attempt, with the same context and transaction rules as a call that has a key.
  *
- * @param replaced the store of the operation's other calls
+ * @param replaced the store that the operation uses for calls with a key
  */
 public record NoRecords(IdempotencyStore replaced) implements IdempotencyStore {
     @Override
@@ -56,7 +56,10 @@ public record NoRecords(IdempotencyStore replaced) implements IdempotencyStore {
         return false;
     }
 
-    /** At the commit point, where no write of a record shows that a caught SQL error has aborted the transaction. */
+    /**
+     * Makes the commit fail if an SQL error that the method caught has aborted the transaction. A call with a key
+     * notices the abort when it writes its record before the commit, but a call without a key writes no record.
+     */
     public Transition preventSilentRollback(String operation) {
         try {
             TransactionGuard.of(replaced)

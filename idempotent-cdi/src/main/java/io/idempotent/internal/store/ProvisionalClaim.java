@@ -12,8 +12,11 @@ import io.idempotent.internal.settings.Warnings;
 import io.idempotent.spi.Bytes;
 
 /**
- * What a claim records until its commit point, if DDL can commit it before that. It is an outcome of kind {@link OutcomeKind#GONE} in
- * envelope version 1, whose content is the time of the claim: 8 bytes of epoch milliseconds. Earlier releases ignore that content.
+ * Encodes the placeholder outcome that a claim stores until its method has returned. It is needed on databases that
+ * commit the transaction before DDL, and so can commit the claim too early.
+ *
+ * <p>The placeholder is an outcome of kind {@link OutcomeKind#GONE} in envelope version 1. Its content is the time of
+ * the claim, as 8 bytes of epoch milliseconds. Earlier releases ignore that content.
  */
 public final class ProvisionalClaim {
     private static final Bytes HEADER = OutcomeKind.GONE.withoutContent();
@@ -26,7 +29,7 @@ public final class ProvisionalClaim {
                 ByteBuffer.allocate(Long.BYTES).putLong(time.toEpochMilli()).array());
     }
 
-    /** When the claim was made; empty for any other outcome. */
+    /** Returns the time of the claim, or empty if the outcome is not a provisional claim. */
     public static Optional<Instant> timeOf(Bytes outcome) {
         return outcome.length() == HEADER.length() + Long.BYTES
                         && Bytes.of(outcome.toArray(0, HEADER.length())).equals(HEADER)

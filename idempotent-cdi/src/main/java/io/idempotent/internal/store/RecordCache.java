@@ -8,12 +8,14 @@ import io.idempotent.spi.Hold;
 import io.idempotent.spi.Transition;
 
 /**
- * Corrects a cache's markers, and the copies of results that earlier releases wrote.
- * Unlike the steps of a store, these ignore who owns a record,
- * so they must never reach a record that is in the cache alone. Both return applied or unavailable.
+ * Removes or replaces entries in the cache in front of a database. Such an entry is a marker of a completed call, or a
+ * copy of a result that an earlier release wrote.
+ *
+ * <p>Unlike the methods of a store, these methods ignore who owns a record. They must therefore never be used on a
+ * record that exists only in the cache. Both return {@code APPLIED}, or report that the cache is unavailable.
  */
 public interface RecordCache {
-    /** For a database without a cache. */
+    /** An implementation that does nothing, for a database that has no cache. */
     RecordCache NONE = new RecordCache() {
         @Override
         public Transition evict(Hold record) {
@@ -26,12 +28,13 @@ public interface RecordCache {
         }
     };
 
-    /** Removes a cached success. A record in progress stays. */
+    /** Removes the cache entry of a successful call. The entry of a call in progress is left unchanged. */
     Transition evict(Hold record);
 
     /**
-     * Replaces any record with a marker. A node of an earlier release that has read the outcome from the database can no longer
-     * cache it afterwards, which it could after an eviction.
+     * Replaces the key's cache entry, whatever its state, with a marker that has no result. The marker prevents a node
+     * of an earlier release from caching an outcome that it has just read from the database. An eviction would not
+     * prevent that.
      */
     Transition overwrite(Hold record, Duration retention);
 }

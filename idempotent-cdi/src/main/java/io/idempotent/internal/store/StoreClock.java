@@ -9,10 +9,10 @@ import io.idempotent.spi.IdempotencyStore;
 /** A store whose clock can run ahead of this process's, because tests advance it. */
 public interface StoreClock {
 
-    /** Nanoseconds since an arbitrary origin. */
+    /** Returns the store's current time, in nanoseconds since an arbitrary origin. */
     long now();
 
-    /** Reads the clock of a store, or the ticker if it has none. */
+    /** Returns the time of the store's clock, or the ticker's time if the store is not a {@link StoreClock}. */
     static long now(IdempotencyStore store, LongSupplier ticker) {
         return store instanceof StoreClock clock ? clock.now() : ticker.getAsLong();
     }

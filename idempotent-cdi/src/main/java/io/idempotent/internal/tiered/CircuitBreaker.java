@@ -30,10 +30,10 @@ import io.idempotent.spi.Reservation;
 import io.idempotent.spi.Transition;
 
 /**
- * A store that can be down, and that keeps no call waiting then. The first step without a reply makes a thread of the
- * library's own probe the store. If the probe fails the breaker opens: new calls learn at once that the store is
- * unavailable, until a later probe succeeds. No call is ever used as a probe. The log says once that the store does not
- * reply, and once that it replies again. Thread-safe.
+ * Wraps a store so that calls fail fast while its server is down. The first command that gets no reply triggers a probe
+ * on a background thread. If the probe fails, the breaker opens: new calls are told at once that the store is
+ * unavailable, until a later probe succeeds. An application's call is never used as a probe. The breaker logs one
+ * message when an outage begins, and one when it ends. Thread-safe.
  */
 public final class CircuitBreaker implements IdempotencyStore, AutoCloseable {
     private static final System.Logger LOG = System.getLogger("io.idempotent");
@@ -46,23 +46,27 @@ public final class CircuitBreaker implements IdempotencyStore, AutoCloseable {
     private final List<Runnable> whenClosed;
     private final ScheduledThreadPoolExecutor prober;
 
-    /** Only the first breaker has it: the calls of the others continue without the store. */
+    /**
+     * Warns of calls that failed although the probe succeeded. It is empty in breakers that {@link #around} creates,
+     * because their calls continue without the store.
+     */
     private final Optional<MissedReplies> missedReplies;
 
     private enum State {
         CLOSED,
-        /** A step got no reply, and the probe is under way. */
+        /** A command got no reply, and a probe is checking whether the server is down. */
         PROBING,
         OPEN
     }
 
     /**
-     * A breaker that is closed.
+     * Creates a breaker in the closed state, in which calls reach the store.
      *
-     * @param store the store
-     * @param server its server's name and address, as a sentence about it begins
-     * @param interval how long the server is left alone between two probes that fail
-     * @param probe asks it for anything, and returns when it has replied; what it throws gets into the log
+     * @param store the store to wrap
+     * @param server the server's name and address, which log messages begin with
+     * @param interval the delay between a failed probe and the next one
+     * @param probe sends any request to the server, and returns when the server has replied; the message of its
+     *     exception is logged
      */
     public CircuitBreaker(IdempotencyStore store, String server, Duration interval, Runnable probe) {
         this.store = store;
@@ -88,40 +92,44 @@ public final class CircuitBreaker implements IdempotencyStore, AutoCloseable {
     }
 
     /**
-     * The same breaker around another store on the same server.
+     * Wraps another store that uses the same server.
      *
-     * @param other the store
-     * @return what opens and closes together with this one, and is closed with it
+     * @param other the store to wrap
+     * @return a breaker that shares this breaker's state and probe thread, so that both open, close and shut down
+     *     together
      */
     public CircuitBreaker around(IdempotencyStore other) {
         return new CircuitBreaker(other, this);
     }
 
     /**
-     * Whether the store is healthy, for callers that can continue without it.
+     * Returns whether the store is healthy. Callers that can continue without the store use this to skip it.
      *
-     * @return false from the first step without a reply until a probe succeeds
+     * @return false from the first command without a reply until a probe succeeds
      */
     public boolean isClosed() {
         return state.get() == State.CLOSED;
     }
 
     /**
-     * Adds a listener that runs whenever the breaker closes: once before callers use the store again, which then find it in
-     * order, and once after, for what came up meanwhile.
+     * Adds a listener that runs twice after each successful probe. The first run lets it clean up the store before
+     * callers use it again. The second run, after the breaker has closed, handles work that arrived in between.
      *
-     * @param task may use the store, and does not throw
+     * @param task the listener; it may use the store, and must not throw
      */
     public void whenClosed(Runnable task) {
         whenClosed.add(task);
     }
 
-    /** Undoes {@link #whenClosed}. */
+    /** Removes a listener that was added with {@link #whenClosed}. */
     void removeListener(Runnable task) {
         whenClosed.remove(task);
     }
 
-    /** Asks the server now, and again after a while if it does not reply. */
+    /**
+     * Probes the server now. If it replies, the breaker closes. Otherwise the breaker opens, and another probe is
+     * scheduled.
+     */
     public void probe() {
         try {
             probe.run();
@@ -147,7 +155,7 @@ public final class CircuitBreaker implements IdempotencyStore, AutoCloseable {
         whenClosed.forEach(Runnable::run);
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // a probe survives every failure
+    @SuppressWarnings("FutureReturnValueIgnored") // probe() handles a failure of the server itself.
     private void probeAfter(Duration delay) {
         prober.schedule(this::probe, delay.toNanos(), TimeUnit.NANOSECONDS);
     }
@@ -159,7 +167,7 @@ public final class CircuitBreaker implements IdempotencyStore, AutoCloseable {
         return reply;
     }
 
-    /** The product and its address, without credentials. */
+    /** Returns the server's name and address for messages, without credentials. */
     public String server() {
         return server;
     }
@@ -191,22 +199,29 @@ public final class CircuitBreaker implements IdempotencyStore, AutoCloseable {
         return recorded(replies, replies.contains(Renewal.Answer.UNKNOWN));
     }
 
-    /** Also while the breaker is open: the call is done, and the store may just be back. */
+    /**
+     * Sends the completion even while the breaker is open, because the method has already run and the store may have
+     * just recovered.
+     */
     @Override
     public Transition complete(Hold hold, Completion completion) {
         return recorded(store.complete(hold, completion));
     }
 
     /**
-     * Only while the breaker is closed: the call has waited for its completion already, and without its response the record is as safe,
-     * since duplicates learn that the result is gone.
+     * Updates the stored outcome only while the breaker is closed, because the call has already waited once for its
+     * completion. Skipping the update is safe: the record lacks its response, so duplicates are told that the result is
+     * gone.
      */
     @Override
     public Transition amendApart(Hold hold, Bytes outcome) {
         return ifClosed(() -> store.amendApart(hold, outcome));
     }
 
-    /** Takes a step on the store's server, unless that may be down. */
+    /**
+     * Runs a command on the store's server if the breaker is closed. Otherwise reports the store as unavailable without
+     * running the command.
+     */
     Transition ifClosed(Supplier<Transition> step) {
         return isClosed()
                 ? recorded(step.get())
@@ -227,7 +242,7 @@ public final class CircuitBreaker implements IdempotencyStore, AutoCloseable {
         return store.completesInTransaction();
     }
 
-    /** Stops probing. */
+    /** Stops the thread that probes the server. */
     @Override
     public void close() {
         prober.shutdownNow();

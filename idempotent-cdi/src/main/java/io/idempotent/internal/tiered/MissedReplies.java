@@ -9,7 +9,10 @@ import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.settings.Warnings;
 
-/** Warns of a server that fails calls but passes its probe, such as a cluster without one primary. Thread-safe. */
+/**
+ * Logs a warning if a server fails calls but passes its health probe, for example a cluster in which one primary is
+ * down. Thread-safe.
+ */
 final class MissedReplies {
     private static final Duration INTERVAL = Duration.ofMinutes(1);
 

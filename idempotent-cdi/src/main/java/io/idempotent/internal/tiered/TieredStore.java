@@ -28,13 +28,15 @@ import io.idempotent.spi.Reservation;
 import io.idempotent.spi.Transition;
 
 /**
- * A cache in front of the database. The cache rejects duplicates of a call in progress; every other reply is the database's.
- * The database can lose a success that the cache still holds, for example in a failover, so only the database says "done".
+ * Puts a cache in front of the database. The cache rejects duplicates of a call in progress; every other reply comes
+ * from the database. Only the database may report a call as completed, because it can lose a success that the cache
+ * still holds, for example in a failover.
  *
- * <p>The cache holds no result, only a marker of a completed call. A duplicate that finds it needs one read, and locks no key.
+ * <p>The cache holds no result, only a marker that the call has completed. A duplicate that finds the marker needs only
+ * one read in the database, and takes no lock.
  *
- * <p>Order: acquire in the cache, reserve in the database, run the method, complete in the database, commit, complete in the
- * cache. A release goes to the database first, too. Thread-safe.
+ * <p>The order of a call is: acquire in the cache, reserve in the database, run the method, complete in the database,
+ * commit, complete in the cache. A release also goes to the database first. Thread-safe.
  */
 public final class TieredStore implements LayeredStore, RecordCache {
     private static final int MAX_PENDING_RELEASES = 10_000;
@@ -48,13 +50,13 @@ public final class TieredStore implements LayeredStore, RecordCache {
     private final Runnable afterOutage = this::releasePending;
 
     /**
-     * Two stores as one.
+     * Combines a cache and a database into one store.
      *
-     * @param cache may lose records, and is skipped while it may be down
-     * @param corrections changes the records of that cache
-     * @param database decides
-     * @param cacheRetention how long the cache retains a marker at most
-     * @param ticker the clock of leases
+     * @param cache the cache, which may lose records and is skipped while it may be down
+     * @param corrections evicts and overwrites records in that cache
+     * @param database the store that has the authoritative records
+     * @param cacheRetention the longest that the cache retains the marker of a completed call
+     * @param ticker the clock for leases, in nanoseconds
      */
     public TieredStore(
             CircuitBreaker cache,
@@ -70,7 +72,10 @@ public final class TieredStore implements LayeredStore, RecordCache {
         cache.whenClosed(afterOutage);
     }
 
-    /** For a store that is dropped while its cache lives on. Records that it has yet to release there expire with their leases. */
+    /**
+     * Unregisters this store from the cache's circuit breaker. Call it when this store is discarded but the cache stays
+     * in use. Cache records that are still waiting to be released then expire with their leases.
+     */
     public void detach() {
         cache.removeListener(afterOutage);
     }
@@ -110,14 +115,17 @@ public final class TieredStore implements LayeredStore, RecordCache {
         return reply instanceof Acquisition.Acquired ? KeyHint.NEW : KeyHint.UNKNOWN;
     }
 
-    /** Empty if the cache is down. */
+    /** Tries to acquire the key in the cache, and returns the cache's reply. Returns empty if the cache is down. */
     private Optional<Acquisition> acquireInCache(Reservation reservation) {
         return cache.isClosed()
                 ? Optional.of(cache.acquire(withoutRecovery(reservation))).filter(reply -> !reply.isUnavailable())
                 : Optional.empty();
     }
 
-    /** Only the database holds records in doubt: in the cache a record expires with its lease. */
+    /**
+     * Returns a copy of the reservation for the cache, without its recovery policy. Only the database holds records in
+     * doubt; a record in the cache simply expires with its lease.
+     */
     private static Reservation withoutRecovery(Reservation reservation) {
         return new Reservation(
                 reservation.digest(),
@@ -146,13 +154,19 @@ public final class TieredStore implements LayeredStore, RecordCache {
         return reply;
     }
 
-    /** With more time left than a lease, the cache's clock was set back, and the record may stay for days. */
+    /**
+     * Returns whether the cache reports a call in progress with at most one lease of time left. More time than that
+     * means that the cache's clock was set back. Such a record could block the key for days, so it is not trusted.
+     */
     private static boolean isPlausiblyInProgress(Acquisition cached, Reservation reservation) {
         return cached instanceof Acquisition.InProgress running
                 && running.remainingLease().compareTo(reservation.lease()) <= 0;
     }
 
-    /** The cached record is this attempt's, and stays only if the database has let the attempt run. */
+    /**
+     * Updates the cache record that this attempt has just acquired, according to the database's reply. The record stays
+     * in progress only if the database lets the attempt run. Otherwise it is marked as completed, or released.
+     */
     private void settleOwnRecord(Acquisition reply, Hold hold) {
         if (reply instanceof Acquisition.Succeeded done) {
             completeInCache(hold, Completion.keep(done.outcome(), done.remainingRetention(), Optional.empty()));
@@ -171,7 +185,11 @@ public final class TieredStore implements LayeredStore, RecordCache {
         return !reply.isUnavailable() && !reply.equals(cached);
     }
 
-    /** Nodes of d084b77d replay a cached result, and a marker would keep this attempt's own record out of the cache. */
+    /**
+     * Evicts a cache record that contradicts the database, and acquires the key in the cache again if this attempt
+     * runs. Nodes of release d084b77d would replay a stale cached result, and a stale marker would keep this attempt's
+     * record out of the cache.
+     */
     private void correctCache(Acquisition reply, Reservation reservation) {
         if (evict(reservation.hold()) == Transition.APPLIED && reply instanceof Acquisition.Acquired) {
             acquireInCache(reservation);
@@ -229,7 +247,10 @@ public final class TieredStore implements LayeredStore, RecordCache {
         return database.amend(hold, outcome);
     }
 
-    /** Always false: duplicates get the outcome that the database holds, whatever the cache has. */
+    /**
+     * Marks the call as completed in the cache after the commit. Always returns false, because the cache holds only a
+     * marker and duplicates get their outcome from the database.
+     */
     @Override
     public boolean committed(Hold hold, Completion completion) {
         database.committed(hold, completion);
@@ -247,7 +268,10 @@ public final class TieredStore implements LayeredStore, RecordCache {
         return thenReleaseInCache(hold, database.revoke(hold));
     }
 
-    /** A doubt never enters the cache: it would outlive the verdict there. */
+    /**
+     * Puts the record in doubt in the database, and releases it in the cache. A doubt is never cached, because the
+     * cached copy would remain after reconciliation has settled the record.
+     */
     @Override
     public Transition doubt(Hold hold, Doubt reason, Duration askAfter) {
         return thenReleaseInCache(hold, database.doubt(hold, reason, askAfter));
@@ -276,7 +300,10 @@ public final class TieredStore implements LayeredStore, RecordCache {
         }
     }
 
-    /** Until then the cached record stays in progress. If the queue is full, it expires with its lease. */
+    /**
+     * Queues a cache record to be released when the cache responds again. Until then the record stays in progress. If
+     * the queue is full, the record expires with its lease instead.
+     */
     private void releaseLater(Hold hold) {
         pendingReleases.offer(hold);
     }
