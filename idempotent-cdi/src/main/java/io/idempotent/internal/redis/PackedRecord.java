@@ -15,7 +15,8 @@ import io.idempotent.spi.Hold;
 import io.idempotent.spi.Transition;
 
 /**
- * A record as Redis keeps it: one string, since a hash costs half as much again in memory and time.
+ * Encodes and decodes a record in Redis. A record is one string, because a Redis hash would cost 50% more memory and
+ * time.
  *
  * <pre>
  *                  IN_PROGRESS                           SUCCEEDED
@@ -27,15 +28,16 @@ import io.idempotent.spi.Transition;
  *   bytes 22..                                           outcome
  * </pre>
  *
- * <p>The whole owner guards every write. Once a call has succeeded nothing is written over it, and a part of the owner
- * is enough to tell an attempt that repeats its own last step from another one; it costs a class of memory less.
+ * <p>Every write compares the whole owner id. A succeeded record is never overwritten by another attempt, so it holds
+ * only a prefix of the id. The prefix is enough to recognize an attempt that resends its own last command, and lets
+ * Redis allocate a smaller block of memory.
  *
- * <p>In front of a database a success is only a <em>marker</em>: it has a reserved fingerprint and no outcome. Nodes of earlier
- * releases see a fingerprint mismatch, for which they ask the database.
+ * <p>If Redis is a cache in front of a database, a succeeded record is only a <em>marker</em>: it has a reserved
+ * fingerprint and no outcome. Nodes of earlier releases see a fingerprint mismatch, and therefore query the database.
  *
- * <p>The scripts know this layout too. A later version reads the records of the one before it. A record of a version
- * that is not known here is never run over and never deleted: acquire finds the store unavailable, every other step
- * finds that it is not the owner, since an attempt lives in one process and so writes one version.
+ * <p>The Lua scripts depend on this layout, too. Each release reads the records of the previous one. A record with an
+ * unknown format version is never overwritten or deleted. {@code acquire} reports the store as unavailable. Every other
+ * command reports {@code NOT_OWNER}, because an attempt runs in one process and so writes only one version.
  */
 final class PackedRecord {
     private static final byte IN_PROGRESS_VERSION = 1;
@@ -68,32 +70,34 @@ final class PackedRecord {
         return succeeded(new Hold(hold.digest(), MARKER, hold.owner(), hold.fence()), Bytes.empty());
     }
 
-    /** Whether a reply names the owner of a record in progress. */
+    /** Returns whether the owner id in a script's reply equals the owner id in a packed in-progress record. */
     static boolean isOwner(byte[] name, byte[] inProgress) {
         return Arrays.equals(name, 0, name.length, inProgress, FIXED, FIXED + OWNER_LENGTH);
     }
 
     /**
-     * What a record that is there means for a reservation.
+     * Converts Redis' reply to a reservation into an {@link Acquisition}. The reply has the record that Redis now
+     * holds, and its TTL.
      *
-     * @param mine the record that the reservation writes if there is none
-     * @param hold what it then holds
-     * @param matches whether the call is a retry of one with a fingerprint
+     * @param mine the record that the reservation writes if the key has none
+     * @param hold the hold that the attempt gets if Redis holds {@code mine}
+     * @param matches tests whether a stored fingerprint matches the call's payload
      */
     static Acquisition acquisition(List<?> reply, byte[] mine, Hold hold, Predicate<Fingerprint> matches) {
-        // If the record is this attempt's, what was there before has gone with its TTL.
+        // The key is acquired if Redis holds this attempt's record. Redis deletes expired records, so it cannot report
+        // whether an earlier attempt's lease was taken over.
         return Arrays.equals((byte[]) reply.get(0), mine)
                 ? new Acquisition.Acquired(hold, false)
                 : inspection(reply, matches);
     }
 
-    /** What a record that was read means for a duplicate. */
+    /** Converts a record that Redis returned, and its TTL, into the reply for a duplicate call. */
     static Acquisition inspection(List<?> reply, Predicate<Fingerprint> matches) {
         if (!(reply.get(0) instanceof byte[] present)) {
             return new Acquisition.InProgress(Duration.ZERO);
         }
         long remaining = (Long) reply.get(1);
-        // Every record expires: one without a TTL was tampered with.
+        // The library gives every record a TTL, so a record without one was changed by someone else.
         if (!isReadable(present) || remaining < 0) {
             return Acquisition.unavailable(
                     new IllegalStateException("Redis holds a record in a format that this version cannot read"));
@@ -109,7 +113,10 @@ final class PackedRecord {
                         Duration.ofMillis(Math.max(1, remaining)));
     }
 
-    /** What the reply of a script to one attempt means, the same for all of them. */
+    /**
+     * Converts the reply of a script that changes one record into a {@link Transition}. All such scripts use the same
+     * reply format.
+     */
     static Transition transition(List<?> reply) {
         Object part = reply.get(0);
         if (part instanceof byte[]) {
@@ -127,7 +134,9 @@ final class PackedRecord {
                 : record[0] == IN_PROGRESS_VERSION && record[1] == IN_PROGRESS && record.length == FIXED + OWNER_LENGTH;
     }
 
-    /** What all records begin with, and room for the rest. */
+    /**
+     * Allocates the buffer for a record and writes the common header. The buffer has room for {@code rest} more bytes.
+     */
     private static ByteBuffer begun(byte version, byte state, Fingerprint fingerprint, int rest) {
         return fingerprint
                 .value()

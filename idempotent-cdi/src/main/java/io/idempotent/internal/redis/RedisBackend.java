@@ -25,24 +25,29 @@ import org.redisson.config.Config;
 import org.redisson.config.EqualJitterDelay;
 
 /**
- * Redis as the application has it: through its own client if it has a {@link RedissonClient} bean, which is never shut
- * down here, or through a client built from the settings, which is.
+ * Provides the Redis client, and the store that uses it. If the application has a {@link RedissonClient} bean, this
+ * class uses that client and never shuts it down. Otherwise it builds a client from the settings, and shuts it down on
+ * close.
  *
- * <p>A client that is built here connects at the first command, so that an application starts while Redis is down; every
- * command after that tries again.
+ * <p>A client that is built here connects at its first command, so that an application can start while Redis is down.
+ * Each later command tries to connect again.
  */
 public final class RedisBackend implements AutoCloseable {
-    /** With the first, three tries: one for a broken connection, one for its broken neighbour. */
+    /** The number of retries of a command. Three tries in total allow for two broken connections in the pool. */
     private static final int RETRIES = 2;
 
-    /** Also how long a caller waits for a free connection before that counts as a try. */
+    /**
+     * The base delay between two tries. It also limits how long a caller waits for a free connection before that counts
+     * as a failed try.
+     */
     private static final Duration RETRY_DELAY = Duration.ofMillis(300);
 
     private static final Duration MAX_RETRY_DELAY = Duration.ofMillis(600);
     private static final Duration MIN_ATTEMPT_TIMEOUT = Duration.ofMillis(400);
     /**
-     * The server, its port, and what follows, which Redisson ignores. Not by {@link java.net.URI}, which rejects the underscores
-     * in the host names of Docker Compose. A user and a password may stand before the host.
+     * Splits a Redis URL into the server, its port, and the rest, which Redisson ignores. A user and a password may
+     * precede the host. {@link java.net.URI} is not used, because it rejects the underscores in the host names of
+     * Docker Compose.
      */
     private static final Pattern ADDRESS = Pattern.compile("(?<server>(?:redis|valkey)s?://(?:[^/?#@\\s]*@)?"
             + "(?:[A-Za-z0-9._-]+|\\[[0-9A-Za-z:.%]+]):(?<port>\\d{1,5}))(?<rest>[/?#].*)?");
@@ -53,7 +58,7 @@ public final class RedisBackend implements AutoCloseable {
     private static final int MIN_CONNECTIONS = 2;
     private static final int MAX_CONNECTIONS = 32;
 
-    /** No listener of ours runs there. */
+    /** The size of Redisson's thread pool for listeners. It is small because the library registers no listener. */
     private static final int LISTENER_THREADS = 2;
 
     private static final long SHUTDOWN_SECONDS = 2;
@@ -73,35 +78,41 @@ public final class RedisBackend implements AutoCloseable {
     }
 
     /**
-     * The application's own client.
+     * Creates a backend that uses the application's own {@link RedissonClient} bean.
      *
-     * @param server where to look
-     * @param settings what the names of the records begin with, and how long a call waits for a reply at most
-     * @return Redis, if there is such a bean
+     * @param server looks up the bean
+     * @param settings provides the prefix of the Redis keys, and the timeout for replies
+     * @return the backend, or empty if the application has no such bean
      */
     public static Optional<RedisBackend> ofApplication(ServerLookup server, Settings.Redis settings) {
         return server.bean(RedissonClient.class).map(client -> new RedisBackend(client, false, settings));
     }
 
     /**
-     * A client of our own. Redis may be down.
+     * Creates a backend with a client that is built from the settings. Redis need not be running yet.
      *
-     * @param settings where Redis is
-     * @return Redis
-     * @throws IllegalArgumentException if the settings cannot be used; the message never contains the address or the text of
-     *     a file, which may contain passwords
+     * @param settings provides the address of Redis, or a Redisson configuration file
+     * @return the backend
+     * @throws IllegalArgumentException if the settings cannot be used; the message never contains the address or the
+     *     text of a file, which may contain passwords
      */
     public static RedisBackend built(Settings.Redis settings) {
         return built(settings, Optional.empty());
     }
 
-    /** The same with another size of the connection pool. */
+    /**
+     * Creates a backend with a client that is built from the settings, optionally with a different size of the
+     * connection pool.
+     */
     public static RedisBackend built(Settings.Redis settings, Optional<Integer> connections) {
         RedissonClient client = onTemporaryThread(() -> Redisson.create(config(settings, connections)));
         return new RedisBackend(client, true, settings);
     }
 
-    /** A Redisson file decides everything but the names of the records. */
+    /**
+     * Builds the client's configuration. If a Redisson configuration file is set, the file replaces the library's
+     * connection settings; the key prefix still applies.
+     */
     static Config config(Settings.Redis settings) {
         return config(settings, Optional.empty());
     }
@@ -125,8 +136,9 @@ public final class RedisBackend implements AutoCloseable {
         }
         try {
             return Config.fromYAML(yaml);
-        } catch (Exception unreadable) { // Redisson 3 declares an IOException here, Redisson 4 does not
-            // Without the cause: a YAML parser quotes the lines it stumbles over, and there may be a password in them.
+        } catch (Exception unreadable) {
+            // Exception is caught because Redisson 3 declares an IOException here and Redisson 4 does not. The cause is
+            // omitted because a YAML parser quotes the faulty lines, which may contain a password.
             throw new IllegalArgumentException("The Redisson YAML of idempotent.redis.config-file cannot be read: "
                     + unreadable.getClass().getSimpleName());
         }
@@ -169,7 +181,10 @@ public final class RedisBackend implements AutoCloseable {
         return number > 0 && number <= HIGHEST_PORT;
     }
 
-    /** Redisson's own message would quote the password. */
+    /**
+     * Returns whether the user and password in the address are validly percent-encoded. This is checked here because
+     * Redisson's own error message would quote the password.
+     */
     private static boolean isPercentEncoded(String address) {
         try {
             URLDecoder.decode(address.substring(0, address.indexOf('@') + 1), StandardCharsets.UTF_8);
@@ -179,7 +194,10 @@ public final class RedisBackend implements AutoCloseable {
         }
     }
 
-    /** All tries fit into what a caller waits, unless that is so short that one is better. */
+    /**
+     * Returns the timeout of one try: an equal share of the caller's timeout, so that all tries fit into it. If that
+     * share would be too short, fewer and longer tries are made instead.
+     */
     private static Duration attemptTimeout(Duration timeout) {
         Duration part = timeout.dividedBy(RETRIES + 1);
         return part.compareTo(MIN_ATTEMPT_TIMEOUT) >= 0
@@ -188,9 +206,9 @@ public final class RedisBackend implements AutoCloseable {
     }
 
     /**
-     * The store.
+     * Returns the store that uses this backend's client.
      *
-     * @return the store on this client, until {@link #close()}
+     * @return the store, which can be used until {@link #close()}
      */
     public RedisStore store() {
         return store;
@@ -201,18 +219,18 @@ public final class RedisBackend implements AutoCloseable {
     }
 
     /**
-     * The health probe.
+     * Creates a probe that checks whether Redis responds.
      *
-     * @return a probe of this client
+     * @return a probe that uses this backend's client
      */
     public RedisProbe probe() {
         return new RedisProbe(client, keyPrefix, timeout);
     }
 
     /**
-     * Connects the client, so that no request has to.
+     * Connects the client in advance, on a temporary thread, so that no request has to wait for the connection.
      *
-     * @param first sends something to Redis
+     * @param first sends any command to Redis, which makes the client connect
      */
     public void connect(Runnable first) {
         onTemporaryThread(() -> {
@@ -221,7 +239,10 @@ public final class RedisBackend implements AutoCloseable {
         });
     }
 
-    /** Closes the store, and shuts down a client that was built here: what is under way becomes unavailable. */
+    /**
+     * Closes the store, and shuts the client down if this class built it. Commands that are running on such a client
+     * then report the store as unavailable.
+     */
     @Override
     public void close() {
         store.close();
@@ -231,8 +252,9 @@ public final class RedisBackend implements AutoCloseable {
     }
 
     /**
-     * Does something on a thread that ends with it. Netty leaves caches in every thread that connects: in one of the server's
-     * own they would keep this application's class loader for as long as that thread lives, also after the application.
+     * Runs work on a new thread, and waits for the result. Netty leaves thread-local caches in every thread that
+     * connects. In one of the server's pooled threads, those caches would retain the application's class loader after
+     * undeployment.
      */
     static <T> T onTemporaryThread(Supplier<T> work) {
         FutureTask<T> task = new FutureTask<>(work::get);

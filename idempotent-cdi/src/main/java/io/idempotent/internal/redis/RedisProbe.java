@@ -34,7 +34,7 @@ import org.redisson.client.codec.ByteArrayCodec;
  * policy, and logs warnings. Thread-safe.
  */
 public final class RedisProbe {
-    /** The oldest Redis that the scripts are meant for. */
+    /** The major number of the oldest Redis version that the scripts support. */
     private static final int OLDEST_MAJOR = 6;
 
     private static final int OLDEST_MINOR = 2;
@@ -47,15 +47,20 @@ public final class RedisProbe {
             "it is one node of a Redis Cluster, and other nodes have some of the keys;"
                     + " set idempotent.redis.config-file to a Redisson file with clusterServersConfig";
 
-    /** The first reply comes after the client has loaded its classes and connected. */
+    /**
+     * The timeout until Redis has replied once. It is long because the client must first load its classes and connect.
+     */
     private static final Duration FIRST_PROBE_TIMEOUT = Duration.ofSeconds(5);
 
-    /** The hash tags 0 to 7, whose slots lie in all four quarters of a cluster. */
+    /**
+     * The number of Redis keys that a probe uses. They have the hash tags 0 to 7, whose slots lie in all four quarters
+     * of a cluster's slot range.
+     */
     private static final int NAMES = 8;
 
     private static final Pattern ADDRESS = Pattern.compile("(?:redis|valkey)s?://(?:[^\\s\"']*@)?([^\\s\"',]+)");
 
-    /** Where Redisson adds to a message what it had sent. */
+    /** Matches the end of a Redisson error message, which quotes the command that was sent and must not be logged. */
     private static final Pattern SENT = Pattern.compile("(?s)(\\.? channel:| script:| Check connection|,? command:).*");
 
     private final RedissonClient client;
@@ -71,9 +76,9 @@ public final class RedisProbe {
     }
 
     /**
-     * Where the client looks for Redis.
+     * Describes the Redis server for log messages.
      *
-     * @return a name with the addresses, without users and passwords
+     * @return "Redis at" and the configured addresses, without users and passwords
      */
     public String server() {
         try {
@@ -87,9 +92,10 @@ public final class RedisProbe {
     }
 
     /**
-     * Returns when Redis has replied.
+     * Sends a probe to Redis, and returns when Redis has replied.
      *
-     * @throws IllegalStateException why it does not, in words that contain neither a key nor a password
+     * @throws IllegalStateException if Redis does not reply; the message gives the reason, and contains neither a key
+     *     nor a password
      */
     public void ask() {
         Duration limit = isKnown.get() ? timeout : FIRST_PROBE_TIMEOUT;
@@ -108,15 +114,19 @@ public final class RedisProbe {
     }
 
     /**
-     * What a probe has found that only another configuration fixes.
+     * Returns the configuration error that a probe has found: the client treats one node of a cluster as a single
+     * server.
      *
-     * @return the problem and its remedy
+     * @return the problem and its remedy, or empty if no probe has found it
      */
     public Optional<String> misconfiguration() {
         return wasRedirected ? Optional.of(server() + ": " + CLUSTER_NODE) : Optional.empty();
     }
 
-    /** One node of a cluster can be down, which is no reason to skip the others. Any other server must take every name. */
+    /**
+     * Runs the probe script on keys in several cluster slots. A cluster passes if one key gets a reply, because one
+     * failed node is no reason to stop using the others. Any other server must reply for every key.
+     */
     private CompletableFuture<?> reply() {
         RScript script = client.getScript(ByteArrayCodec.INSTANCE);
         List<CompletableFuture<Object>> replies = new ArrayList<>();
@@ -129,7 +139,10 @@ public final class RedisProbe {
         return quorum(replies, client.getConfig().isClusterConfig() ? 1 : NAMES);
     }
 
-    /** Succeeds when that many have succeeded, and fails as soon as they no longer can. */
+    /**
+     * Returns a future that succeeds when {@code needed} replies have succeeded, and fails as soon as too many have
+     * failed to reach that number.
+     */
     private static CompletableFuture<?> quorum(List<CompletableFuture<Object>> replies, int needed) {
         CompletableFuture<Boolean> quorum = new CompletableFuture<>();
         AtomicInteger successes = new AtomicInteger();
@@ -146,7 +159,10 @@ public final class RedisProbe {
         return quorum;
     }
 
-    /** Redisson reports a MOVED that it cannot follow in several ways. */
+    /**
+     * Returns whether the failure is a cluster's {@code MOVED} redirection that the client could not follow. Redisson
+     * reports that in several ways.
+     */
     private static boolean isRedirection(Throwable failure) {
         return Problem.causes(failure)
                 .anyMatch(cause -> cause instanceof RedisRedirectException
@@ -154,14 +170,21 @@ public final class RedisProbe {
                         || String.valueOf(cause.getMessage()).contains("MOVED"));
     }
 
-    /** Of the innermost cause: the others only say that there was no connection. */
+    /**
+     * Describes the root cause of a failure, without the command that was sent. The outer exceptions only report that
+     * there was no connection.
+     */
     private static String reason(Throwable failure) {
         Throwable cause = Problem.rootCause(failure);
         return SENT.matcher(cause.getClass().getSimpleName() + ", " + cause.getMessage())
                 .replaceFirst("");
     }
 
-    /** INFO by a script, since a client of any topology can send that, and servers that forbid CONFIG allow it. */
+    /**
+     * Reads the Redis version and eviction policy, and returns warnings about them. It runs {@code INFO} in a script,
+     * because a client of any topology can send a script, and servers that forbid {@code CONFIG} still allow
+     * {@code INFO}.
+     */
     static List<String> warnings(RedissonClient client) {
         try {
             Set<String> warnings = new LinkedHashSet<>();
@@ -186,7 +209,7 @@ public final class RedisProbe {
         return infos;
     }
 
-    /** The warnings for one server's INFO. */
+    /** Returns warnings about the eviction policy and the version in one server's {@code INFO} output. */
     static List<String> warnings(String info) {
         Map<String, String> facts = LINE.matcher(info)
                 .results()

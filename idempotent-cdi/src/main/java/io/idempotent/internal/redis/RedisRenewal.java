@@ -20,18 +20,25 @@ import org.redisson.client.RedisException;
 import org.redisson.client.RedisTimeoutException;
 
 /**
- * Renews many leases at once: one script for a group of them, all groups in one flush. A group that gets no reply
- * leaves its own leases unknown and no other.
+ * Renews many leases at once. One script renews a group of leases, and the scripts of all groups are sent together. If
+ * a script gets no reply, only the leases of its group are reported as unknown.
  *
- * <p>An address may hide a Redis that spreads records over nodes, behind a proxy: it rejects a script that names records
- * of several nodes, or runs it where only the first of them is. So whatever is rejected as a group, or reported as lost, is
- * asked once more by itself; and if that says otherwise there are no groups from then on. Thread-safe.
+ * <p>A single address may be a proxy that spreads records over several Redis nodes. Such a proxy rejects a script whose
+ * records are on different nodes, or runs it only on the node of the first record. Therefore each lease is retried
+ * alone if its group was rejected or it was reported as lost. If such a retry succeeds, this class stops forming
+ * groups. Thread-safe.
  */
 final class RedisRenewal {
-    /** Redis serves no other client while a script runs; this many records take it less than a millisecond. */
+    /**
+     * The maximum number of leases that one script renews. Redis serves no other client while a script runs, and this
+     * many records take it less than a millisecond.
+     */
     static final int MAX_PER_SCRIPT = 200;
 
-    /** In a cluster a script may touch one slot only, and names spread over all of them. */
+    /**
+     * The group size for a cluster: one lease per script. A script may access only one cluster slot, and the records
+     * are spread over all slots.
+     */
     static final int ONE_SLOT_EACH = 1;
 
     private final BiFunction<List<Step>, Long, List<CompletableFuture<@Nullable List<?>>>> sender;
@@ -40,9 +47,11 @@ final class RedisRenewal {
     private volatile int groupSize;
 
     /**
-     * Takes what sends steps together, until a moment, with their replies in the same order.
+     * Creates an instance that sends its scripts through the given function.
      *
-     * @param groupSize how many leases a script prolongs at most
+     * @param sender sends several steps together with a deadline in {@code System.nanoTime()}, and returns their
+     *     replies in the same order
+     * @param groupSize the maximum number of leases that one script renews
      */
     RedisRenewal(
             BiFunction<List<Step>, Long, List<CompletableFuture<@Nullable List<?>>>> sender,
@@ -55,13 +64,13 @@ final class RedisRenewal {
         this.timeout = timeout;
     }
 
-    /** The replies, in the order of the renewals. */
+    /** Renews the leases, and returns one result for each, in the order of the renewals. */
     List<Renewal.Answer> renew(List<Renewal> renewals) {
         int together = groupSize;
         if (together == ONE_SLOT_EACH) {
             return askEach(renewals);
         }
-        // What is rejected as a group is asked again, like what is reported as lost.
+        // The leases of a rejected group count as LOST here, so that they too are retried one by one below.
         List<Renewal.Answer> results = new ArrayList<>(ask(groups(renewals, together), Renewal.Answer.LOST));
         List<Integer> lost = IntStream.range(0, results.size())
                 .filter(i -> results.get(i) == Renewal.Answer.LOST)
@@ -92,7 +101,10 @@ final class RedisRenewal {
         return groups;
     }
 
-    /** Asks with one script for each group. A group that Redis rejects gets the reply that is given. */
+    /**
+     * Sends one renewal script for each group, and returns one result per lease. If Redis rejects a script, all leases
+     * of its group get the result {@code whenRejected}.
+     */
     private List<Renewal.Answer> ask(List<List<Renewal>> groups, Renewal.Answer whenRejected) {
         long until = System.nanoTime() + timeout.toNanos();
         List<CompletableFuture<@Nullable List<?>>> replies =

@@ -34,9 +34,10 @@ import org.redisson.connection.ConnectionManager;
 import org.redisson.connection.MasterSlaveEntry;
 
 /**
- * Brings steps to the master of their record's slot, never to a replica: over a connection that all callers share, or by
- * Redisson's own {@link RScript}. The latter takes whatever has no clear reply on the former: it connects, loads scripts,
- * follows slots that moved, and sends again what it got no reply to. So every step may run twice. Thread-safe.
+ * Sends each {@link Step} to the Redis master that has its record, never to a replica. It prefers a
+ * {@link SharedConnection}, and falls back to Redisson's {@link RScript} if that connection is not open or gives no
+ * clear reply. {@code RScript} connects, loads scripts, follows moved slots, and resends commands that got no reply.
+ * Every step may therefore run twice. Thread-safe.
  */
 final class RedisSender implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger("io.idempotent");
@@ -51,7 +52,9 @@ final class RedisSender implements AutoCloseable {
     private final Map<RedisClient, SharedConnection> connections = new ConcurrentHashMap<>();
     private volatile @Nullable ConnectionManager nodes;
 
-    /** Set by the first reply: only RScript connects the client. */
+    /**
+     * True after the first reply. Until then all steps use {@link RScript}, because only that makes the client connect.
+     */
     private volatile boolean isConnected;
 
     RedisSender(
@@ -69,7 +72,8 @@ final class RedisSender implements AutoCloseable {
     private void findNodes(RedissonClient client) {
         try {
             String name = "idempotent";
-            // Not by the mapper itself, which Redisson 3 and 4 keep in different places.
+            // A name mapper is detected by its effect on a name, because Redisson 3 and 4 store the mapper in different
+            // places.
             boolean isMapped =
                     !((RedissonObject) client.getBucket(name)).getRawName().equals(name);
             if (isMapped) {
@@ -95,7 +99,10 @@ final class RedisSender implements AutoCloseable {
         }
     }
 
-    /** Sends a step. If its future is not {@link #settled}, it may end without a reply. */
+    /**
+     * Sends a step over the shared connection if possible, and otherwise through {@link RScript}. The future may
+     * complete with null instead of a reply; pass it to {@link #settled} to retry the step in that case.
+     */
     CompletableFuture<@Nullable List<?>> send(Step step) {
         return withoutThreadLocals(() -> {
             SharedConnection connection = connection(step);
@@ -104,7 +111,10 @@ final class RedisSender implements AutoCloseable {
         });
     }
 
-    /** Retries a step through RScript if the shared connection gave no clear reply. */
+    /**
+     * Waits for a step that was sent over the shared connection, and resends it through {@link RScript} if it got no
+     * clear reply. Returns the future that will have the final reply.
+     */
     CompletableFuture<@Nullable List<?>> settled(Step step, CompletableFuture<@Nullable List<?>> sent, long until)
             throws InterruptedException, ExecutionException, TimeoutException {
         return sent instanceof SharedConnection.PendingStep shared && shared.await(until) == null
@@ -112,7 +122,10 @@ final class RedisSender implements AutoCloseable {
                 : sent;
     }
 
-    /** Sends many steps at once. Each reply or failure is its own; their order is that of the steps. */
+    /**
+     * Sends many steps at once, and returns one future per step, in the same order. Each step succeeds or fails
+     * independently.
+     */
     List<CompletableFuture<@Nullable List<?>>> sendAll(List<Step> steps, long until) {
         List<CompletableFuture<@Nullable List<?>>> all = new ArrayList<>();
         steps.forEach(step -> all.add(send(step)));
@@ -126,7 +139,10 @@ final class RedisSender implements AutoCloseable {
         return all;
     }
 
-    /** Redisson connects at the first command, on the caller's thread, and may swallow its interrupt flag then. */
+    /**
+     * Sends a step through {@link RScript}, and preserves the caller's interrupt flag. Redisson connects on the
+     * caller's thread at the first command, and may clear the flag while it does so.
+     */
     CompletableFuture<@Nullable List<?>> byScript(Step step) {
         boolean interrupted = Thread.currentThread().isInterrupted();
         try {
@@ -142,9 +158,10 @@ final class RedisSender implements AutoCloseable {
     }
 
     /**
-     * Netty keeps what it learns about handlers with the thread that connects. A server's thread outlives the application,
-     * whose classes it would hold. Those caches can only be removed together with the application's own thread locals,
-     * so they stay if the thread had any before.
+     * Runs code that may connect to Redis, and then removes the thread locals that Netty has added to the calling
+     * thread. A server's thread outlives the application, and Netty's handler caches in it would retain the
+     * application's classes. Netty can only remove all of its thread locals at once, so none is removed if the thread
+     * already had some, which may be the application's.
      */
     private static <T> T withoutThreadLocals(Supplier<T> sending) {
         boolean hadSome = Thread.currentThread() instanceof FastThreadLocalThread || FastThreadLocal.size() > 0;
@@ -158,8 +175,8 @@ final class RedisSender implements AutoCloseable {
     }
 
     /**
-     * Repeats a step whose script was not found, which therefore did nothing. Redisson loads a script that a node does
-     * not know and asks once more; a flush may come between the two, and another one after that.
+     * Runs a script, and retries it if Redis replies {@code NOSCRIPT}. That is safe, because the script did not run.
+     * Redisson itself loads a missing script and retries once, but the script cache may be flushed again in between.
      */
     static CompletableFuture<Object> retryOnNoScript(Supplier<CompletableFuture<Object>> eval) {
         return retryOnNoScript(eval, MAX_RETRIES);
@@ -220,7 +237,7 @@ final class RedisSender implements AutoCloseable {
         });
     }
 
-    /** Steps use RScript from now on. */
+    /** Closes the shared connections. Later steps are sent through {@link RScript}. */
     @Override
     public void close() {
         nodes = null;
@@ -228,8 +245,8 @@ final class RedisSender implements AutoCloseable {
     }
 
     /**
-     * What went wrong, without the wrappers that futures put around it. The caller's interrupt flag, which the exception took
-     * away, is set again; only a VirtualMachineError is rethrown.
+     * Returns the cause of a failure, without the wrapper exceptions that futures add. Restores the thread's interrupt
+     * flag after an {@link InterruptedException}, and rethrows a {@link VirtualMachineError}.
      */
     static Throwable unwrapped(Throwable failure) {
         if (failure instanceof VirtualMachineError fatal) {
@@ -243,7 +260,10 @@ final class RedisSender implements AutoCloseable {
         return isWrapper && cause != null ? unwrapped(cause) : failure;
     }
 
-    /** Notes a failure by its type only: Redisson's messages name the record. */
+    /**
+     * Logs a failure at DEBUG level. Only the exception's class is logged, because Redisson's messages contain the
+     * record's key.
+     */
     static void debug(String message, Throwable failure) {
         Throwable cause = unwrapped(failure);
         LOG.log(

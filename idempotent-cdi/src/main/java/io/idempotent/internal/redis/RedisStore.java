@@ -31,11 +31,11 @@ import org.redisson.api.RedissonClient;
 import org.redisson.client.RedisClient;
 
 /**
- * Records in Redis, one packed string each; every step is one round trip. Redis is volatile: nothing here
- * survives the loss of its data, and there is no fencing token. Thread-safe.
+ * Stores each record in Redis as one {@link PackedRecord} string. Every method takes one round trip. Records do not
+ * survive if Redis loses its data, and this store issues no fencing tokens. Thread-safe.
  *
- * <p>The client that it is given is never shut down here. It may go on trying after its caller has given up: a step can
- * run late, and twice.
+ * <p>This class never shuts its client down. The client may keep retrying after a caller has timed out, so a command
+ * can run late, and can run twice.
  */
 public final class RedisStore implements IdempotencyStore, RecordCache, AutoCloseable {
 
@@ -47,13 +47,13 @@ public final class RedisStore implements IdempotencyStore, RecordCache, AutoClos
     private final Duration timeout;
 
     /**
-     * A store over a client, which need not be connected yet.
+     * Creates a store that uses the given client, which need not be connected yet.
      *
-     * @param client the client, whose owner shuts it down
-     * @param keyPrefix what the records' names begin with: 1 to 64 letters, digits, colons, dots, underscores or
-     *     hyphens. Another prefix makes all former records unknown, which is wanted after a database was restored
-     * @param timeout how long a caller waits for a reply at most, whatever the timeouts of the client are
-     * @throws IllegalArgumentException if the prefix has other characters
+     * @param client the client; its owner must shut it down
+     * @param keyPrefix the prefix of the records' Redis keys: 1 to 64 letters, digits, colons, dots, underscores or
+     *     hyphens. Changing the prefix hides all earlier records, which is useful after a database was restored
+     * @param timeout the longest that a caller waits for a reply, regardless of the client's own timeouts
+     * @throws IllegalArgumentException if the prefix is invalid
      */
     public RedisStore(RedissonClient client, String keyPrefix, Duration timeout) {
         this(client, keyPrefix, timeout, Settings.Sharing.IF_SAFE);
@@ -89,11 +89,12 @@ public final class RedisStore implements IdempotencyStore, RecordCache, AutoClos
     }
 
     /**
-     * The records of one database. A success is stored as a marker, and read with an empty outcome whatever the fingerprint.
+     * Returns a store that serves as the cache in front of one database. It stores a success only as a marker, and
+     * reports a marker as a success with an empty outcome, without comparing fingerprints.
      *
-     * @param identity tells the database from others that share this Redis
-     * @param maxTimeout caps the timeout, since these calls can continue without Redis
-     * @return a store that lives as long as this one
+     * @param identity distinguishes the database from others that share this Redis
+     * @param maxTimeout an upper limit for the timeout, because calls can continue without the cache
+     * @return a store that shares this store's connections, and can be used as long as this store
      */
     public RedisStore inFrontOf(Digest identity, Duration maxTimeout) {
         return new RedisStore(
@@ -131,7 +132,8 @@ public final class RedisStore implements IdempotencyStore, RecordCache, AutoClos
         if (completion.outcome().isPresent()) {
             return transition(scripts.complete(hold, completion.outcome().get(), completion.retention()));
         }
-        // A completion of this owner, by an earlier run of this step, stays what it is.
+        // A completion without an outcome releases the key. If this owner has already completed the record, for example
+        // because the command ran twice, the record stays and the completion counts as applied.
         Transition released = release(hold);
         return released == Transition.ALREADY_COMPLETED ? Transition.APPLIED : released;
     }
@@ -170,7 +172,10 @@ public final class RedisStore implements IdempotencyStore, RecordCache, AutoClos
         return execute(step, PackedRecord::transition, Transition::unavailable, unknown -> retryIfOpen(unknown, step));
     }
 
-    /** Runs one step. Without a clear reply the store is unavailable. */
+    /**
+     * Sends one step, waits for its reply, and converts the reply with {@code read}. If there is no clear reply in
+     * time, it passes the pending future to {@code unknown}, and reports the store as unavailable.
+     */
     private <A> A execute(
             Step step,
             Function<List<?>, A> read,
@@ -193,7 +198,10 @@ public final class RedisStore implements IdempotencyStore, RecordCache, AutoClos
         }
     }
 
-    /** Stands in for a failure of the client, whose message names the record and quotes what was sent. */
+    /**
+     * Returns a substitute for a client exception, with only its class name and stack trace. The original message
+     * contains the record's key and the data that was sent.
+     */
     private static Throwable redacted(Throwable failure) {
         Throwable own = RedisSender.unwrapped(failure);
         Throwable substitute = new IllegalStateException(
@@ -202,8 +210,11 @@ public final class RedisStore implements IdempotencyStore, RecordCache, AutoClos
         return substitute;
     }
 
-    /** Retries an abandoned step for a caller that has stopped waiting, for example after an interrupt. */
-    @SuppressWarnings("FutureReturnValueIgnored") // its caller has been told that the step is in doubt
+    /**
+     * Resends a step through {@code RScript} if the shared connection abandons it after its caller has stopped waiting,
+     * for example because of an interrupt.
+     */
+    @SuppressWarnings("FutureReturnValueIgnored") // The caller already got an "unavailable" reply.
     private void retryIfOpen(CompletableFuture<?> sent, Step step) {
         sent.thenAccept(reply -> {
             if (reply == null) {
@@ -213,10 +224,11 @@ public final class RedisStore implements IdempotencyStore, RecordCache, AutoClos
     }
 
     /**
-     * Releases what an acquire without a reply may have taken, when that acquire is over. Best effort: if it fails, or
-     * overtakes an acquire that is still under way, the record expires with its lease.
+     * Releases a key that an acquire command may have taken although its reply did not arrive. The release is sent when
+     * that command's future completes. This is best effort: if the release fails, or reaches Redis before the acquire,
+     * the record expires with its lease.
      */
-    @SuppressWarnings("FutureReturnValueIgnored") // the inner step is waited for by the next line
+    @SuppressWarnings("FutureReturnValueIgnored") // thenCompose waits for the inner future.
     private void releaseAfter(CompletableFuture<?> acquire, Hold hold) {
         CompletableFuture<?> unused = acquire.handle((reply, failure) -> sender.byScript(scripts.release(hold)))
                 .thenCompose(release -> release)
@@ -233,7 +245,7 @@ public final class RedisStore implements IdempotencyStore, RecordCache, AutoClos
         return false;
     }
 
-    /** Closes the connection that callers share. The client stays as it is, and steps may still be taken. */
+    /** Closes the shared connections. The client stays open, so the store can still send commands through it. */
     @Override
     public void close() {
         sender.close();

@@ -5,24 +5,30 @@ package io.idempotent.internal.redis;
 import io.idempotent.internal.settings.ServerLookup;
 import org.redisson.api.RedissonClient;
 
-/** What can be asked of a Redisson of any version. No other class of this package loads with one that is too old. */
+/**
+ * Checks whether Redisson is present and recent enough. This class works with any Redisson version, whereas the other
+ * classes of this package fail to load with one that is too old.
+ */
 public final class RedissonVersion {
-    /** The lowest supported version. */
+    /** The lowest supported version of Redisson. */
     public static final String LOWEST = "3.48";
 
     private RedissonVersion() {}
 
-    /** Whether there is a Redisson at all. */
+    /** Returns whether any version of Redisson is on the class path. */
     public static boolean isPresent() {
         return ServerLookup.hasClass("org.redisson.api.RedissonClient");
     }
 
-    /** By a class that came with the lowest version, since shaded jars have no version to read. */
+    /**
+     * Returns whether Redisson is at least version {@link #LOWEST}. It looks for a class that this version introduced,
+     * because shaded jars have no version number to read.
+     */
     public static boolean isSupported() {
         return ServerLookup.hasClass("org.redisson.config.EqualJitterDelay");
     }
 
-    /** Whether the application has a client of its own. */
+    /** Returns whether the application provides its own {@link RedissonClient} bean. */
     public static boolean hasClientBean(ServerLookup server) {
         return isPresent() && server.bean(RedissonClient.class).isPresent();
     }

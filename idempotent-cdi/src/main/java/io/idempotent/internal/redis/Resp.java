@@ -11,25 +11,30 @@ import io.netty.handler.codec.CorruptedFrameException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The part of Redis' protocol that the steps need. What is not exactly as the protocol says is rejected: a reader that skips
- * what it does not understand gives the next reply to the wrong caller.
+ * Writes commands and parses replies in the subset of RESP, the Redis wire protocol, that {@link SharedConnection}
+ * needs. The parser rejects any malformed input, because skipping bytes could give the next reply to the wrong caller.
  */
 final class Resp {
-    /** Only the beginning of a reply has come. */
+    /** The value that {@link #read} returns if only a part of a reply has arrived. */
     static final Object INCOMPLETE = new Object();
 
-    /** Redis rejected the command. Why does not matter here: such a step is taken again by Redisson's own way. */
+    /**
+     * The value that {@link #read} returns for an error reply. The error's text is dropped, because the command is
+     * retried through Redisson whatever the reason.
+     */
     static final Object ERROR = new Object();
 
     private static final int CRLF = ('\r' << Byte.SIZE) | '\n';
     private static final int LONGEST_LINE = 64 * 1024;
 
-    /** No script replies with a list in a list. The limit bounds the stack. */
+    /**
+     * The maximum nesting depth of lists in a reply, which prevents a stack overflow. No script returns nested lists.
+     */
     private static final int DEEPEST_LIST = 8;
 
     private Resp() {}
 
-    /** Writes a command whose words are bytes, or texts in ASCII. */
+    /** Writes a complete command. Each of its words must be a byte array or an ASCII string. */
     static void write(ByteBuf out, Object... command) {
         begin(out, command.length);
         for (Object word : command) {
@@ -41,7 +46,7 @@ final class Resp {
         }
     }
 
-    /** Begins a command of so many words. */
+    /** Writes the header of a command that has the given number of words. */
     static void begin(ByteBuf out, int words) {
         length(out, '*', words);
     }
@@ -74,9 +79,10 @@ final class Resp {
     }
 
     /**
-     * The next reply: a number, bytes, a list, null for nil, {@link #ERROR}; or {@link #INCOMPLETE}, and nothing is read.
+     * Reads the next reply, and returns a number, a byte array, a list, null for nil, or {@link #ERROR}. If the reply
+     * has not fully arrived, it returns {@link #INCOMPLETE} and consumes no bytes.
      *
-     * @throws CorruptedFrameException if that is no reply
+     * @throws CorruptedFrameException if the bytes are not a valid reply
      */
     static @Nullable Object read(ByteBuf in) {
         int begin = in.readerIndex();

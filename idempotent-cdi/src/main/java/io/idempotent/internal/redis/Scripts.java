@@ -29,20 +29,26 @@ import io.netty.buffer.ByteBuf;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The scripts, one for each transition, and the steps of the protocol that use them.
+ * Loads the Lua scripts, one for each state change of a record, and builds the {@link Step} objects that call them.
  *
- * <p>A record's name is a fixed prefix and 24 bytes of the digest in 32 letters, digits, hyphens and underscores
- * (base64url), so that no client chooses a name or a cluster slot. That is as short as the whole digest in raw bytes, which
- * may be braces and cannot be typed; two digests that agree in 192 bits are not to be found. Thread-safe.
+ * <p>A record's name, its Redis key, is a fixed prefix and the first 24 bytes of the digest in base64url. So no client
+ * can choose a name or a cluster slot. These 32 characters are as short as the whole digest in raw bytes, which could
+ * contain braces and cannot be typed. A collision in 192 bits is infeasible. Thread-safe.
  */
 final class Scripts {
-    /** No braces, which would put all records into one cluster slot, and nothing that a pattern gives a meaning to. */
+    /**
+     * Matches a valid key prefix. It excludes braces, which would put all records into one cluster slot, and the
+     * wildcard characters of Redis key patterns.
+     */
     private static final Pattern ALLOWED = Pattern.compile("[A-Za-z0-9:._-]{1,64}");
 
     private static final Base64.Encoder ENCODER = Base64.getUrlEncoder().withoutPadding();
     private static final int DIGEST_BYTES = 24;
 
-    /** Redis adds a TTL to its clock and rejects what overflows; nothing real lasts longer than this. */
+    /**
+     * The upper limit for a TTL, 100 years. Redis adds a TTL to its clock, and rejects the command if the sum
+     * overflows.
+     */
     private static final Duration MAX_TTL = Duration.ofDays(36_500);
 
     private static final Digest NO_IDENTITY = new Digest(Bytes.of(new byte[Digest.LENGTH]));
@@ -85,8 +91,9 @@ final class Scripts {
     }
 
     /**
-     * The same for the records of a database, whose identity is a part of each name. Two databases give one name to two keys only
-     * if the digests differ by exactly what the identities differ by. That is as unlikely as two equal digests.
+     * Returns a copy for the cache in front of one database. The copy combines each digest with the database's identity
+     * by XOR, so that databases can share a Redis. Keys of two databases get the same name only if their digests differ
+     * exactly as the identities do, which is as unlikely as two equal digests.
      */
     Scripts ofDatabase(Digest database) {
         return new Scripts(prefix, database, scripts);
@@ -100,10 +107,10 @@ final class Scripts {
     }
 
     /**
-     * A script. Its file says what it takes and what it replies.
+     * A Lua script. Its source file documents its arguments and its reply.
      *
-     * @param text the script itself
-     * @param sha1 what Redis calls it, in hexadecimal
+     * @param text the source code
+     * @param sha1 the hexadecimal SHA-1 hash of the source code, by which {@code EVALSHA} calls the script
      */
     record Script(String text, String sha1) {
         static Script of(String text) {
@@ -117,20 +124,22 @@ final class Scripts {
     }
 
     /**
-     * One step of the protocol as Redis gets it. A script's confirmation names the owner, so that it is never taken for another
-     * attempt's.
+     * One request to Redis: a script with its keys and arguments. A script confirms a change by returning the owner id,
+     * so that the confirmation cannot be mistaken for another attempt's.
      *
-     * @param script what it does
-     * @param isReservation whether the record is written only if there is none, for which plain commands do, too
-     * @param names the records that it looks at; in a cluster all of one slot
-     * @param arguments what the script takes: for each record first the record as its attempt holds it
+     * @param script the script to run
+     * @param isReservation whether the step writes a record only if none exists; plain commands can then replace the
+     *     script
+     * @param names the Redis keys that the script accesses; in a cluster they must all be in one slot
+     * @param arguments the script's arguments; those for each record begin with the attempt's packed in-progress record
      */
     record Step(Script script, boolean isReservation, List<String> names, List<byte[]> arguments) {
 
         /**
-         * Writes the script by its name, or plain commands that do the same and cost Redis half.
+         * Writes this step as an {@code EVALSHA} command. A reservation is written as equivalent plain commands
+         * instead, which cost Redis half as much time.
          *
-         * @param hasSetGet whether the node has {@code SET … NX GET}
+         * @param hasSetGet whether the Redis node supports {@code SET … NX GET}
          */
         void write(ByteBuf out, boolean hasSetGet) {
             if (isReservation) {
@@ -152,7 +161,7 @@ final class Scripts {
             arguments.forEach(argument -> Resp.word(out, argument));
         }
 
-        /** How many replies there are to what it writes. */
+        /** Returns how many replies Redis sends for the commands that {@link #write} produces. */
         int replies(boolean hasSetGet) {
             if (!isReservation) {
                 return 1;
@@ -161,11 +170,12 @@ final class Scripts {
         }
 
         /**
-         * Combines its replies into the script's format; null if the script must run instead.
+         * Combines the replies to this step's commands into the reply that its script would return. Returns null if a
+         * command failed or the record has vanished, so that the step must be retried as a script.
          *
-         * @param all the replies to a flush
-         * @param first where those to this step begin
-         * @throws IllegalStateException if they are not replies to this step
+         * @param all the replies to all steps that were sent together
+         * @param first the index of this step's first reply
+         * @throws IllegalStateException if the replies do not belong to this step
          */
         @Nullable
         List<?> combined(List<@Nullable Object> all, int first, boolean hasSetGet) {
@@ -178,7 +188,8 @@ final class Scripts {
             if (!isReservation) {
                 return checked(all.get(first));
             }
-            // GET tells whose record is there. As a part of SET it tells the former one, and none if SET wrote.
+            // A separate GET returns the current record. SET with the GET option returns the previous record instead,
+            // and nil if it wrote this attempt's record.
             Object found = all.get(end - 2);
             Object record = found == null && hasSetGet ? arguments.get(0) : found;
             Object remaining = all.get(end - 1);
@@ -187,9 +198,9 @@ final class Scripts {
         }
 
         /**
-         * The script's reply, if it is one to this step.
+         * Returns the reply as a list, after checking that it has the form and the owner that this step expects.
          *
-         * @throws IllegalStateException if it is not
+         * @throws IllegalStateException if the reply cannot belong to this step
          */
         List<?> checked(@Nullable Object reply) {
             if (reply instanceof List<?> parts && (isReservation ? isRecord(parts) : isNamed(parts) || isRead(parts))) {
@@ -198,7 +209,10 @@ final class Scripts {
             throw new IllegalStateException("Redis returned a reply that no script returns");
         }
 
-        /** A step that names no attempt can return anyone's record. */
+        /**
+         * Returns whether this step only reads and the reply is a record. A read has no arguments, and may return a
+         * record of any owner.
+         */
         private boolean isRead(List<?> parts) {
             return arguments.isEmpty() && isRecord(parts);
         }
@@ -221,7 +235,10 @@ final class Scripts {
         return text.getBytes(StandardCharsets.US_ASCII);
     }
 
-    /** Encoded for each step. A cache that threads share costs more than the encoding. */
+    /**
+     * Returns the Redis key of a record. The key is computed each time, because a cache that threads share would cost
+     * more than the encoding.
+     */
     String name(Digest digest) {
         byte[] bytes = digest.value().toArray(0, DIGEST_BYTES);
         for (int i = 0; i < bytes.length; i++) {
@@ -301,7 +318,7 @@ final class Scripts {
         return new Step(script("renew"), false, names, arguments);
     }
 
-    /** Whole milliseconds, at least one: a TTL of zero would be rejected. */
+    /** Formats a TTL in whole milliseconds. The result is at least 1, because Redis rejects a TTL of zero. */
     private static byte[] millis(Duration duration) {
         long millis = duration.compareTo(MAX_TTL) > 0 ? MAX_TTL.toMillis() : Math.max(1, duration.toMillis());
         return ascii(Long.toString(millis));

@@ -21,12 +21,18 @@ import io.idempotent.spi.Reservation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The second fingerprints of payloads, if no database holds them. A {@link PackedRecord} has no room that released nodes would
- * ignore, so each is a key of its own. That key is valid whoever owns the record, so it is written before the record, in the same
- * round trip, and only expires. It is read only when the first fingerprints differ. Thread-safe.
+ * Stores the second fingerprint of a payload if Redis is the only store. That fingerprint ignores the order of fields
+ * and null fields. A {@link PackedRecord} has no spare bytes that earlier releases would ignore, so each second
+ * fingerprint is a separate Redis key.
+ *
+ * <p>That key is valid regardless of who owns the record. It is therefore written just before the record, in the same
+ * round trip, and is never deleted before it expires. It is read only if the first fingerprints differ. Thread-safe.
  */
 final class SecondFingerprints {
-    /** Retention counts from the end of a call, which renewals can put off. */
+    /**
+     * Extra time for which a second fingerprint is stored. A record's retention starts when its call ends, and lease
+     * renewals can delay that end.
+     */
     private static final Duration LONG_CALL = Duration.ofHours(1);
 
     private final RedisSender sender;
@@ -40,9 +46,10 @@ final class SecondFingerprints {
     }
 
     /**
-     * Saves the second fingerprint of a reservation, if it has one, while the record is acquired.
+     * Calls {@code acquire}, and meanwhile saves the reservation's second fingerprint if it has one.
      *
-     * @param acquire is given the test of a stored fingerprint, which throws if Redis does not reply
+     * @param acquire acquires the record. It receives a predicate that tests whether a stored fingerprint matches the
+     *     call, and that throws if Redis does not reply
      */
     Acquisition saving(Reservation reservation, Function<Predicate<Fingerprint>, Acquisition> acquire) {
         long until = System.nanoTime() + timeout.toNanos();
@@ -62,7 +69,7 @@ final class SecondFingerprints {
         try {
             await(save, sent, until);
         } catch (RuntimeException failure) {
-            // The record is compared by its first fingerprint only.
+            // The call can continue. Its retries are then compared by the first fingerprint only.
             RedisSender.debug("A second fingerprint could not be saved", failure);
         }
         return reply;

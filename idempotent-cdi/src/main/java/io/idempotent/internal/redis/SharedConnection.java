@@ -33,22 +33,25 @@ import org.jspecify.annotations.Nullable;
 import org.redisson.client.RedisClient;
 
 /**
- * A connection to one node that all callers share. They put their steps into a queue, and the connection's own thread sends
- * whatever is there. While that thread reads replies and wakes callers, the next steps queue up. So commands are
- * pipelined without a timer, and no caller waits for a batch to fill.
+ * A connection to one Redis node that all callers share. Callers put their steps into a queue, and the connection's I/O
+ * thread sends whatever is queued as a batch, called a flush. While that thread reads replies and wakes callers, the
+ * next steps queue up. So commands are pipelined without a timer, and no caller waits for a batch to fill.
  *
- * <p>Replies come in the order of the steps, and nothing else shows whose they are. So each flush ends with a number that
- * Redis sends back, and no caller gets its reply before that. Any error closes the connection and abandons
- * all its steps: malformed bytes, an unexpected reply, a wrong number, a failed write or a read timeout. The connection is then
- * replaced. An abandoned step may have run.
+ * <p>Only their order shows which reply belongs to which step. Each flush therefore ends with a {@code PING} with a
+ * sequence number, and no caller gets its reply until Redis has echoed that number. Any error closes the connection and
+ * abandons all its steps: malformed bytes, an unexpected reply, a wrong number, a failed write or a read timeout. The
+ * connection is then replaced. An abandoned step may have run.
  *
- * <p>Redisson connects, so that its settings for TLS, passwords and timeouts hold. Then its own handlers are taken out.
- * Thread-safe.
+ * <p>Redisson opens the connection, so that its settings for TLS, passwords and timeouts apply. This class then removes
+ * Redisson's Netty handlers. Thread-safe.
  */
 class SharedConnection extends ByteToMessageDecoder {
     static final int MAX_PENDING = 20_000;
 
-    /** A flush takes a part of all steps that wait, so that Redis works on one flush while the callers of another one run. */
+    /**
+     * The pending steps are divided into about this many batches, so that Redis works on one batch while the callers of
+     * another one run.
+     */
     private static final int PARTS = 4;
 
     private static final int MIN_BATCH = 16;
@@ -81,9 +84,10 @@ class SharedConnection extends ByteToMessageDecoder {
     private volatile boolean hasSetGet;
 
     /**
-     * Not connected yet.
+     * Creates an instance that is not connected yet.
      *
-     * @param checkInterval how often a caller checks for progress; three checks without any close the connection
+     * @param checkInterval how often a waiting caller checks that replies arrive; three checks in a row without any
+     *     reply close the connection
      * @param retry the backoff before a failed connection is replaced
      */
     SharedConnection(Duration checkInterval, Duration retry) {
@@ -92,7 +96,10 @@ class SharedConnection extends ByteToMessageDecoder {
         this.retryNanos = retry.toNanos();
     }
 
-    /** Connects asynchronously, and may fail. Callers check for progress several times within their timeout. */
+    /**
+     * Creates a connection to a node, and starts to connect in the background, which may fail. The check interval is
+     * chosen so that a caller checks for progress several times within its timeout.
+     */
     static SharedConnection to(RedisClient node, String name, Duration timeout) {
         Duration checkInterval = timeout.dividedBy(CHECKS_PER_TIMEOUT);
         return new SharedConnection(
@@ -101,9 +108,10 @@ class SharedConnection extends ByteToMessageDecoder {
     }
 
     /**
-     * Connects on a thread of Redisson's, since Netty leaves classes of the application with the thread that connects.
+     * Starts to connect, and returns this instance. It connects on one of Redisson's threads, because Netty leaves
+     * references to the application's classes in the thread that connects.
      *
-     * @param name that of any record which belongs to the node
+     * @param name the Redis key of any record on that node
      */
     final SharedConnection connected(RedisClient node, String name) {
         try {
@@ -124,7 +132,7 @@ class SharedConnection extends ByteToMessageDecoder {
         });
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // nothing is left to do when it is closed
+    @SuppressWarnings("FutureReturnValueIgnored") // Nothing has to wait for the channel to close.
     private void take(Channel made, String name) {
         channel = made;
         if (isClosed()) {
@@ -134,7 +142,10 @@ class SharedConnection extends ByteToMessageDecoder {
         }
     }
 
-    /** The replies to whatever the former handlers have sent come before the one to the handshake. */
+    /**
+     * Replaces Redisson's handlers with this one, and sends a {@code PING} with a random value. The connection is ready
+     * when Redis echoes that value, because the replies to Redisson's earlier commands all arrive before it.
+     */
     private void handshake(Channel made, String name) {
         new DaemonThreads("redis").newThread(() -> watch(made)).start();
         List<ChannelHandler> former = List.copyOf(made.pipeline().toMap().values());
@@ -147,8 +158,9 @@ class SharedConnection extends ByteToMessageDecoder {
     }
 
     /**
-     * Wakes all callers at each check interval. So a caller sets no timer for a reply that comes at once, which saves a tenth of a call's
-     * time under load. No caller can depend on a thread that is gone: the connection ends with it.
+     * Runs on a watchdog thread, and wakes all waiting callers at each check interval. Callers can therefore begin to
+     * wait without a timer, which saves a tenth of a call's time under load. If this thread ends, it closes the
+     * connection, so that no caller waits for ever.
      */
     private void watch(Channel open) {
         try {
@@ -168,11 +180,11 @@ class SharedConnection extends ByteToMessageDecoder {
     }
 
     /**
-     * Lets the node show that {@code SET … NX GET} tells the record which is there. Redis 6.2 rejects the command. A server that
-     * returned nothing would let every duplicate run.
+     * Writes commands that test whether the node's {@code SET … NX GET} returns the existing value. Redis 6.2 rejects
+     * that command, and a server that returned nil instead would let every duplicate run.
      */
     private static void probeSetGet(ByteBuf out, String name) {
-        // The same prefix for access rules, and the same slot of a cluster.
+        // The test key has the record's prefix, so that access rules allow it, and the record's cluster slot.
         String key = name + ":probe:{" + name + "}";
         Resp.write(out, "SET", key, PROBE, "PX", "1000");
         Resp.write(out, "SET", key, "", "NX", "GET", "PX", "1000");
@@ -183,12 +195,18 @@ class SharedConnection extends ByteToMessageDecoder {
         return closed.getCount() == 0;
     }
 
-    /** Whether it is time to open another one: this one is closed or cannot connect, and its backoff has passed. */
+    /**
+     * Returns whether a new connection should replace this one. That is the case if this one is closed and its backoff
+     * has passed, or if it has taken too long to connect.
+     */
     final boolean isToBeReplaced() {
         return (isClosed() || !isReady) && System.nanoTime() - begin > (isClosed() ? retryNanos : openingNanos);
     }
 
-    /** A step that is sent and waited for. Its reply is null if there is none, or none that is clear. */
+    /**
+     * The future reply to a step on this connection. It completes with null if the step was abandoned or got no clear
+     * reply.
+     */
     final class PendingStep extends CompletableFuture<@Nullable List<?>> {
         private final Step step;
         private volatile @Nullable Thread waiter;
@@ -207,10 +225,11 @@ class SharedConnection extends ByteToMessageDecoder {
         }
 
         /**
-         * Waits, and ends the connection if nothing comes for any caller. A pause of the whole process is one check, however
-         * long it is. The first wait has no timer: the reply ends it, or the next check of the connection's thread.
+         * Waits for the reply until the deadline. If no caller receives any data for several checks in a row, it closes
+         * the connection and returns null. A pause of the whole process counts as one check, however long it is. The
+         * first wait has no timer: the reply or the watchdog thread ends it.
          *
-         * @throws TimeoutException if replies come, but not this one
+         * @throws TimeoutException if the deadline passes while the connection still counts as alive
          */
         @Nullable
         List<?> await(long until) throws InterruptedException, ExecutionException, TimeoutException {
@@ -242,7 +261,7 @@ class SharedConnection extends ByteToMessageDecoder {
         }
     }
 
-    /** Steps that are sent together, and what came back so far. */
+    /** A batch of steps that are written to Redis together, and the replies that have arrived for them so far. */
     static final class Flush {
         private final List<PendingStep> steps;
         private final byte[] number;
@@ -273,7 +292,10 @@ class SharedConnection extends ByteToMessageDecoder {
             return replies.size() > expectedReplies;
         }
 
-        /** Gives each caller its own reply, once all of them are known to be in their place. */
+        /**
+         * Passes each reply to its waiting caller. It first checks the batch's sequence number and all replies, so that
+         * no caller gets another caller's reply.
+         */
         void reply() {
             if (!(replies.get(replies.size() - 1) instanceof byte[] last && Arrays.equals(last, number))) {
                 throw new IllegalStateException("Redis gave another number back");
@@ -295,9 +317,9 @@ class SharedConnection extends ByteToMessageDecoder {
     }
 
     /**
-     * Takes a step, unless the connection is not open.
+     * Queues a step for sending, and returns its future reply. Returns null if the connection is not open.
      *
-     * @throws RejectedExecutionException if too many wait already
+     * @throws RejectedExecutionException if too many steps are already waiting
      */
     final @Nullable PendingStep send(Step step) {
         Channel open = channel;
@@ -326,7 +348,10 @@ class SharedConnection extends ByteToMessageDecoder {
         }
     }
 
-    /** A step is in a flush before it leaves the queue, so that {@link #end()} finds it in one of them. */
+    /**
+     * Sends all queued steps in batches. A step is added to {@code inFlight} before it is removed from {@code unsent},
+     * so that {@link #end()} always finds it in one of the two queues.
+     */
     private void flush() {
         isFlushComing.set(false);
         Channel open = channel;
@@ -387,8 +412,8 @@ class SharedConnection extends ByteToMessageDecoder {
             first.reply();
             inFlight.remove();
             replied.addAndGet(first.steps.size());
-            // Callers that are awake have their next steps. If these waited until all replies are read,
-            // the callers would travel as one group, and a distant Redis would idle between their trips.
+            // Send the steps that the woken callers have queued meanwhile. If those steps waited until all replies are
+            // read, all callers would move in one batch, and a distant Redis would be idle between round trips.
             if (!unsent.isEmpty()) {
                 flush();
             }
@@ -415,7 +440,7 @@ class SharedConnection extends ByteToMessageDecoder {
     }
 
     /** Closes the connection and abandons its steps. Any thread may call it. */
-    @SuppressWarnings("FutureReturnValueIgnored") // nothing is left to do when it is closed
+    @SuppressWarnings("FutureReturnValueIgnored") // Nothing has to wait for the channel to close.
     void end() {
         closed.countDown();
         abandonSteps();
@@ -425,7 +450,10 @@ class SharedConnection extends ByteToMessageDecoder {
         }
     }
 
-    /** The queues stay as they are: a reply that is being read now must not find another step in front. */
+    /**
+     * Completes all waiting steps with null. The steps stay in their queues, so that a reply that is being read right
+     * now is not matched with a different step.
+     */
     final void abandonSteps() {
         unsent.forEach(waiting -> waiting.reply(null));
         inFlight.forEach(Flush::abandonSteps);

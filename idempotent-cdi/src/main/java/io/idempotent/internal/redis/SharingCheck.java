@@ -12,7 +12,10 @@ import java.util.stream.Stream;
 import org.redisson.Redisson;
 import org.redisson.client.RedisClientConfig;
 
-/** Finds reasons against the {@link SharedConnection}, which uses Redisson's internals and removes its Netty handlers. */
+/**
+ * Checks whether a {@link SharedConnection} is safe with the application's Redisson client. That connection uses
+ * Redisson's internals and removes its Netty handlers, so an untested version or a custom hook rules it out.
+ */
 final class SharingCheck {
     private static final Set<String> TESTED_MAJOR_VERSIONS = Set.of("3", "4");
 
@@ -33,7 +36,10 @@ final class SharingCheck {
                 .map(name -> "it would bypass " + name);
     }
 
-    /** A shaded jar has the application's manifest, but usually keeps Maven's file. */
+    /**
+     * Returns Redisson's version from its jar's manifest, or else from its {@code pom.properties}. A shaded jar has the
+     * application's manifest, but usually retains that Maven file.
+     */
     private static String version() {
         Package jar = Redisson.class.getPackage();
         if ("Redisson".equals(jar.getImplementationTitle()) && jar.getImplementationVersion() != null) {
