@@ -22,7 +22,10 @@ import io.idempotent.spi.Renewal;
 import io.idempotent.spi.Reservation;
 import io.idempotent.spi.Transition;
 
-/** A store in a {@link LazyDatabase}: unavailable until that has passed its checks. Whoever has a hold has found it open. */
+/**
+ * Delegates to the store of a {@link LazyDatabase}, and reports the store as unavailable until that database has passed
+ * its checks. Methods that take a {@link Hold} need no such handling, because only an open database issues a hold.
+ */
 public final class DeferredStore implements LayeredStore {
     private final Supplier<IdempotencyStore> store;
 

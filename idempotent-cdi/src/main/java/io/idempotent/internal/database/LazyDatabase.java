@@ -15,10 +15,13 @@ import org.jspecify.annotations.Nullable;
 
 /** A database that is opened when it is first needed, and again after a failure. No store exists before its checks pass. Thread-safe. */
 public abstract class LazyDatabase {
-    /** When a rejected call should retry. */
+    /** The delay after which a call should be retried if it was rejected because the database could not be opened. */
     public static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
 
-    /** How long a caller waits for another thread's attempt; as long as pools let it wait. */
+    /**
+     * How long a caller waits while another thread is opening the database. This matches the usual timeout of
+     * connection pools.
+     */
     private static final Duration LOCK_TIMEOUT = Duration.ofSeconds(30);
 
     private final Duration backoff;
@@ -26,7 +29,10 @@ public abstract class LazyDatabase {
     private final IdempotencyStore store =
             new DeferredStore(() -> openOrReject().durable());
 
-    /** Not a monitor: it is held during JDBC calls, also by virtual threads. */
+    /**
+     * Lets only one thread open the database. {@code synchronized} is not used, because the lock is held during JDBC
+     * calls, which would pin virtual threads.
+     */
     private final ReentrantLock lock = new ReentrantLock();
 
     private volatile @Nullable OpenDatabase opened;
@@ -35,16 +41,25 @@ public abstract class LazyDatabase {
 
     private record Failure(Exception cause, long beganAt, long endedAt) {}
 
-    /** For the time of the backoff, callers get the last attempt's failure. */
+    /**
+     * Creates a database that is not open yet. After a failed attempt to open it, callers get that failure without a
+     * new attempt until the backoff has passed.
+     */
     protected LazyDatabase(Duration backoff, LongSupplier ticker) {
         this.backoff = backoff;
         this.ticker = ticker;
     }
 
-    /** One attempt to create, migrate and check the tables. Never runs concurrently, or after a success. */
+    /**
+     * Makes one attempt to create, migrate and check the tables. It is never called concurrently, and never again after
+     * it has succeeded.
+     */
     protected abstract OpenDatabase connect() throws Exception;
 
-    /** The same instance for all calls, so that their leases are renewed together, and apart from those of other databases. */
+    /**
+     * Returns this database's store, without opening the database. All calls get the same instance, so that their
+     * leases are renewed together, and separately from the leases in other databases.
+     */
     public final IdempotencyStore store() {
         return store;
     }
@@ -95,12 +110,15 @@ public abstract class LazyDatabase {
         throw new TimeoutException("Another thread is still checking the database");
     }
 
-    /** A caller shares the failure of an attempt that began while it waited, so a queue of callers needs two attempts at most. */
+    /**
+     * Tries to open the database, or rethrows the last failure if the backoff has not passed or the failed attempt
+     * began while this caller was waiting. So a queue of waiting callers causes at most two attempts.
+     */
     private OpenDatabase attempt(long calledAt) throws Exception {
         long now = ticker.getAsLong();
         Failure last = lastFailure;
         if (last != null && (last.beganAt() - calledAt > 0 || now - last.endedAt() < backoff.toNanos())) {
-            // Not the same instance, to which each caller could add suppressed exceptions.
+            // Throw a new exception, because each caller could add suppressed exceptions to a shared instance.
             throw new IllegalStateException(last.cause().getMessage(), last.cause());
         }
         try {
@@ -120,7 +138,7 @@ public abstract class LazyDatabase {
         return isClosed;
     }
 
-    /** Ends its background work. Running calls can still complete. */
+    /** Stops the background work for this database. Running calls can still complete. */
     public final void close() {
         isClosed = true;
         ifOpen().ifPresent(OpenDatabase::close);

@@ -14,15 +14,16 @@ import io.idempotent.spi.Digest;
 import io.idempotent.spi.IdempotencyStore;
 
 /**
- * A database that has passed the checks of startup. Holds no connection and no thread.
+ * The stores and services of a database that has passed its startup checks. It holds no connection and no thread.
  *
- * @param sql the database itself
- * @param durable the same with Redis in front, if there is one
- * @param identity equal for tenants that share a database; read only if there are tenants or Redis
- * @param numbers its document numbers
- * @param records its records for operators
- * @param reconciliation reconciles its attempts in doubt
- * @param purge removes its expired records
+ * @param sql the store that accesses the database directly
+ * @param durable the store for durable calls: {@code sql}, with Redis in front of it if Redis is configured
+ * @param identity identifies the database, and is equal for tenants that share one; empty unless tenants or Redis are
+ *     used
+ * @param numbers issues document numbers from this database
+ * @param records lets operators read and change the records
+ * @param reconciliation reconciles the attempts in doubt
+ * @param purge deletes expired records
  */
 public record OpenDatabase(
         SqlStore sql,

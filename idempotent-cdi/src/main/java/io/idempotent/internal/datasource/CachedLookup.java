@@ -8,7 +8,10 @@ import java.util.concurrent.ConcurrentHashMap;
 
 import io.idempotent.internal.settings.ServerLookup;
 
-/** Retains the JNDI resources that it has found, for background threads, which cannot resolve their names. Thread-safe. */
+/**
+ * A {@link ServerLookup} that caches the JNDI resources that it has found, because background threads cannot resolve
+ * JNDI names. Thread-safe.
+ */
 public final class CachedLookup implements ServerLookup {
     private final ServerLookup server;
     private final Map<String, Object> resources = new ConcurrentHashMap<>();

@@ -28,7 +28,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Builds an {@link OpenDatabase} on tables that have passed their checks. Thread-safe. */
 public final class DatabaseFactory {
-    /** Not a setting: expired records do no harm, so they are looked for more rarely than abandoned attempts. */
+    /**
+     * The number of reconciliation intervals between two purges. It is not configurable: expired records do no harm, so
+     * they can be purged less often than abandoned attempts are recovered.
+     */
     private static final int ROUNDS_PER_PURGE = 6;
 
     private final Settings settings;
@@ -48,16 +51,20 @@ public final class DatabaseFactory {
         this.needsIdentity = isPerTenant || withRedis.isPresent();
     }
 
-    /** Runs something for each database before its first use. Call it before {@link #serve}. */
+    /**
+     * Adds a listener that is called with each database's store before its first use. Add listeners before
+     * {@link #serve} is called.
+     */
     public void whenOpen(Consumer<SqlStore> listener) {
         listeners.add(listener);
     }
 
     /**
-     * Called before a database is opened: a database needs the operations, and those need their store. The maps are not copied,
-     * because operations can be added later.
+     * Supplies the application's operations, and must be called before a database is opened. The constructor cannot
+     * take them, because the operations need their store first. The maps are not copied, because operations can be
+     * added later.
      *
-     * @param byName all operations
+     * @param byName all operations, by name
      * @param reconciled the operations whose attempts can be in doubt
      */
     public void serve(Map<String, Operation> byName, Map<String, Operation> reconciled, EventPublisher events) {

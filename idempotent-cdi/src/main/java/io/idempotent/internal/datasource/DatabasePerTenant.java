@@ -36,7 +36,7 @@ import io.idempotent.spi.Reconciler;
 import io.idempotent.spi.TenantDatabases;
 import io.idempotent.spi.TenantResolver;
 
-/** The databases of an application that has a {@link TenantDatabases} bean. Thread-safe. */
+/** Manages one database per tenant. It is used if the application has a {@link TenantDatabases} bean. Thread-safe. */
 public final class DatabasePerTenant implements Databases {
     private final boolean hasResolver;
     private final Reconciler reconciler;
@@ -53,9 +53,9 @@ public final class DatabasePerTenant implements Databases {
     private volatile boolean hasApplicationStarted;
 
     /**
-     * Opens no database yet.
+     * Creates the instance without opening any database.
      *
-     * @param reconciler passes each attempt to the reconciler of its operation
+     * @param reconciler passes each attempt in doubt to the reconciler of its operation
      */
     public DatabasePerTenant(
             ServerLookup server,
@@ -77,7 +77,8 @@ public final class DatabasePerTenant implements Databases {
         this.fanOut = new FanOut(DaemonThreads.of(server, "tenants"));
         this.overview = new TenantOverview(tenants, fanOut, System::nanoTime);
         this.ofCurrentTenant = new DeferredStore(() -> tenants.current().durable());
-        // Looked up now, while the thread can resolve their names.
+        // Look up the transaction registry and the datasource now, while this thread can resolve JNDI names.
+        // CachedLookup retains them for background threads.
         ServerTransactions.of(resources);
         SqlBackend.missingDatasource(resources, datasource);
     }
@@ -102,7 +103,10 @@ public final class DatabasePerTenant implements Databases {
         return problems;
     }
 
-    /** Returns what fails the deployment. No tenant's database does. */
+    /**
+     * Notes that the application has started, and returns a problem that fails the deployment if the datasource is
+     * missing. A failure of a tenant's database never fails the deployment.
+     */
     @Override
     public List<Problem> applicationStarted() {
         hasApplicationStarted = true;
@@ -111,18 +115,27 @@ public final class DatabasePerTenant implements Databases {
                 .toList();
     }
 
-    /** The application's own migrations run first. */
+    /**
+     * Returns whether background work may open databases that no call has used yet. That must wait until the
+     * application has started, so that its own migrations run first, or until the startup timeout has passed.
+     */
     private boolean mayOpenUncalled() {
         return hasApplicationStarted || System.nanoTime() - createdAt > STARTUP_TIMEOUT.toNanos();
     }
 
-    /** The store of durable operations, until {@link #forTenant} replaces it for a call. */
+    /**
+     * Returns a store that delegates to the current tenant's database. Durable operations are created with this store,
+     * and {@link #forTenant} replaces it for each call.
+     */
     @Override
     public IdempotencyStore store() {
         return ofCurrentTenant;
     }
 
-    /** An operation for one call, which stays in its tenant's database on whichever thread it is renewed or ends. */
+    /**
+     * Returns a copy of a durable operation that is bound to one tenant's store. A call then stays in that tenant's
+     * database, even if another thread renews its lease or completes it. Other operations are returned unchanged.
+     */
     public Operation forTenant(Operation operation, Optional<String> tenant) {
         if (!operation.store().equals(ofCurrentTenant)) {
             return operation;
@@ -171,7 +184,7 @@ public final class DatabasePerTenant implements Databases {
         SqlStore sql = SqlBackend.openRouted(
                         resources, datasource, settings, Dialects::of, route, warningsOf(tenant), problems::add)
                 .orElseThrow(() -> new IllegalStateException(String.join("; ", problems)));
-        // Tenants can share a database.
+        // Tenants can share a database, so the reconciler runs as the attempt's own tenant if it has one.
         Reconciler asTenant =
                 attempt -> context.callAs(attempt.tenant().or(() -> tenant), () -> reconciler.reconcile(attempt));
         return factory.create(sql, () -> tenant, asTenant);
@@ -183,7 +196,7 @@ public final class DatabasePerTenant implements Databases {
                 warning.message(), warning.place(), "for " + TenantContext.describe(tenant) + ": " + warning.text()));
     }
 
-    /** From now on no reconciler is asked, and no round begins. */
+    /** Stops the background work in all databases. No reconciler is called and no maintenance run starts after this. */
     @Override
     public void close() {
         tenants.close();

@@ -14,38 +14,50 @@ import io.idempotent.internal.settings.Problem;
 import io.idempotent.spi.IdempotencyStore;
 import io.idempotent.spi.Monitoring;
 
-/** The application's databases. Each is a {@link LazyDatabase}; the two kinds differ in their startup policy and in how they are found. */
+/**
+ * Gives access to the application's databases, each of which is a {@link LazyDatabase}. The two implementations differ
+ * in how they find their databases, and in what they do at startup.
+ */
 public sealed interface Databases extends AutoCloseable permits OneDatabase, DatabasePerTenant {
     /**
-     * How long a startup may take that the server does not report, as in an EJB jar on Payara. A WAR reports it unless it excludes
-     * {@code ServletStartup}, but can be minutes late: Payara Micro loads all its applications before it starts the first.
+     * The time after which the application counts as started if the server never reports its start, as for an EJB jar
+     * on Payara. A WAR gets longer: its start is reported unless it excludes {@code ServletStartup}, but that can take
+     * minutes, because Payara Micro loads all its applications before it starts the first.
      */
     Duration STARTUP_TIMEOUT = Duration.ofMinutes(
             String.valueOf(Databases.class.getResource("Databases.class")).contains("/WEB-INF/") ? 30 : 1);
 
-    /** What fails the deployment before the application's migrations have run. */
+    /**
+     * Returns the problems that fail the deployment and can be detected before the application's migrations have run.
+     */
     List<Problem> problems();
 
     /** Starts reconciliation and the purge. */
     void startOn(Background background);
 
-    /** What fails the deployment after the application's migrations have run. */
+    /**
+     * Notes that the application has started, so that its migrations have run, and returns the problems that now fail
+     * the deployment.
+     */
     List<Problem> applicationStarted();
 
-    /** The database of the current call, opened now if need be. */
+    /** Returns the database of the current call, and opens it if necessary. */
     OpenDatabase current();
 
-    /** The store of durable operations. */
+    /** Returns the store that durable operations use. */
     IdempotencyStore store();
 
     IdempotencyRecords records();
 
     StoreStatus status();
 
-    /** Without asking a database. */
+    /**
+     * Returns the number of calls in doubt per operation, as the last reconciliation run counted them. It queries no
+     * database.
+     */
     List<Monitoring.InDoubt> inDoubtAtLastRound();
 
-    /** From now on no reconciler is called. */
+    /** Stops the background work in the databases. No reconciler is called after this. */
     @Override
     void close();
 }

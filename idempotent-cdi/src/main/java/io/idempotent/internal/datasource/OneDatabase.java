@@ -29,8 +29,9 @@ import io.idempotent.spi.Monitoring;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The application's only database, which is checked after the application's own migrations. That is at once if its tables are up to
- * date. Otherwise it is when the application has started or first uses it, and if that fails, as soon as it succeeds. Thread-safe.
+ * Manages the application's only database, and checks its tables only after the application's own migrations have run.
+ * If the tables are already up to date, the check runs at once. Otherwise it runs when the application has started or
+ * first uses the database, and is retried until it passes. Thread-safe.
  */
 public final class OneDatabase extends LazyDatabase implements Databases {
     private static final System.Logger LOG = System.getLogger("io.idempotent");
@@ -46,13 +47,18 @@ public final class OneDatabase extends LazyDatabase implements Databases {
     private volatile @Nullable Background background;
     private volatile boolean hasApplicationStarted;
 
-    /** The check creates or validates the tables as configured, and reports why it returns no store. */
+    /**
+     * Creates the instance without accessing the database.
+     *
+     * @param check creates or validates the tables as configured, and returns the store. If it returns empty, it passes
+     *     the reasons to the consumer that it was given
+     */
     public OneDatabase(
             Supplier<SchemaState> state,
             Function<Consumer<String>, Optional<SqlStore>> check,
             Function<SqlStore, OpenDatabase> factory,
             LongSupplier ticker) {
-        // No backoff: a call may directly follow the migration that creates the tables.
+        // Use no backoff after a failure, because a call may arrive right after the migration that creates the tables.
         super(Duration.ZERO, ticker);
         this.state = state;
         this.check = check;
@@ -95,7 +101,10 @@ public final class OneDatabase extends LazyDatabase implements Databases {
         }
     }
 
-    /** Missing tables do not fail the deployment: a migration can run in another thread or process. */
+    /**
+     * Opens the database now that the application has started, and returns the problems that fail the deployment.
+     * Missing tables are only logged, because a migration may still be running in another thread or process.
+     */
     @Override
     public List<Problem> applicationStarted() {
         hasApplicationStarted = true;
@@ -107,13 +116,13 @@ public final class OneDatabase extends LazyDatabase implements Databases {
             log(missing(problems));
             return List.of();
         }
-        // The tables may have appeared just after that try.
+        // Try once more, because a migration may have created the tables just after the first try.
         return unusable(tryOpening());
     }
 
     void retry() {
         if (!hasApplicationStarted && ticker.getAsLong() - createdAt < STARTUP_TIMEOUT.toNanos()) {
-            // The end of the start reports what is wrong.
+            // The application is still starting, so failures are not logged here; applicationStarted() reports them.
             if (state.get() == SchemaState.SETTLED) {
                 tryOpening();
             }
@@ -121,13 +130,16 @@ public final class OneDatabase extends LazyDatabase implements Databases {
         }
         boolean wasMissing = state.get() == SchemaState.MISSING;
         List<String> problems = tryOpening();
-        // If the tables appeared during this try, the next one tells whether they are wrong.
+        // Log nothing if the tables appeared during this try. The next try shows whether they are really wrong.
         if (!problems.isEmpty() && wasMissing == (state.get() == SchemaState.MISSING)) {
             log(wasMissing ? missing(problems) : failed(problems));
         }
     }
 
-    /** Returns what is wrong. Unlike a call, it outwaits another thread's migration. */
+    /**
+     * Opens the database, and returns the problems that prevented it, or an empty list. Unlike a call, it waits without
+     * a timeout if another thread is migrating the database.
+     */
     private List<String> tryOpening() {
         try {
             open(Duration.ofNanos(Long.MAX_VALUE));
@@ -148,7 +160,10 @@ public final class OneDatabase extends LazyDatabase implements Databases {
         return current().records();
     }
 
-    /** Down until it is open: a health check must not create the tables ahead of the application's migrations. */
+    /**
+     * Returns a status that reports the database as down until it is open. The status never opens the database, because
+     * a health check must not create the tables before the application's migrations have run.
+     */
     @Override
     public StoreStatus status() {
         return () -> SqlAdmin.of(ifOpen().orElseThrow(
@@ -163,7 +178,10 @@ public final class OneDatabase extends LazyDatabase implements Databases {
         return ifOpen().map(open -> open.reconciliation().inDoubt()).orElse(List.of());
     }
 
-    /** Once for each message number: a driver's text can differ from try to try. */
+    /**
+     * Logs a problem while the database is not open, once per message number. The text is not compared, because a
+     * driver's message can differ at each try.
+     */
     private void log(Problem problem) {
         if (ifOpen().isEmpty() && logged.add(problem.id())) {
             LOG.log(System.Logger.Level.ERROR, problem.toString());

@@ -17,16 +17,20 @@ import java.util.concurrent.TimeoutException;
 import io.idempotent.internal.background.DaemonThreads;
 
 /**
- * Does work for one tenant after the other, on threads that have no tenant of their own. Work that takes long keeps its thread, and
- * the next tenant gets another. So the number of threads follows the databases that hang, not the tenants. Thread-safe.
+ * Runs work for one tenant's database after another, on background threads that have no tenant. If the work for one
+ * tenant is slow, it keeps its thread, and the next tenant starts on another thread. So the number of threads grows
+ * with the number of hanging databases, not with the number of tenants. Thread-safe.
  */
 public final class FanOut implements AutoCloseable {
-    /** How long a database may take to respond before it counts as down: longer than the timeouts of a statement. */
+    /** How long a database may take to respond before it counts as down. This is longer than the statement timeouts. */
     static final Duration TIMEOUT = Duration.ofSeconds(8);
 
     private static final Duration HEAD_START = Duration.ofMillis(100);
 
-    /** Enough for a database that responds, and less than servers give an application to stop. */
+    /**
+     * How long {@link #close} waits for running work. This is enough for a healthy database, and less than servers give
+     * an application to stop.
+     */
     private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(5);
 
     private final ExecutorService threads;
@@ -35,13 +39,16 @@ public final class FanOut implements AutoCloseable {
         this.threads = threads.unbounded();
     }
 
-    /** Work for one tenant. */
+    /** A task that runs against one tenant's database. */
     @FunctionalInterface
     interface Work<T> {
         T on(TenantDatabase database) throws Exception;
     }
 
-    /** Returns when all work has begun, or the application stops. A database that hung the last time gets no head start. */
+    /**
+     * Starts the work for each database, and returns the futures. After each start it waits briefly for that work to
+     * end, unless the database hung the last time. It starts no more work once the application is stopping.
+     */
     <T> Map<TenantDatabase, Future<T>> begin(List<TenantDatabase> databases, Work<T> work) throws InterruptedException {
         Map<TenantDatabase, Future<T>> begun = new LinkedHashMap<>();
         for (TenantDatabase database : databases) {
@@ -70,7 +77,9 @@ public final class FanOut implements AutoCloseable {
         }
     }
 
-    /** Runs one task on another thread, and throws what it throws. */
+    /**
+     * Runs one task on another thread, and waits for its result until the timeout. The task's exception is rethrown.
+     */
     <T> T call(Callable<T> task, Duration timeout) throws Exception {
         return result(threads.submit(task), timeout);
     }
@@ -85,7 +94,7 @@ public final class FanOut implements AutoCloseable {
         }
     }
 
-    /** Begins nothing more, and lets running work end before the application's pools go. */
+    /** Stops accepting work, and waits for running work to end before the application's connection pools are closed. */
     @Override
     public void close() {
         threads.shutdown();

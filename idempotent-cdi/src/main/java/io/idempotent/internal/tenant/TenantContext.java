@@ -35,13 +35,13 @@ public final class TenantContext {
         this.requests = requests;
     }
 
-    /** A tenant as messages name it. */
+    /** Describes a tenant for log messages, with control characters replaced. */
     public static String describe(Optional<String> tenant) {
         return tenant.map(name -> "tenant '" + name.replaceAll("\\p{Cntrl}", " ") + "'")
                 .orElse("calls without a tenant");
     }
 
-    /** The tenant of the current call. */
+    /** Returns the tenant of the current call, as the application's {@link TenantResolver} reports it. */
     Optional<String> current() {
         return resolver.tenant();
     }
@@ -51,9 +51,10 @@ public final class TenantContext {
     }
 
     /**
-     * Runs a task as a tenant. A thread that has this tenant already, as that of a call, is left as it is.
+     * Runs a task with the thread switched to a tenant. If the thread already has that tenant, as it does during the
+     * tenant's own call, the task runs directly.
      *
-     * @param tenant empty for the database that the datasource selects without a tenant
+     * @param tenant the tenant, or empty for the database that the datasource selects without a tenant
      */
     public <T> T callAs(Optional<String> tenant, Callable<T> task) throws Exception {
         if (ofThisThread().equals(tenant)) {
@@ -77,7 +78,9 @@ public final class TenantContext {
         }
     }
 
-    /** The way to a tenant's database from any thread. */
+    /**
+     * Returns a {@link Route} that lets any thread reach a tenant's database, by switching the thread to that tenant.
+     */
     Route routeTo(Optional<String> tenant) {
         return Route.through(new Route.Switch() {
             @Override

@@ -15,7 +15,10 @@ import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.settings.Warnings;
 
-/** One tenant's database, and whether it responds. Its failure never fails the deployment. Thread-safe. */
+/**
+ * Opens one tenant's database on demand, and tracks whether it responds. A failure of this database never fails the
+ * deployment. Thread-safe.
+ */
 final class TenantDatabase extends LazyDatabase {
     private static final System.Logger LOG = System.getLogger("io.idempotent");
 
@@ -49,7 +52,7 @@ final class TenantDatabase extends LazyDatabase {
         tookLong = lastTime;
     }
 
-    /** Whether it is down, and was slow to show that. */
+    /** Returns whether the database is down and its last query was slow. */
     boolean hangs() {
         return tookLong && health() == Health.DOWN;
     }
@@ -60,7 +63,7 @@ final class TenantDatabase extends LazyDatabase {
         }
     }
 
-    /** Whether a call has come since this was last asked. */
+    /** Returns whether a call has used this database since the last invocation of this method, and resets that flag. */
     boolean takeCalls() {
         return wasCalled.getAndSet(false);
     }
@@ -83,7 +86,11 @@ final class TenantDatabase extends LazyDatabase {
         }
     }
 
-    /** Logs the first failure of an outage. An application need not have a database for calls without a tenant. */
+    /**
+     * Marks the database as down, and logs the first failure of an outage. It ignores a failure of the database for
+     * calls without a tenant if that was never opened and has no calls, because an application need not have such a
+     * database.
+     */
     void failed(Exception failure) {
         boolean isNeeded = !isClosed() && (tenant.isPresent() || ifOpen().isPresent() || wasCalled.get());
         if (isNeeded && health.getAndSet(Health.DOWN) != Health.DOWN) {

@@ -17,13 +17,16 @@ import io.idempotent.internal.database.OpenDatabase;
 import io.idempotent.internal.sql.admin.PacedPurge;
 import io.idempotent.internal.tenant.TenantDatabase.Health;
 
-/** Reconciles and purges in each tenant's database. A tenant whose last round has not ended misses the next one. Thread-safe. */
+/**
+ * Runs reconciliation and the purge periodically in each tenant's database. A tenant is skipped while its previous run
+ * is still going on. Thread-safe.
+ */
 public final class TenantMaintenance {
     private final Tenants tenants;
     private final FanOut fanOut;
     private final LongSupplier ticker;
 
-    /** Since when each has been running. */
+    /** The databases that are being reconciled, each with the ticker time at which its run began. */
     private final Map<TenantDatabase, Long> reconciling = new ConcurrentHashMap<>();
 
     private final Set<TenantDatabase> purging = ConcurrentHashMap.newKeySet();
@@ -34,7 +37,7 @@ public final class TenantMaintenance {
         this.ticker = ticker;
     }
 
-    /** Runs periodically, until the background closes. */
+    /** Schedules reconciliation and the purge to run periodically, until the {@link Background} is closed. */
     public void startOn(Background background, Duration reconcileInterval) {
         background.repeat(
                 "Reconciliation of the tenants", reconcileInterval, () -> reconcileAll(background.reconcilers()));
@@ -63,7 +66,10 @@ public final class TenantMaintenance {
         });
     }
 
-    /** The count of records in doubt comes first: it shows whether the database responds. */
+    /**
+     * Starts the reconcilers for one database, and then scans it for expired leases. The reconcilers come first,
+     * because their query for records in doubt also shows whether the database responds.
+     */
     private void reconcile(TenantDatabase database, Executor reconcilers) {
         OpenDatabase open;
         try {

@@ -27,12 +27,22 @@ import io.idempotent.spi.Digest;
 import io.idempotent.spi.Monitoring.InDoubt;
 import io.idempotent.spi.Monitoring.State;
 
-/** Reads from the databases of all tenants, for operators. A database that is down is left out, and shows in the state. Thread-safe. */
+/**
+ * Queries the databases of all tenants on behalf of operators. A database that is down is left out of the results, and
+ * is reflected in {@link #state}. Thread-safe.
+ */
 public final class TenantOverview implements StoreStatus {
-    /** A step can wait for a connection, and then for several statements. */
+    /**
+     * The timeout for an operator's action in one database. It is long because the action may wait for a connection,
+     * and then for several statements.
+     */
     private static final Duration STEP_TIMEOUT = Duration.ofMinutes(1);
 
-    /** Of those that share a database the first one is asked. Without a tenant, a connection may be wherever the last one left it. */
+    /**
+     * Sorts the databases of named tenants before the database for calls without a tenant. If several entries share a
+     * database, only the first is queried. A named tenant is preferred, because a connection without a tenant may still
+     * point to the database of its previous user.
+     */
     private static final Comparator<TenantDatabase> TENANTS_FIRST = Comparator.comparing(
                     (TenantDatabase database) -> database.tenant().isEmpty())
             .thenComparing(TenantDatabase::toString);
@@ -47,13 +57,16 @@ public final class TenantOverview implements StoreStatus {
         this.ticker = ticker;
     }
 
-    /** A query or a step in one database. */
+    /** A query or a change that runs in one tenant's database. */
     @FunctionalInterface
     interface Query<T> {
         T in(Optional<String> tenant, OpenDatabase database) throws Exception;
     }
 
-    /** As the last round has found it, so that a readiness probe waits for no tenant. Only before that are the databases asked. */
+    /**
+     * Returns the combined health of the tenants' databases as the last background run found it, so that a readiness
+     * probe does not wait for any database. The databases are queried only if no health is known yet.
+     */
     @Override
     public State state() {
         if (!isAny(Health.UP) && !isAny(Health.DOWN)) {
@@ -80,7 +93,10 @@ public final class TenantOverview implements StoreStatus {
                 .stream());
     }
 
-    /** The same as of the last round, without asking a database. */
+    /**
+     * Returns the number of calls in doubt per operation, as the last reconciliation run counted them. It queries no
+     * database.
+     */
     public List<InDoubt> inDoubtAtLastRound() {
         Map<Digest, OpenDatabase> distinct = new HashMap<>();
         tenants.known().stream()
@@ -103,7 +119,8 @@ public final class TenantOverview implements StoreStatus {
     }
 
     /**
-     * Asks each database that is not known to be down; once, even if several tenants share it.
+     * Runs a query in each database that is not known to be down, and joins the results. A database that several
+     * tenants share is queried only once.
      *
      * @throws IdempotencyException if there are tenants, and no database responds
      */
@@ -155,7 +172,10 @@ public final class TenantOverview implements StoreStatus {
         }
     }
 
-    /** Takes a step in one tenant's database. Empty if there is no such tenant. */
+    /**
+     * Runs a query or a change in one tenant's database, and returns its result. Returns empty if there is no such
+     * tenant.
+     */
     <T> Optional<T> inOne(Optional<String> tenant, Query<Optional<T>> step) {
         Optional<TenantDatabase> found = tenants.known(tenant)
                 .or(() -> listed().stream()

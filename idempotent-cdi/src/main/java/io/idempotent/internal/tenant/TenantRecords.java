@@ -19,7 +19,10 @@ import io.idempotent.PeriodicJob;
 import io.idempotent.internal.sql.admin.SqlJobs;
 import org.jspecify.annotations.Nullable;
 
-/** The records of all tenants' databases as one. Row ids repeat between databases, so a record's id also names its database. */
+/**
+ * Presents the records in all tenants' databases as one {@link IdempotencyRecords}. Row ids are not unique across
+ * databases, so this class appends the tenant to each record's id.
+ */
 public final class TenantRecords implements IdempotencyRecords {
     private static final char SEPARATOR = '~';
     private static final Comparator<IdempotencyRecord> OLDEST_FIRST = Comparator.comparing(IdempotencyRecord::since);
@@ -54,7 +57,10 @@ public final class TenantRecords implements IdempotencyRecords {
         return list(records -> records.failed(most), OLDEST_FIRST.reversed(), most);
     }
 
-    /** A job that has run in one database is not listed as unknown for the others. */
+    /**
+     * Lists the periodic jobs of all databases. If a job has a record in any database, the entries of the databases in
+     * which it has no record are left out.
+     */
     @Override
     public List<PeriodicJob> jobs(int most) {
         requirePositive(most);
@@ -121,7 +127,10 @@ public final class TenantRecords implements IdempotencyRecords {
                 found.expiresAt());
     }
 
-    /** Takes a step in the database that an id names, with the id that the record has there. */
+    /**
+     * Splits a record id into its tenant and its local id, and applies the function to the local id in that tenant's
+     * database.
+     */
     private <T> Optional<T> on(String id, BiFunction<IdempotencyRecords, String, Optional<T>> step) {
         int separator = id.indexOf(SEPARATOR);
         Optional<String> tenant = separator < 0 ? Optional.empty() : Optional.of(tenant(id.substring(separator + 1)));

@@ -20,7 +20,7 @@ import io.idempotent.internal.settings.Warnings;
 import io.idempotent.internal.sql.Route;
 import io.idempotent.spi.IdempotencyStore;
 
-/** The databases of the tenants that the application lists, or whose calls have come. Thread-safe. */
+/** Holds one {@link TenantDatabase} for each tenant that the application lists or that has made a call. Thread-safe. */
 public final class Tenants implements AutoCloseable {
     private final TenantContext context;
     private final BiFunction<Optional<String>, Route, OpenDatabase> opener;
@@ -32,10 +32,12 @@ public final class Tenants implements AutoCloseable {
     private final AtomicBoolean isListFailing = new AtomicBoolean();
 
     /**
-     * Knows no tenant yet.
+     * Creates an instance that has no tenants yet.
      *
-     * @param opener called as the tenant; the message of its failure is logged
-     * @param mayList whether the application has started; before, only calls open databases
+     * @param opener opens a tenant's database, on a thread that is switched to that tenant; the message of its
+     *     exception is logged
+     * @param mayList returns whether the application has started. Until then the tenants are not listed, and only calls
+     *     open databases
      */
     public Tenants(
             TenantContext context,
@@ -48,23 +50,26 @@ public final class Tenants implements AutoCloseable {
         this.ticker = ticker;
     }
 
-    // For calls.
+    // The following methods serve idempotent calls.
 
-    /** A tenant's store. Opens nothing yet, so it may be asked for on an event loop. */
+    /** Returns a tenant's store. This does not open the database yet, so it is safe on an event-loop thread. */
     public IdempotencyStore store(Optional<String> tenant) {
         return called(tenant).store();
     }
 
     /**
-     * The database of the current tenant.
+     * Returns the database of the current call's tenant, and opens it if necessary.
      *
-     * @throws io.idempotent.StoreUnavailableException if it cannot be opened
+     * @throws io.idempotent.StoreUnavailableException if the database cannot be opened
      */
     public OpenDatabase current() {
         return called(context.current()).openOrReject();
     }
 
-    /** A call does not wait for its tenant to be listed. */
+    /**
+     * Returns a tenant's database, and notes that a call has used it. An unknown tenant is added at once, so that a
+     * call need not wait until the application lists its tenant.
+     */
     private TenantDatabase called(Optional<String> tenant) {
         TenantDatabase database = known.computeIfAbsent(tenant, this::create);
         database.recordCall();
@@ -76,9 +81,9 @@ public final class Tenants implements AutoCloseable {
                 tenant, () -> context.callAs(tenant, () -> opener.apply(tenant, context.routeTo(tenant))), ticker);
     }
 
-    // For background work and operators.
+    // The following methods serve background work and operators.
 
-    /** Without asking the application. */
+    /** Returns the databases of the tenants that are already known, without asking the application for its list. */
     List<TenantDatabase> known() {
         return List.copyOf(known.values());
     }
@@ -87,23 +92,31 @@ public final class Tenants implements AutoCloseable {
         return Optional.ofNullable(known.get(tenant));
     }
 
-    /** Whether there may be tenants that are not known: the last try to list them has failed, or it is too early for one. */
+    /**
+     * Returns whether some tenants may be unknown, because the last attempt to list them failed or the application has
+     * not started yet.
+     */
     boolean isListMissing() {
         return isListFailing.get() || !mayList.getAsBoolean();
     }
 
-    /** Adds the tenants that the application lists now. Call it on a thread without a tenant. */
+    /**
+     * Adds the tenants that the application lists now, and returns the databases of all known tenants. Call it on a
+     * thread without a tenant.
+     */
     List<TenantDatabase> addListed() {
         listed();
         return known();
     }
 
     /**
-     * The same, and forgets those that are neither listed nor called any more. The database for calls without a tenant stays if it
-     * could be opened; if not, it is tried again only for a call.
+     * Adds the tenants that the application lists now, removes those that are neither listed nor were called since the
+     * last update, and returns the remaining databases. The database for calls without a tenant is removed only if it
+     * could not be opened; the next such call tries it again.
      */
     List<TenantDatabase> update() {
-        // Read first: a list that lacks a tenant proves something only if it is younger than the call.
+        // Read the calls before the list. A tenant counts as unlisted only if a list that was fetched after its call
+        // lacks it.
         List<TenantDatabase> before = known();
         Set<TenantDatabase> called =
                 Set.copyOf(before.stream().filter(TenantDatabase::takeCalls).toList());

@@ -22,13 +22,19 @@ public final class CallingComponent {
 
     private CallingComponent() {}
 
-    /** Runs an idempotent call. If that suspends the caller's transaction, the caller's connections stay there. */
+    /**
+     * Runs an idempotent call that has the given transaction boundary. If the boundary suspends the caller's
+     * transaction, the connections that the caller has open stay in the suspended transaction.
+     */
     public static <T extends @Nullable Object> T around(TransactionBoundary boundary, Callable<T> call)
             throws Exception {
         return suspends(boundary) ? apart(call) : joined(call);
     }
 
-    /** Returns whether a call would leave an open connection of its caller in the suspended transaction. */
+    /**
+     * Returns whether a call with this boundary would suspend the caller's transaction while the caller has a
+     * connection open. That connection would not take part in the call's transaction.
+     */
     public static boolean leavesConnectionBehind(TransactionBoundary boundary) throws Exception {
         return suspends(boundary) && SERVER.hasOpenConnection();
     }
@@ -38,20 +44,26 @@ public final class CallingComponent {
                 && SERVER.isInTransaction();
     }
 
-    /** Runs the application's code with its connections in the thread's transaction. */
+    /**
+     * Runs the application's code, and ensures that the connections it uses take part in the thread's current
+     * transaction.
+     */
     public static <T extends @Nullable Object> T joined(Callable<T> work) throws Exception {
         return SERVER.joined(work);
     }
 
     /**
-     * Runs the library's own work. Its connections are in the thread's transaction, and no transaction that it begins
-     * touches a connection that the caller has open.
+     * Runs the library's own work. The connections that the work opens take part in the thread's transaction. A
+     * transaction that the work begins does not affect the connections that the caller has open.
      */
     public static <T extends @Nullable Object> T apart(Callable<T> work) throws Exception {
         return joined(() -> SERVER.apart(work));
     }
 
-    /** Returns a warning if the server needs the separation, and its version does not allow it. */
+    /**
+     * Returns a warning if the server is Payara or GlassFish, but its internal API is not the one that
+     * {@link PayaraComponents} needs.
+     */
     public static Optional<Problem> warning() {
         return warning(SERVER);
     }
@@ -67,7 +79,7 @@ public final class CallingComponent {
                 : Optional.empty();
     }
 
-    @SuppressWarnings("BanJNDI") // The name is a constant.
+    @SuppressWarnings("BanJNDI") // The JNDI name is a constant, so no input can change it.
     private static Server lookUp() {
         try {
             Object manager = new InitialContext().lookup("java:appserver/TransactionManager");

@@ -11,21 +11,22 @@ import jakarta.transaction.Transactional.TxType;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The container's own transactions, for what no annotated method of the application holds: the task of a programmatic
- * operation, which rolls back as a method's does, and the steps of the store. Call it through {@link OwnTransactions}.
+ * Runs work in container-managed transactions if no {@code @Transactional} method of the application provides one. That
+ * applies to the store's own statements, and to the task of a programmatic operation, which rolls back by the same
+ * rules as a method. Call this bean through {@link OwnTransactions}.
  */
 @ApplicationScoped
 public class ContainerTransactions {
 
     /**
-     * Runs a step of the store in a transaction of its own, whatever transaction the calling thread is in. Rolls back after
-     * checked exceptions, too: every database error is one.
+     * Runs the store's statements in a new transaction, regardless of the calling thread's transaction. Checked
+     * exceptions also cause a rollback, because every database error is a checked exception.
      *
-     * @param work what to do; all of its database work takes part
+     * @param work the work to run; all its database access takes part in the new transaction
      * @param <T> the type of the result
-     * @return what the work returned, after the commit
-     * @throws Exception what the work threw, after the rollback; or that the commit failed, in which case it is not known
-     *     whether the work is in force
+     * @return the work's result, after the commit
+     * @throws Exception the work's exception, after the rollback; or the failure of the commit, in which case it is
+     *     unknown whether the work was committed
      */
     @Transactional(value = TxType.REQUIRES_NEW, rollbackOn = Exception.class)
     public <T> T call(Callable<T> work) throws Exception {
@@ -33,13 +34,14 @@ public class ContainerTransactions {
     }
 
     /**
-     * Runs work while the caller's transaction is suspended. Payara's REQUIRES_NEW does not resume that transaction when its own commit
-     * fails, and the caller would go on without one.
+     * Runs work while the caller's transaction is suspended. This is needed around {@code REQUIRES_NEW} on Payara,
+     * which does not resume the caller's transaction if the new one fails to commit. The caller would then continue
+     * without a transaction.
      *
-     * @param work begins a transaction of its own
+     * @param work the work to run, which may begin its own transaction
      * @param <T> the type of the result
-     * @return what the work returned
-     * @throws Exception what the work threw
+     * @return the work's result
+     * @throws Exception the work's exception
      */
     @Transactional(TxType.NOT_SUPPORTED)
     public <T extends @Nullable Object> T suspending(Callable<T> work) throws Exception {
@@ -47,11 +49,11 @@ public class ContainerTransactions {
     }
 
     /**
-     * Runs a task in the caller's transaction, or else in a new one.
+     * Runs a task in the caller's transaction, or in a new transaction if the caller has none.
      *
-     * @param task what to run
-     * @return its result
-     * @throws Exception what it threw, or why its transaction did not commit
+     * @param task the task to run
+     * @return the task's result
+     * @throws Exception the task's exception, or the failure of the commit
      */
     @Transactional(TxType.REQUIRED)
     public @Nullable Object required(Callable<@Nullable Object> task) throws Exception {
@@ -61,9 +63,9 @@ public class ContainerTransactions {
     /**
      * Runs a task in a new transaction.
      *
-     * @param task what to run
-     * @return its result
-     * @throws Exception what it threw, or why its transaction did not commit
+     * @param task the task to run
+     * @return the task's result
+     * @throws Exception the task's exception, or the failure of the commit
      */
     @Transactional(TxType.REQUIRES_NEW)
     public @Nullable Object requiresNew(Callable<@Nullable Object> task) throws Exception {

@@ -20,14 +20,18 @@ import io.idempotent.internal.state.Transaction;
 import io.idempotent.internal.state.Transaction.End;
 
 /**
- * A transaction of the container. Keeps nothing per thread, since it may end on another one. Thread-safe.
+ * Adapts a JTA transaction to the library's {@link Transaction} interface. It stores nothing per thread, because a
+ * transaction may end on another thread. Thread-safe.
  *
- * @param registry the container's, which knows the transaction of the calling thread
- * @param key what the container knows the transaction by
+ * @param registry the container's registry, which gives access to the calling thread's transaction
+ * @param key the object by which the registry identifies this transaction
  */
 public record JtaTransaction(TransactionSynchronizationRegistry registry, Object key) implements Transaction {
 
-    /** The transactions that a registry knows. */
+    /**
+     * Returns a supplier of the calling thread's transaction in the given registry. It supplies empty if the thread has
+     * no transaction.
+     */
     static Supplier<Optional<Transaction>> in(TransactionSynchronizationRegistry registry) {
         return () -> isNone(registry.getTransactionStatus())
                 ? Optional.empty()
@@ -39,8 +43,9 @@ public record JtaTransaction(TransactionSynchronizationRegistry registry, Object
     }
 
     /**
-     * A transaction that a timeout rolled back stays with its thread until the thread ends it, too: what joins it is lost.
-     * One that has committed is still there for those who wait for its end, and they are in none.
+     * Returns whether a JTA status means that the thread has no transaction. A committed transaction counts as none,
+     * although its completion callbacks still see it. A transaction that a timeout has rolled back still counts: it
+     * stays with its thread until the thread ends it, and work that joins it is lost.
      */
     private static boolean isNone(int status) {
         return status == Status.STATUS_NO_TRANSACTION || status == Status.STATUS_COMMITTED;
@@ -57,7 +62,10 @@ public record JtaTransaction(TransactionSynchronizationRegistry registry, Object
         return (status == Status.STATUS_ROLLING_BACK || status == Status.STATUS_ROLLEDBACK) && isPresent();
     }
 
-    /** Whether the calling thread is in it; it may be one that can only roll back, or has. */
+    /**
+     * Returns whether the calling thread is in this transaction, even if the transaction is marked for rollback or has
+     * rolled back.
+     */
     private boolean isPresent() {
         return key.equals(registry.getTransactionKey())
                 && switch (registry.getTransactionStatus()) {
@@ -80,7 +88,7 @@ public record JtaTransaction(TransactionSynchronizationRegistry registry, Object
         try {
             registry.setRollbackOnly();
         } catch (IllegalStateException ended) {
-            // A timeout ended it since we looked, which is what was asked for.
+            // A timeout has rolled the transaction back since the check, so the goal is already reached.
             endedMeanwhile(ended);
         }
     }
@@ -90,7 +98,10 @@ public record JtaTransaction(TransactionSynchronizationRegistry registry, Object
                 .log(Level.DEBUG, "A transaction ended while it was being joined", redacted(rejection));
     }
 
-    /** By its class and stack trace only: a transaction manager attaches database errors, which can quote a key. */
+    /**
+     * Returns a substitute exception with only the class name and stack trace of the failure. A transaction manager
+     * attaches database errors, whose messages can quote a key.
+     */
     private static Exception redacted(RuntimeException failure) {
         Exception standIn = new Exception(failure.getClass().getName());
         standIn.setStackTrace(failure.getStackTrace());
@@ -112,13 +123,17 @@ public record JtaTransaction(TransactionSynchronizationRegistry registry, Object
         try {
             register(() -> {}, once);
         } catch (RuntimeException rejected) {
-            // It ended since we looked, or can only roll back: no callback will report its end.
+            // The transaction has ended since the check, or can only roll back. No callback will report its end, so
+            // report it here.
             endedMeanwhile(rejected);
             once.accept(isPresent() && !isActive() ? End.ROLLED_BACK : End.UNKNOWN);
         }
     }
 
-    /** Nothing that a receiver throws reaches the transaction manager. */
+    /**
+     * Notifies a receiver that the transaction has ended. An exception from the receiver is logged, and does not reach
+     * the transaction manager.
+     */
     private static void report(Consumer<End> receiver, End end) {
         try {
             receiver.accept(end);
@@ -166,7 +181,7 @@ public record JtaTransaction(TransactionSynchronizationRegistry registry, Object
         try {
             return isPresent() ? Optional.ofNullable(registry.getResource(name)) : Optional.empty();
         } catch (IllegalStateException ended) {
-            // It has rolled back, though the thread is still in it, and keeps nothing any more.
+            // The transaction has rolled back and dropped its resources, although the thread is still in it.
             endedMeanwhile(ended);
             return Optional.empty();
         }

@@ -7,19 +7,25 @@ import java.util.concurrent.Callable;
 import io.idempotent.TransactionBoundary;
 import org.jspecify.annotations.Nullable;
 
-/** The library's entrance to {@link ContainerTransactions}. It separates them from the {@link CallingComponent}. */
+/**
+ * Runs work in the transactions of {@link ContainerTransactions}, and uses {@link CallingComponent} to separate those
+ * transactions from the calling servlet or EJB.
+ */
 public record OwnTransactions(ContainerTransactions container) {
-    /** Runs a step of the store in {@code REQUIRES_NEW}. */
+    /** Runs the store's statements in a new transaction ({@code REQUIRES_NEW}). */
     public <T> T inNewTransaction(Callable<T> work) throws Exception {
         return CallingComponent.apart(() -> container.call(() -> CallingComponent.joined(work)));
     }
 
-    /** Runs a step of the store while the caller's transaction is suspended. */
+    /** Runs the store's statements while the caller's transaction is suspended. */
     public <T extends @Nullable Object> T suspending(Callable<T> work) throws Exception {
         return CallingComponent.apart(() -> container.suspending(work));
     }
 
-    /** Runs the application's code within a boundary. */
+    /**
+     * Runs the application's task in the caller's transaction, a new transaction or no transaction, as the boundary
+     * specifies.
+     */
     public @Nullable Object within(TransactionBoundary boundary, Callable<@Nullable Object> task) throws Exception {
         Callable<@Nullable Object> joined = () -> CallingComponent.<@Nullable Object>joined(task);
         return CallingComponent.<@Nullable Object>around(boundary, () -> switch (boundary) {

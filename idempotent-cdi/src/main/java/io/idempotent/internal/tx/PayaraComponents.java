@@ -82,7 +82,7 @@ final class PayaraComponents implements CallingComponent.Server {
             return work.call();
         } finally {
             scope.close();
-            // REQUIRES_NEW does not resume the caller's transaction if its own commit fails.
+            // Payara's REQUIRES_NEW does not resume the caller's transaction if the new one fails to commit.
             if (ifOpen(present) != null && manager.getTransaction() == null) {
                 manager.resume(present);
             }
@@ -90,8 +90,9 @@ final class PayaraComponents implements CallingComponent.Server {
     }
 
     /**
-     * The observers of an XA transaction are still in it after its end, and it cannot be resumed. A timeout never leads
-     * here: it only marks the transaction.
+     * Detaches the thread from a transaction that has already committed or rolled back. The observers of an XA
+     * transaction still run in it after its end, and an ended transaction cannot be resumed. A timeout never causes
+     * this state, because it only marks the transaction for rollback.
      */
     private void leaveEndedTransaction() throws SystemException {
         int status = manager.getStatus();
@@ -100,7 +101,11 @@ final class PayaraComponents implements CallingComponent.Server {
         }
     }
 
-    /** Returns false during a commit that has left its component, and for a transaction that cannot report its end. */
+    /**
+     * Tries to make the thread's transaction the transaction of the current component, and returns whether the two now
+     * agree. Returns false, for example, if Payara has already cleared the component's transaction for a commit, or if
+     * no completion callback can be registered.
+     */
     private boolean hasOrGetsTransaction(Object component) throws SystemException {
         Transaction own = ifOpen(api.transaction.get(component));
         Transaction present = ofThread();
@@ -134,7 +139,10 @@ final class PayaraComponents implements CallingComponent.Server {
         return ifOpen(manager.getTransaction());
     }
 
-    /** A component retains a transaction that was resumed in it, even after its end. */
+    /**
+     * Returns the candidate if it is a transaction that has not ended, and null otherwise. A servlet or EJB keeps
+     * referring to a transaction that was resumed in it, even after that transaction has ended.
+     */
     private static @Nullable Transaction ifOpen(@Nullable Object candidate) throws SystemException {
         return candidate instanceof Transaction transaction
                         && (transaction.getStatus() == Status.STATUS_ACTIVE
@@ -143,7 +151,11 @@ final class PayaraComponents implements CallingComponent.Server {
                 : null;
     }
 
-    /** Enlists what JPA and observers write during the commit, and takes the transaction from its components afterwards. */
+    /**
+     * Attaches the transaction to the current servlet or EJB just before the commit, so that what JPA and observers
+     * write during the commit takes part in it. After the transaction has ended, it detaches the transaction from all
+     * components that it was attached to.
+     */
     private final class Completion implements Synchronization {
         private final Transaction transaction;
         private final Deque<Runnable> undo = new ArrayDeque<>();

@@ -11,18 +11,18 @@ import jakarta.transaction.TransactionSynchronizationRegistry;
 import io.idempotent.internal.settings.ServerLookup;
 import io.idempotent.internal.state.Transaction;
 
-/** Finds the server's transactions. */
+/** Looks up the server's {@link TransactionSynchronizationRegistry}, and the calling thread's transaction in it. */
 public final class ServerTransactions {
     private static final String REGISTRY = "java:comp/TransactionSynchronizationRegistry";
 
     private ServerTransactions() {}
 
     /**
-     * The server's transactions, for operations that store nothing in the database: a server without Jakarta Transactions
-     * has none.
+     * Returns access to the current transaction, for operations that store nothing in the database. It also works on a
+     * server without Jakarta Transactions, where it never finds a transaction.
      *
-     * @param server where to look
-     * @return supplies the transaction of the calling thread, if it is in one
+     * @param server looks up the transaction registry
+     * @return a supplier of the calling thread's transaction, which supplies empty if the thread has none
      */
     public static Supplier<Optional<Transaction>> of(ServerLookup server) {
         try {
@@ -32,7 +32,10 @@ public final class ServerTransactions {
         }
     }
 
-    /** Returns a test of whether the calling thread is still in a transaction that has committed, as its observers are. */
+    /**
+     * Returns a test of whether the calling thread is still associated with a transaction that has committed. That is
+     * the case in an observer that runs after the commit.
+     */
     public static BooleanSupplier afterCommit(ServerLookup server) {
         try {
             return registry(server).map(JtaTransaction::afterCommit).orElse(() -> false);
@@ -41,13 +44,16 @@ public final class ServerTransactions {
         }
     }
 
-    /** Whether the server has Jakarta Transactions. A servlet container may lack even the API. */
+    /** Returns whether the server has Jakarta Transactions. A servlet container may lack even the API classes. */
     public static boolean exist(ServerLookup server) {
         return ServerLookup.hasClass("jakarta.transaction.Transactional")
                 && registry(server).isPresent();
     }
 
-    /** CDI first: some servers have no JNDI; then JNDI: most have no such bean. */
+    /**
+     * Looks up the transaction registry as a CDI bean, and then in JNDI. Both are needed: some servers have no JNDI,
+     * and most have no such bean.
+     */
     public static Optional<TransactionSynchronizationRegistry> registry(ServerLookup server) {
         return server.bean(TransactionSynchronizationRegistry.class)
                 .or(() -> server.jndi(TransactionSynchronizationRegistry.class, REGISTRY));
