@@ -28,16 +28,20 @@ import io.idempotent.internal.settings.ServerLookup;
 import io.idempotent.internal.settings.Warnings;
 
 /**
- * Runs background tasks. It can reach code of the application, such as a reconciler, an observer or what waits for a
- * result, so it runs on the server's managed threads if there are any: they know the application's JNDI names. It is
- * never begun by the server's managed scheduler, which can have one thread for all jobs of an application.
+ * Runs the library's background tasks. A task can call application code, such as a reconciler, an observer or a
+ * callback that waits for a result. Tasks therefore run on the server's managed threads if there are any, because those
+ * can resolve the application's JNDI names. The library's own scheduler triggers the tasks, because the server's
+ * managed scheduler may have only one thread for all jobs of an application.
  */
 public final class Background implements AutoCloseable {
     private static final String MANAGED = "java:comp/DefaultManagedExecutorService";
     private static final int MAX_THREADS = 4;
     private static final int IDLE_SECONDS = 10;
 
-    /** Enough for what a working store needs, and less than servers give an application to stop. */
+    /**
+     * How long {@link #close()} waits for running tasks. This is enough for a healthy store, and less than servers give
+     * an application to stop.
+     */
     private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(5);
 
     private final ScheduledThreadPoolExecutor scheduler;
@@ -61,7 +65,10 @@ public final class Background implements AutoCloseable {
         reconcilers = new HandOffs(managed != null ? managed : owned(threads.unbounded()));
     }
 
-    /** A server that is suspended or stops rejects tasks, while calls are still ending. */
+    /**
+     * Returns an executor that uses the library's own threads if the managed executor rejects a task. A server that is
+     * suspended or stopping rejects tasks, although running calls must still record their outcomes.
+     */
     private static Executor withFallback(Executor managed, Executor own) {
         return task -> {
             try {
@@ -77,7 +84,10 @@ public final class Background implements AutoCloseable {
         return executor;
     }
 
-    /** Bounded, because these tasks take connections from the application's pool. */
+    /**
+     * Creates a pool with a limited number of threads, because its tasks take connections from the application's
+     * connection pool.
+     */
     private static ExecutorService boundedPool(DaemonThreads threads) {
         ThreadPoolExecutor executor = new ThreadPoolExecutor(
                 MAX_THREADS, MAX_THREADS, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), threads);
@@ -86,47 +96,54 @@ public final class Background implements AutoCloseable {
     }
 
     /**
-     * Nothing runs yet.
+     * Creates an instance with a bounded thread pool. No task is scheduled yet.
      *
-     * @param server may have managed threads
-     * @return the background, to be closed with the application
+     * @param server looks up the server's managed executor, if it has one
+     * @return the instance, which must be closed when the application stops
      */
     public static Background of(ServerLookup server) {
         return new Background(server, Background::boundedPool);
     }
 
-    /** For several databases: work that waits for one of them must not occupy all threads. */
+    /**
+     * Creates an instance whose own thread pool has no limit, for applications with several databases. Tasks that wait
+     * for one database then cannot occupy all threads.
+     */
     public static Background unbounded(ServerLookup server) {
         return new Background(server, DaemonThreads::unbounded);
     }
 
-    /** Records the outcomes of asynchronous calls. */
+    /** Returns the executor that records the outcomes of asynchronous calls. */
     public Executor ends() {
         return ends;
     }
 
-    /** Runs reconcilers, which may block; with a thread for each if the server has that many. */
+    /**
+     * Returns the executor for reconcilers, which may block. Each reconciler gets its own thread, as far as the server
+     * has enough threads.
+     */
     public Executor reconcilers() {
         return reconcilers::offer;
     }
 
     /**
-     * Runs a task periodically, until the application begins to stop. A round that takes longer than the interval is
-     * followed by the next one, never joined by it.
+     * Runs a task periodically, until the application begins to stop. Two runs never overlap, even if one takes longer
+     * than the interval.
      *
-     * @param name of what is done, as a sentence about it begins
-     * @param interval from one beginning to the next
-     * @param round takes as long as a store takes
+     * @param name the task's name, which log messages begin with
+     * @param interval the time between the starts of two runs
+     * @param round the task, which may block while it waits for a store
      */
     public void repeat(String name, Duration interval, NonOverlappingTask.Round round) {
         repeatWhen(() -> true, name, interval, round);
     }
 
-    /** As {@link #repeat}, until a condition is false for the first time. */
+    /** Runs a task periodically like {@link #repeat}, and stops for good as soon as {@code isNeeded} returns false. */
     public void repeatWhile(BooleanSupplier isNeeded, String name, Duration interval, NonOverlappingTask.Round round) {
         BooleanSupplier isDue = () -> {
             if (!isNeeded.getAsBoolean()) {
-                // The scheduler drops a periodic task that throws.
+                // Throwing ends the repetition, because the scheduler never runs a periodic task again after an
+                // exception.
                 throw new CancellationException();
             }
             return true;
@@ -134,7 +151,10 @@ public final class Background implements AutoCloseable {
         repeatWhen(isDue, name, interval, round);
     }
 
-    /** As {@link #repeat}, but leaves a round out if it is not due. The condition must not block. */
+    /**
+     * Runs a task periodically like {@link #repeat}, but skips a run if {@code isDue} returns false. That condition
+     * must not block.
+     */
     public void repeatWhen(BooleanSupplier isDue, String name, Duration interval, NonOverlappingTask.Round round) {
         NonOverlappingTask task = new NonOverlappingTask(name, round);
         Runnable tick = () -> {
@@ -152,8 +172,9 @@ public final class Background implements AutoCloseable {
     }
 
     /**
-     * Waits for submitted tasks first. Outcomes that are not recorded by then are left to their leases; a round that is still
-     * running loses nothing, since another one, or another node, goes on.
+     * Stops the periodic tasks, waits up to the given time for submitted tasks, and shuts the threads down. If a call's
+     * outcome is not recorded by then, its key stays locked until its lease expires. Interrupting a periodic task loses
+     * nothing, because a later run or another node continues its work.
      */
     void close(Duration within) {
         long until = System.nanoTime() + within.toNanos();
@@ -172,7 +193,10 @@ public final class Background implements AutoCloseable {
         }
     }
 
-    /** Work that goes to other threads, counted, so that it can be waited for when the application stops. Thread-safe. */
+    /**
+     * An executor that counts the unfinished tasks that it has passed to another executor, so that shutdown can wait
+     * for them. Thread-safe.
+     */
     static final class HandOffs implements Executor {
         private final Executor threads;
         private final ReentrantLock lock = new ReentrantLock();
@@ -191,7 +215,9 @@ public final class Background implements AutoCloseable {
             }
         }
 
-        /** Drops the task, and returns false, once the application stops. */
+        /**
+         * Submits a task and returns true. Once this executor is closed, it drops the task and returns false instead.
+         */
         boolean offer(Runnable task) {
             if (!begin()) {
                 return false;
@@ -243,9 +269,10 @@ public final class Background implements AutoCloseable {
         }
 
         /**
-         * Takes nothing more once everything has ended, or the time is over, or the thread is interrupted.
+         * Waits until all tasks have ended, the time is over or the thread is interrupted, and then stops accepting
+         * tasks.
          *
-         * @return how much has not ended
+         * @return the number of tasks that have not ended
          */
         int close(Duration within) {
             lock.lock();

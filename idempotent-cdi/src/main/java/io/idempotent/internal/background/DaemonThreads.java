@@ -12,8 +12,8 @@ import io.idempotent.internal.platform.GlassFish;
 import io.idempotent.internal.settings.ServerLookup;
 
 /**
- * Threads of the library's own, which no job of the application or of its server can occupy. They inherit nothing of the
- * request that happened to need another thread. Thread-safe.
+ * Creates daemon threads for the library alone, so that no job of the application or the server can occupy them. A new
+ * thread inherits no context from the request that happened to trigger its creation. Thread-safe.
  */
 public final class DaemonThreads implements ThreadFactory {
     private static final String MANAGED = "java:comp/DefaultManagedThreadFactory";
@@ -23,9 +23,10 @@ public final class DaemonThreads implements ThreadFactory {
     private final ThreadFactory threads;
 
     /**
-     * Plain threads with the class loader of the application, for what knows nothing of its server.
+     * Creates a factory for unmanaged threads with the application's class loader, for work that needs no services of
+     * the server.
      *
-     * @param name of each thread, after {@code idempotent-}
+     * @param name the name of each thread, without the prefix {@code idempotent-}
      */
     public DaemonThreads(String name) {
         this(name, plain(Thread.currentThread().getContextClassLoader()));
@@ -37,11 +38,13 @@ public final class DaemonThreads implements ThreadFactory {
     }
 
     /**
-     * Threads for work in transactions: some servers complain of each transaction that a plain thread begins.
+     * Creates a factory for threads that run transactions. It uses the managed thread factory on servers that complain
+     * about each transaction that an unmanaged thread begins.
      *
-     * @param server makes the threads, if it can
-     * @param name of each thread, after {@code idempotent-}
-     * @return a factory to be used by the thread that starts the library, and by threads that it has made
+     * @param server looks up the managed thread factory
+     * @param name the name of each thread, without the prefix {@code idempotent-}
+     * @return a factory that may be used by the thread that starts the library, and by threads that the factory has
+     *     created
      */
     public static DaemonThreads of(ServerLookup server, String name) {
         return server.jndi(ThreadFactory.class, MANAGED)
@@ -67,7 +70,7 @@ public final class DaemonThreads implements ThreadFactory {
     }
 
     /**
-     * As many threads as there are tasks.
+     * Creates an executor that starts a new thread whenever all its threads are busy.
      *
      * @return an executor whose threads end when they have been idle for a while, or when it is shut down
      */

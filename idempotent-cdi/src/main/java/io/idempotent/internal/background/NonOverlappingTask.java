@@ -10,8 +10,9 @@ import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.settings.Warnings;
 
 /**
- * Runs a round on an executor, unless the last one is still running. It logs what a round throws, and that an executor rejects
- * it, and throws neither: a scheduler never repeats a task that threw once. Thread-safe.
+ * Runs a periodic task on an executor, unless its previous run is still going on. If the task throws or the executor
+ * rejects it, this class logs the failure and does not throw, because a scheduler never repeats a task that has thrown.
+ * Thread-safe.
  */
 public final class NonOverlappingTask {
     private final String name;
@@ -20,31 +21,31 @@ public final class NonOverlappingTask {
     private final AtomicBoolean isRejected = new AtomicBoolean();
 
     /**
-     * Nothing runs yet.
+     * Wraps a task without starting it.
      *
-     * @param name of what is done, as a sentence about it begins
-     * @param round what is done; what it throws gets into the log, so its messages quote no data
+     * @param name the task's name, which log messages begin with
+     * @param round the task; its exceptions are logged, so their messages must not contain keys or payloads
      */
     public NonOverlappingTask(String name, Round round) {
         this.name = name;
         this.round = round;
     }
 
-    /** A periodic task. */
+    /** The work of a periodic task. One run of it is called a round. */
     @FunctionalInterface
     public interface Round {
         /**
-         * Does it once.
+         * Runs the task once.
          *
-         * @throws Exception whatever went wrong; the next round comes all the same
+         * @throws Exception if the run fails; the exception is logged, and the next run still takes place
          */
         void run() throws Exception;
     }
 
     /**
-     * Begins a round, unless one is running.
+     * Starts one run of the task, unless the previous run is still going on.
      *
-     * @param executor runs it
+     * @param executor the executor that runs the task
      */
     public void begin(Executor executor) {
         if (isRunning.compareAndSet(false, true)) {
@@ -73,7 +74,10 @@ public final class NonOverlappingTask {
         }
     }
 
-    /** A saturated executor rejects every round. */
+    /**
+     * Logs that the executor rejected the task, but only once until the task runs again. A saturated executor rejects
+     * every run, which would flood the log.
+     */
     private void warnOnce(Throwable noThread) {
         if (isRejected.compareAndSet(false, true)) {
             warn("could not start; it is retried.", noThread);

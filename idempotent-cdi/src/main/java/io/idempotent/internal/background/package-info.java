@@ -2,7 +2,11 @@
 // Copyright the Idempotent for Jakarta EE authors
 
 /**
- * Work beside the calls, on threads of the server or of the library.
+ * Runs background work on threads of the server or of the library.
+ *
+ * <p>{@code Background} schedules periodic tasks, provides the executors, and waits for running tasks at shutdown. It
+ * wraps each periodic task in a {@code NonOverlappingTask}, which prevents concurrent runs and logs failures.
+ * {@code DaemonThreads} creates the library's own threads.
  *
  * <p>Internal: may change any day.
  */

@@ -11,14 +11,14 @@ import io.idempotent.IdempotencyEvent;
 import io.idempotent.Refusal;
 import io.idempotent.spi.Monitoring;
 
-/** Shows in the log that the library is running. Nothing here has a key or a payload. */
+/** Logs the library's startup and the outcome of each call. No message contains the value of a key or a payload. */
 public final class ActivityLog {
     private static final System.Logger LOG = System.getLogger("io.idempotent.activity");
     private static final String UNKNOWN_VERSION = "(unknown version)";
 
     private ActivityLog() {}
 
-    /** One line at INFO, and one for each operation at DEBUG. */
+    /** Logs the startup: one summary line at INFO level, and one line for each operation at DEBUG level. */
     public static void started(List<String> stores, List<Monitoring.Deployed> operations) {
         LOG.log(
                 System.Logger.Level.INFO,
@@ -33,7 +33,10 @@ public final class ActivityLog {
         }
     }
 
-    /** The manifest does not tell, since that of an uber-jar is the application's. */
+    /**
+     * Reads the library's version from a resource. The manifest cannot be used, because an uber-jar has the
+     * application's manifest.
+     */
     private static String version() {
         try (InputStream file = ActivityLog.class.getResourceAsStream("version.txt")) {
             return file == null ? UNKNOWN_VERSION : new String(file.readAllBytes(), StandardCharsets.UTF_8).strip();
@@ -42,7 +45,7 @@ public final class ActivityLog {
         }
     }
 
-    /** The outcome of a call, at DEBUG. */
+    /** Logs the outcome of a call at DEBUG level. */
     public static void decided(IdempotencyEvent call) {
         LOG.log(
                 System.Logger.Level.DEBUG,

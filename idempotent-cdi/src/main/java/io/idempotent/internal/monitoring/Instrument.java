@@ -14,7 +14,10 @@ import java.util.function.Supplier;
 public record Instrument(
         String name, Kind kind, String unit, String description, Supplier<Map<Map<String, String>, Number>> series) {
 
-    /** OpenTelemetry exports whole numbers and fractions differently. */
+    /**
+     * The type of a metric. There are two kinds of gauge, because OpenTelemetry exports whole numbers and fractions
+     * differently.
+     */
     public enum Kind {
         LONG_GAUGE,
         DOUBLE_GAUGE,

@@ -37,7 +37,10 @@ public final class Metrics implements Consumer<IdempotencyEvent> {
     static final String OUTCOME = "idempotent.outcome";
     static final String SECONDS = "s";
 
-    /** OpenTelemetry advises these buckets for requests, in seconds. */
+    /**
+     * The bucket boundaries of the duration histogram, in seconds. They are the ones that OpenTelemetry recommends for
+     * requests.
+     */
     static final List<Double> BOUNDARIES =
             List.of(0.005, 0.01, 0.025, 0.05, 0.075, 0.1, 0.25, 0.5, 0.75, 1.0, 2.5, 5.0, 7.5, 10.0);
 
@@ -45,7 +48,7 @@ public final class Metrics implements Consumer<IdempotencyEvent> {
     private final Clock clock;
     private final Map<Map<String, String>, Number> lastSuccess = new ConcurrentHashMap<>();
 
-    /** The map of operations may grow. */
+    /** Creates the metrics for the given operations. The map is not copied, because operations can be added later. */
     public Metrics(Map<String, Operation> operations, Clock clock) {
         this.operations = operations;
         this.clock = clock;
@@ -59,7 +62,10 @@ public final class Metrics implements Consumer<IdempotencyEvent> {
         }
     }
 
-    /** Returns all metrics but the duration of calls, which is recorded from events. */
+    /**
+     * Returns all metrics except the duration of calls, which is recorded from events instead of being read at each
+     * export.
+     */
     public List<Instrument> instruments(
             Supplier<List<InDoubt>> inDoubt, Waiters waiting, Renewals renewals, Optional<CircuitBreaker> redis) {
         List<Instrument> all = new ArrayList<>();

@@ -35,7 +35,10 @@ import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
  * if Micrometer is there.
  */
 public final class MicrometerMetrics implements Consumer<IdempotencyEvent>, AutoCloseable {
-    /** Micrometer reads values at each export, but has no callback that could add or remove a series then. */
+    /**
+     * How often the set of registered series is updated. Micrometer reads values at each export, but has no callback
+     * that could add or remove a series at that time.
+     */
     private static final Duration REFRESH = Duration.ofSeconds(1);
 
     private static final Pattern DURATION_NAME = Pattern.compile("idempotent[._]call[._]duration([._]seconds)?");
@@ -46,7 +49,10 @@ public final class MicrometerMetrics implements Consumer<IdempotencyEvent>, Auto
     private final boolean hasTelemetry;
     private final Map<Tags, Optional<Timer>> timers = new ConcurrentHashMap<>();
 
-    /** Micrometer refers to each of these series only weakly. */
+    /**
+     * The registered meters by their series. This map also keeps each series alive, because Micrometer refers to it
+     * only weakly.
+     */
     private final Map<Series, Meter> observed = new HashMap<>();
 
     private volatile MeterRegistry registry;
@@ -64,9 +70,10 @@ public final class MicrometerMetrics implements Consumer<IdempotencyEvent>, Auto
     }
 
     /**
-     * Returns nothing if there is no registry to publish to. An unusable one does not fail the deployment.
+     * Creates a publisher for the application's registry. Returns empty if there is no registry, or after a warning if
+     * the registry is unusable; neither fails the deployment.
      *
-     * @param hasTelemetry whether OpenTelemetry gets the metrics directly
+     * @param hasTelemetry whether the library also publishes its metrics directly to OpenTelemetry
      */
     public static Optional<MicrometerMetrics> of(ServerLookup server, boolean hasTelemetry) {
         try {
@@ -78,8 +85,9 @@ public final class MicrometerMetrics implements Consumer<IdempotencyEvent>, Auto
     }
 
     /**
-     * Through its bridge from Micrometer, OpenTelemetry would count each call a second time. Quarkus adds the bridge
-     * after the library has started, so existing meters move to the other registries.
+     * Stops publishing to Micrometer's OpenTelemetry bridge if the library also publishes to OpenTelemetry directly,
+     * because each call would be counted twice. Quarkus adds the bridge after the library has started, so existing
+     * meters are removed and registered again with the other registries.
      */
     private void leaveBridge() {
         if (!hasTelemetry || parts(registry).noneMatch(MicrometerMetrics::isBridge)) {
@@ -100,12 +108,18 @@ public final class MicrometerMetrics implements Consumer<IdempotencyEvent>, Auto
                 : Stream.of(registry);
     }
 
-    /** The Java agent has this class in another package. */
+    /**
+     * Returns whether a registry is Micrometer's bridge to OpenTelemetry. Only the simple class name is compared,
+     * because the OpenTelemetry Java agent has the class in another package.
+     */
     private static boolean isBridge(MeterRegistry registry) {
         return registry.getClass().getSimpleName().equals("OpenTelemetryMeterRegistry");
     }
 
-    /** Registers the series of these instruments, now and as they appear. */
+    /**
+     * Registers the current series of these instruments with Micrometer, and schedules a refresh that registers new
+     * series as they appear.
+     */
     public synchronized void observe(List<Instrument> all, Background background) {
         instruments = all;
         refresh();
@@ -151,7 +165,10 @@ public final class MicrometerMetrics implements Consumer<IdempotencyEvent>, Auto
         };
     }
 
-    /** It must get an event after the application's observers, which may record the same timer. */
+    /**
+     * Records the duration of a call. This method must receive each event after the application's observers, so that it
+     * can detect whether they already record the same timer.
+     */
     @Override
     public void accept(IdempotencyEvent event) {
         Tags tags = Tags.of(Metrics.OPERATION, event.operation(), Metrics.OUTCOME, Metrics.word(event.outcome()));
@@ -165,7 +182,10 @@ public final class MicrometerMetrics implements Consumer<IdempotencyEvent>, Auto
         return timers.computeIfAbsent(tags, this::timer);
     }
 
-    /** Applications had to record this timer themselves in release 1.0.0, and their calls must not count twice. */
+    /**
+     * Registers the duration timer for these tags. Returns empty if the application has registered its own timer of
+     * that name, as it had to with release 1.0.0, so that calls are not counted twice.
+     */
     private Optional<Timer> timer(Tags tags) {
         try {
             if (registry.getMeters().stream().map(Meter::getId).anyMatch(MicrometerMetrics::isApplicationsTimer)) {

@@ -27,14 +27,15 @@ import io.idempotent.spi.Monitoring;
 import io.idempotent.spi.Monitoring.Minute;
 
 /**
- * The library's health on this node: asks the stores that the settings name, and counts the calls of the last hour minute by
- * minute, for so many operations at most. Thread-safe.
+ * Implements {@link Monitoring} for this node. It reports the health of the configured stores, and counts the calls of
+ * the last hour per minute and operation. Operations beyond the first {@code MAX_OPERATIONS} are counted together.
+ * Thread-safe.
  */
 public final class NodeMonitoring implements Monitoring, Consumer<IdempotencyEvent> {
     private static final int MINUTES = 60;
     private static final int MAX_OPERATIONS = 100;
 
-    /** Stands for all operations beyond the limit. */
+    /** The name under which all operations beyond {@code MAX_OPERATIONS} are counted together. */
     private static final String OTHERS = "";
 
     private static final Set<Outcome> VERDICTS =
@@ -66,13 +67,13 @@ public final class NodeMonitoring implements Monitoring, Consumer<IdempotencyEve
     private final Map<String, Deque<Minute>> operations = new HashMap<>();
 
     /**
-     * Nothing is counted yet, nor ever if it receives no events.
+     * Creates an instance with empty counts. Calls are counted only if their events are passed to {@link #accept}.
      *
-     * @param storeName the store that keeps what is in doubt: {@code database} or {@code memory}
-     * @param status its status
-     * @param redis the breaker in front of Redis
+     * @param storeName the name of the store that holds records in doubt: {@code database} or {@code memory}
+     * @param status the status of that store, or empty if there is none
+     * @param redis the circuit breaker in front of Redis, or empty if Redis is not used
      * @param deployed lists the operations
-     * @param clock tells the minutes
+     * @param clock determines the minute in which a call is counted
      */
     public NodeMonitoring(
             String storeName,
@@ -111,9 +112,9 @@ public final class NodeMonitoring implements Monitoring, Consumer<IdempotencyEve
         }
     }
 
-    // The last hour.
+    // The following methods count the calls of the last hour.
 
-    /** Whether an event reports a call, and not a reconciler's verdict. */
+    /** Returns whether an event reports a call, as opposed to a reconciler's verdict. */
     static boolean isCall(IdempotencyEvent event) {
         return !VERDICTS.contains(event.outcome());
     }

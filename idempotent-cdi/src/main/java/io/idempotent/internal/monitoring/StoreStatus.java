@@ -8,14 +8,17 @@ import io.idempotent.internal.reconcile.InDoubtRecords;
 import io.idempotent.spi.Monitoring.InDoubt;
 import io.idempotent.spi.Monitoring.State;
 
-/** What monitoring asks of the authoritative store. */
+/** Reports the health of the store that has the authoritative records, and the calls that are in doubt there. */
 @FunctionalInterface
 public interface StoreStatus {
 
-    /** Counts the calls in doubt now. */
+    /** Queries the store for the current number of calls in doubt per operation. */
     List<InDoubt> inDoubt() throws Exception;
 
-    /** To count a few rows by an index is as quick as any query that proves the tables to be there. */
+    /**
+     * Returns whether the store is up, by counting its calls in doubt. That count reads a few rows by an index, so it
+     * is as cheap as any other query that proves that the tables exist.
+     */
     default State state() {
         try {
             inDoubt();

@@ -23,16 +23,17 @@ import org.eclipse.microprofile.health.HealthCheckResponse.Status;
 import org.eclipse.microprofile.health.Readiness;
 
 /**
- * Tells MicroProfile Health whether idempotent calls can run on this node. A store that operations can do without is reported, and
- * does not count. Loaded only if MicroProfile Health is there.
+ * Provides a MicroProfile Health readiness check that reports whether idempotent calls can run on this node. If a store
+ * is down but calls can continue without it, the check lists it as degraded and still passes. This class is loaded only
+ * if MicroProfile Health is present.
  */
 public final class StoresHealth implements SyntheticBeanCreator<HealthCheck> {
-    /** For the container. */
+    /** The CDI container calls this constructor to create the health check bean. */
     public StoresHealth() {
-        // Nothing to keep.
+        // This class has no state.
     }
 
-    /** Makes the check a bean, which is how MicroProfile Health finds it. */
+    /** Registers the health check as a synthetic CDI bean, so that MicroProfile Health discovers it. */
     public static void addTo(SyntheticComponents components, UnaryOperator<Class<HealthCheck>> beanClass) {
         components
                 .addBean(beanClass.apply(HealthCheck.class))
@@ -42,7 +43,10 @@ public final class StoresHealth implements SyntheticBeanCreator<HealthCheck> {
                 .createWith(StoresHealth.class);
     }
 
-    /** Some servers hand over the beans of the extension's archive, which does not see those of the application. */
+    /**
+     * Creates the health check. It looks {@link Monitoring} up through {@code CDI.current()}, because on some servers
+     * the given {@code Instance} sees only the beans of the extension's archive, not those of the application.
+     */
     @Override
     public HealthCheck create(Instance<Object> ofTheExtension, Parameters none) {
         return () -> response(CDI.current().select(Monitoring.class).get().stores());

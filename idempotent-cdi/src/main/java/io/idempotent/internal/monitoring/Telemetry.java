@@ -34,8 +34,9 @@ import io.opentelemetry.api.trace.TraceState;
 import io.opentelemetry.api.trace.Tracer;
 
 /**
- * Metrics and spans for the OpenTelemetry that a server provides. An event becomes a measurement and a span, so that a call
- * itself knows nothing of either. Nothing else refers to OpenTelemetry, and this class is loaded only if it is there.
+ * Publishes metrics and spans to the server's OpenTelemetry. It creates both from events, so that the code that runs a
+ * call does not depend on telemetry. Only this class uses the OpenTelemetry API, and it is loaded only if that API is
+ * present.
  */
 public final class Telemetry implements Consumer<IdempotencyEvent> {
     private static final String LIBRARY = "io.idempotent";
@@ -61,12 +62,15 @@ public final class Telemetry implements Consumer<IdempotencyEvent> {
         this.clock = clock;
     }
 
-    /** The telemetry of the server, if it offers a bean for it. */
+    /** Creates an instance for the server's {@link OpenTelemetry} bean, or returns empty if there is no such bean. */
     public static Optional<Telemetry> of(ServerLookup server, Clock clock) {
         return server.bean(OpenTelemetry.class).map(found -> new Telemetry(found, clock));
     }
 
-    /** MicroProfile Telemetry 1.1 has an API that does not know this yet. */
+    /**
+     * Sets the histogram's bucket boundaries if the API supports that. The API of MicroProfile Telemetry 1.1 lacks the
+     * method.
+     */
     private static DoubleHistogramBuilder withBoundaries(DoubleHistogramBuilder histogram) {
         try {
             return histogram.setExplicitBucketBoundariesAdvice(Metrics.BOUNDARIES);
@@ -78,7 +82,7 @@ public final class Telemetry implements Consumer<IdempotencyEvent> {
     /**
      * Registers the instruments that the server reads at each export.
      *
-     * @return what ends that, since a server may outlive the application
+     * @return the registrations, which must be closed when the application stops, because the server may outlive it
      */
     public List<AutoCloseable> observe(List<Instrument> instruments) {
         return instruments.stream().map(this::register).toList();
@@ -137,7 +141,10 @@ public final class Telemetry implements Consumer<IdempotencyEvent> {
         started.end(end);
     }
 
-    /** A replayed exception is a result, and a rejected duplicate is what the library is for. */
+    /**
+     * Returns whether the call's span gets the error status. A replayed exception and a rejected duplicate are not
+     * errors, because the library worked as intended.
+     */
     private static boolean hasFailed(IdempotencyEvent event) {
         return FAILURES.contains(event.outcome())
                 || event.refusal().filter(refusal -> refusal.status() >= 500).isPresent();
@@ -149,7 +156,10 @@ public final class Telemetry implements Consumer<IdempotencyEvent> {
                 ids.substring(0, length), ids.substring(length), TraceFlags.getSampled(), TraceState.getDefault());
     }
 
-    /** The ids of the present trace and span, for duplicates that come later; nothing if the trace is not sampled. */
+    /**
+     * Returns the ids of the current trace and span, which are stored so that the spans of later duplicates can link to
+     * this call. Returns no bytes if the trace is not sampled.
+     */
     public Bytes trace() {
         SpanContext present = Span.current().getSpanContext();
         return present.isSampled() && present.isValid()

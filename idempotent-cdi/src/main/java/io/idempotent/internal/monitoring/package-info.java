@@ -2,7 +2,13 @@
 // Copyright the Idempotent for Jakarta EE authors
 
 /**
- * What operators see: counts, metrics, traces and health. Nothing of it is loaded if it is not used.
+ * Provides metrics, traces, health checks and the activity log for operators. A class that needs an optional library is
+ * loaded only if that library is present.
+ *
+ * <p>{@code Metrics} defines each metric as an {@code Instrument}, and {@code Telemetry} and {@code MicrometerMetrics}
+ * publish them. {@code NodeMonitoring} implements the public {@code Monitoring} interface from the events of calls and
+ * a {@code StoreStatus}. {@code StoresHealth} turns that state into a readiness check, and {@code ActivityLog} logs the
+ * startup and each call.
  *
  * <p>Internal: may change any day.
  */

@@ -19,71 +19,73 @@ import io.idempotent.spi.Owner;
 import io.idempotent.spi.Reservation;
 
 /**
- * The records of one store that were abandoned: those whose leases expired, and those in doubt. Each step is committed when
- * it returns, names the owner and the fencing token, and is safe on many nodes at once. Thread-safe.
+ * Gives reconciliation access to a store's abandoned records: those whose leases have expired, and those in doubt. Each
+ * change is committed when its method returns, and applies only if the record's owner and fencing token still match.
+ * Many nodes may therefore call these methods at once. Thread-safe.
  */
 public interface InDoubtRecords {
 
     /**
-     * Puts an expired attempt in doubt if it must not simply run again, unless its owner is still running it. What may run
-     * again is left to the next call.
+     * Finds attempts whose leases have expired, and puts them in doubt if they must not simply run again. An attempt
+     * that its owner is still running is skipped. An attempt that may run again is left for the next call to take over.
      *
-     * @param batch how many are looked at together, positive
-     * @param ended is notified of each record as soon as its end is committed, and does not throw
-     * @throws Exception if the store gave no clear reply, be it about one record; the others are ended all the same
+     * @param batch how many records are read at once; must be positive
+     * @param ended receives each record as soon as its change is committed; must not throw
+     * @throws Exception if the store gave no clear reply, even for a single record; the other records are still
+     *     processed
      */
     void endExpired(int batch, Consumer<InDoubtRecord> ended) throws Exception;
 
     /**
-     * The operations that have records in doubt.
+     * Lists the operations that have records in doubt.
      *
-     * @return these operations, with how many records and since when
+     * @return for each such operation, the number of its records in doubt and the time of the oldest
      * @throws Exception if the store gave no clear reply
      */
     List<InDoubt> operations() throws Exception;
 
     /**
-     * The records that are due for reconciliation. Claims nothing.
+     * Returns records in doubt that are due for reconciliation, without claiming them.
      *
-     * @param operation of this only
-     * @param most how many at most, positive
-     * @return records in doubt, the longest due first
+     * @param operation the name of the operation whose records are returned
+     * @param most the maximum number of records; must be positive
+     * @return the records, with the longest overdue first
      * @throws Exception if the store gave no clear reply
      */
     List<InDoubtRecord> due(String operation, int most) throws Exception;
 
     /**
-     * Claims a record for reconciliation. No other node gets it until the claim expires.
+     * Claims a record for reconciliation. No other node can claim it until this claim expires.
      *
-     * @param due the record as it was found
-     * @param turn how long the turn lasts at most, positive
-     * @return the record with this question counted; empty if another node was faster, the doubt is over, or a transaction
-     *     holds the record
+     * @param due a record that {@link #due} returned
+     * @param turn how long the claim lasts; must be positive
+     * @return the record with {@code timesAsked} increased by one; empty if another node claimed it first, it is no
+     *     longer in doubt, or a transaction has locked it
      * @throws Exception if the store gave no clear reply
      */
     Optional<InDoubtRecord> claim(InDoubtRecord due, Duration turn) throws Exception;
 
     /**
-     * Applies a verdict, if the record is still in doubt about the same attempt and no node has taken another
-     * turn since. A record that is settled belongs to its former owner no longer.
+     * Applies a decision to a claimed record, if the same attempt is still in doubt and no node has claimed the record
+     * since. Once a record is settled, its former owner can no longer change it.
      *
-     * @param turn what {@link #claim} gave
-     * @param ruling what to do
-     * @return whether it is in force
+     * @param turn the record that {@link #claim} returned
+     * @param ruling the decision to apply
+     * @return whether the decision was applied
      * @throws Exception if the store gave no clear reply
      */
     boolean settle(InDoubtRecord turn, ReconciliationDecision ruling) throws Exception;
 
     /**
-     * A record in doubt.
+     * A snapshot of a record whose attempt has an unknown outcome. All its times come from the store's clock.
      *
-     * @param hold what its attempt held
-     * @param origin where its call came from
-     * @param reservedAt when its attempt began, by the store's clock like the others
-     * @param inDoubtSince since when it is in doubt
-     * @param seenAt when it was looked at
-     * @param reason why it is in doubt
-     * @param timesAsked how often the application was asked about it
+     * @param hold the digest, fingerprint, owner and fencing token of the attempt
+     * @param origin the operation, tenant and key text of the call
+     * @param reservedAt when the attempt began
+     * @param inDoubtSince when the record was put in doubt
+     * @param seenAt when this snapshot was read
+     * @param reason why the record is in doubt
+     * @param timesAsked how often the reconciler was called for the record
      */
     record InDoubtRecord(
             Hold hold,
@@ -96,9 +98,9 @@ public interface InDoubtRecords {
             implements DoubtfulAttempt {
 
         /**
-         * The same, asked about once more.
+         * Counts one more call of the reconciler.
          *
-         * @return the record
+         * @return a copy of this record with {@code timesAsked} increased by one
          */
         public InDoubtRecord askedOnceMore() {
             return new InDoubtRecord(hold, origin, reservedAt, inDoubtSince, seenAt, reason, timesAsked + 1);
@@ -118,7 +120,10 @@ public interface InDoubtRecords {
             return origin.tenant();
         }
 
-        /** A reconciler that looked a placeholder up would find that the call did not happen. */
+        /**
+         * Returns the text of the key, and throws if the record holds only a placeholder. A reconciler that searched
+         * for the placeholder would wrongly conclude that the call did not happen.
+         */
         @Override
         public String key() {
             return KeyText.of(origin.key())
@@ -141,7 +146,7 @@ public interface InDoubtRecords {
             return hold.fence();
         }
 
-        /** Without the key: it may get into a log. */
+        /** Describes the attempt without its key, because the text may be logged. */
         @Override
         public String toString() {
             return "Attempt in doubt of operation '" + operation() + "', asked about " + timesAsked + " times";

@@ -21,21 +21,28 @@ import io.idempotent.spi.Verdict;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What becomes of a record in doubt.
+ * Describes how a record in doubt is changed: it is completed, released, or left in doubt.
  *
- * @param event done, not done, or still in doubt; what observers are notified
- * @param outcome what is replayed to duplicates, for as long as the reservation asked for; empty if the key is released
- * @param pause how long the application is not asked again, if the record stays in doubt
- * @param note why, for people who look into the store
+ * @param event the outcome that observers are notified of: done, not done, or still in doubt
+ * @param outcome the outcome to replay to duplicates during the reservation's retention; empty if the key is released
+ *     or stays in doubt
+ * @param pause the delay until the reconciler is called again, if the record stays in doubt
+ * @param note the reason for the decision, which is stored for operators
  */
 public record ReconciliationDecision(Outcome event, Optional<Bytes> outcome, Duration pause, String note) {
 
-    /** The call is done; without an outcome its success releases the key. */
+    /**
+     * Returns the decision that the call has succeeded. If the outcome is empty, the key is released instead of storing
+     * a result.
+     */
     public static ReconciliationDecision done(Optional<Bytes> outcome, String note) {
         return new ReconciliationDecision(Outcome.FOUND_DONE, outcome, Duration.ZERO, note);
     }
 
-    /** The call is done, and its outcome is stored as the call itself would have stored it. */
+    /**
+     * Returns the decision that the call has succeeded, with its outcome serialized and encrypted as the call itself
+     * would have done. Under {@code RUN_AGAIN} the key is released instead.
+     */
     public static ReconciliationDecision done(
             Operation operation, InDoubtRecord record, Function<OutcomeFormat, Bytes> outcome, String note) {
         if (operation.definition().whenSucceeded() == WhenSucceeded.RUN_AGAIN) {
@@ -45,28 +52,28 @@ public record ReconciliationDecision(Outcome event, Optional<Bytes> outcome, Dur
         return done(Optional.of(operation.cipher().encrypt(record.hold().digest(), plain)), note);
     }
 
-    /** The key is released. */
+    /** Returns the decision that the call did not take effect, which releases its key. */
     public static ReconciliationDecision notDone(String note) {
         return new ReconciliationDecision(Outcome.FOUND_NOT_DONE, Optional.empty(), Duration.ZERO, note);
     }
 
-    /** It stays in doubt, and the application is asked again after a pause. */
+    /** Returns the decision that the record stays in doubt, and that the reconciler is called again after a pause. */
     public static ReconciliationDecision open(Duration pause, String note) {
         return new ReconciliationDecision(Outcome.STILL_IN_DOUBT, Optional.empty(), pause, note);
     }
 
-    /** Whether the record stays in doubt. */
+    /** Returns whether the record stays in doubt. */
     public boolean isOpen() {
         return event == Outcome.STILL_IN_DOUBT;
     }
 
     /**
-     * Maps a reconciler's verdict to a change of the record.
+     * Converts a reconciler's verdict into a change of the record.
      *
-     * @param found what it found; null, which a bean may return against its contract, counts as unknown
+     * @param found the verdict; null, which a reconciler may return against its contract, counts as unknown
      * @param operation the operation of the record
-     * @param record the record that it was asked about
-     * @param settings how long the pauses are
+     * @param record the record that the reconciler examined
+     * @param settings provides the pauses between calls of the reconciler
      * @return the decision
      */
     static ReconciliationDecision of(
@@ -80,7 +87,10 @@ public record ReconciliationDecision(Outcome event, Optional<Bytes> outcome, Dur
         };
     }
 
-    /** It happened: a result that cannot be stored must not make it look undone. */
+    /**
+     * Serializes the result in a verdict. If there is no result or it cannot be stored, the outcome is "result gone",
+     * because the call did happen and must not run again.
+     */
     private static Bytes outcome(OutcomeFormat outcomes, Verdict verdict) {
         try {
             return verdict.hasResult() ? outcomes.found(verdict.result().orElse(null)) : outcomes.gone();
@@ -94,7 +104,10 @@ public record ReconciliationDecision(Outcome event, Optional<Bytes> outcome, Dur
         }
     }
 
-    /** Exponential backoff; after 30 doublings any pause is the longest. */
+    /**
+     * Returns the delay until the reconciler is called again. The delay doubles with each call, up to the configured
+     * maximum. It doubles at most 30 times, by which point it has reached any maximum.
+     */
     private static Duration pause(int timesAsked, Settings.Reconciling settings) {
         Duration doubled = settings.pause().multipliedBy(1L << Math.min(30, timesAsked - 1));
         return doubled.compareTo(settings.longestPause()) < 0 ? doubled : settings.longestPause();

@@ -31,9 +31,10 @@ import io.idempotent.spi.Verdict;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Recovers abandoned attempts: puts those that must not simply run again in doubt once their
- * leases have expired, and calls the reconciler for those in doubt, each operation by itself. Any number of nodes may do so
- * at once. The job survives every failure of a store and of the application. Thread-safe.
+ * Recovers abandoned attempts. If an attempt's lease has expired and the attempt must not simply run again, the job
+ * puts it in doubt. It then calls the application's reconciler for the attempts in doubt, separately for each
+ * operation. Any number of nodes may run the job at once, and it continues after any failure of a store or a
+ * reconciler. Thread-safe.
  */
 public final class ReconciliationJob implements AutoCloseable {
     private final InDoubtRecords records;
@@ -47,11 +48,11 @@ public final class ReconciliationJob implements AutoCloseable {
     private volatile boolean closed;
 
     /**
-     * Nothing runs yet.
+     * Creates the job without starting it.
      *
      * @param records the store's records
-     * @param operations what this process can decide on, by name; may grow
-     * @param reconciler asks the application
+     * @param operations the operations that this process can reconcile, by name; more may be added later
+     * @param reconciler asks the application whether an attempt took effect
      * @param events publishes the outcomes of attempts
      * @param settings intervals, batch size and timeouts
      */
@@ -69,9 +70,10 @@ public final class ReconciliationJob implements AutoCloseable {
     }
 
     /**
-     * Runs periodically, until the background closes.
+     * Schedules the scans for expired leases and for attempts in doubt. They repeat until the {@link Background} is
+     * closed.
      *
-     * @param background does the rounds
+     * @param background runs the scans and the reconcilers
      */
     public void startOn(Background background) {
         background.repeat("The expired-lease scan", settings.interval(), this::endExpired);
@@ -79,7 +81,7 @@ public final class ReconciliationJob implements AutoCloseable {
     }
 
     /**
-     * One expired-lease scan.
+     * Scans the store once for expired leases, and publishes an event for each attempt that it puts in doubt.
      *
      * @throws Exception if the store gave no clear reply
      */
@@ -91,9 +93,10 @@ public final class ReconciliationJob implements AutoCloseable {
     }
 
     /**
-     * Starts reconciling each operation that has records in doubt, unless one is under way. Waits for none.
+     * Starts reconciliation for each operation that has records in doubt, unless it is already running for that
+     * operation. Does not wait for the results.
      *
-     * @param reconcilers runs the rounds
+     * @param reconcilers the executor on which the reconcilers are called
      * @throws Exception if the store cannot list the operations with records in doubt
      */
     public void ask(Executor reconcilers) throws Exception {
@@ -113,15 +116,18 @@ public final class ReconciliationJob implements AutoCloseable {
     }
 
     /**
-     * The counts of the last scan.
+     * Returns the counts of records in doubt that the last scan found, without querying the store.
      *
-     * @return the operations that had records in doubt
+     * @return one entry for each operation that had records in doubt
      */
     public List<InDoubt> inDoubt() {
         return inDoubt;
     }
 
-    /** Nothing is done about them here: another application, or the next version of this one, may know them. */
+    /**
+     * Warns that an operation that this application does not know has records in doubt. The records are left unchanged,
+     * because another application, or the next version of this one, may have the operation.
+     */
     private static void warnOfUnknownOperation(String name) {
         Warnings.log(new Problem(
                 Message.IN_DOUBT_WITHOUT_OPERATION,
@@ -141,9 +147,9 @@ public final class ReconciliationJob implements AutoCloseable {
     }
 
     /**
-     * Asks the application about the records in doubt of one operation, one record at a time, so that no turn ends while it
-     * waits for another. A reconciler that never returns keeps this operation from being asked about again in this process, and
-     * no other.
+     * Calls the reconciler for the records in doubt of one operation. It claims one record at a time, so that no claim
+     * expires while an earlier record is being reconciled. A reconciler that never returns blocks only this operation,
+     * and only in this process.
      */
     private final class OperationReconciliation {
         private final String name;
@@ -157,7 +163,7 @@ public final class ReconciliationJob implements AutoCloseable {
                     "Reconciling attempts in doubt of operation '" + name + "'", this::reconcileAll);
         }
 
-        /** Begins a round, unless the last one goes on. */
+        /** Starts to reconcile this operation's due records, unless the previous run is still going on. */
         void begin(Executor executor) {
             rounds.begin(executor);
         }
@@ -180,8 +186,9 @@ public final class ReconciliationJob implements AutoCloseable {
         }
 
         /**
-         * Records that could not be claimed stay due. They are not tried again in this round, and do not hide the others.
-         * Those whose claims get no clear reply, round after round, come last.
+         * Returns the next batch of records to reconcile. Records that this run failed to claim ({@code rejected}) are
+         * still due in the store, so the query reads extra rows and skips them. Records whose earlier claims got no
+         * clear reply are sorted last.
          */
         private List<InDoubtRecord> due(Set<Hold> rejected) throws Exception {
             int batch = settings.batch();
@@ -195,8 +202,9 @@ public final class ReconciliationJob implements AutoCloseable {
         }
 
         /**
-         * A claim without a clear reply ends the round: if the store is down, the next one would get none either. If the
-         * database rejects one row, the next round begins with the others.
+         * Claims and reconciles each record in turn. If a claim throws, the run ends, because the store may be down.
+         * The record then stays in {@code unclear}, so that the next run begins with the other records in case only
+         * this row is faulty.
          */
         private void ask(List<InDoubtRecord> due, Set<Hold> rejected) throws Exception {
             for (InDoubtRecord one : due) {
@@ -210,7 +218,10 @@ public final class ReconciliationJob implements AutoCloseable {
             }
         }
 
-        /** A failure for one record does not stop the others. */
+        /**
+         * Calls the reconciler for one claimed record, and stores its verdict. A failure is only logged, so that the
+         * other records are still reconciled.
+         */
         private void reconcileOne(InDoubtRecord turn) {
             try {
                 Operation operation = Objects.requireNonNull(operations.get(name));
@@ -236,7 +247,11 @@ public final class ReconciliationJob implements AutoCloseable {
             }
         }
 
-        /** The store rejects the decision if the record was asked about again, or settled by hand, since the turn began. */
+        /**
+         * Stores a decision and publishes its event. If the store fails, the decision is retried in the next run. The
+         * store rejects the decision if the record was claimed again, or settled by an operator, since this node
+         * claimed it.
+         */
         private void record(InDoubtRecord turn, ReconciliationDecision decision) {
             boolean settled;
             try {
