@@ -14,12 +14,13 @@ import io.idempotent.internal.types.JsonTree;
 import io.idempotent.internal.types.UnusableValueException;
 
 /**
- * Formats the remedy for a wrong key or payload. It shows an expression only if that is valid, and either what the program names or the
- * only possible one. Otherwise it lists the candidates. A payload that it shows is never a part of the key.
+ * Writes the part of an error message that tells the user how to fix a wrong key or payload expression. It proposes an
+ * expression only if that is valid, and is either what the user evidently meant or the only possible one. Otherwise it
+ * lists the candidates. It never proposes a payload that the key already covers.
  */
 record Advice(Suggestions suggestions) {
 
-    /** The remedy for a template of the key. */
+    /** Returns the advice for fixing a wrong key template. */
     String forKey(String text, PartOptions options) {
         List<String> paths = keyPaths(text);
         return paths.isEmpty()
@@ -27,7 +28,10 @@ record Advice(Suggestions suggestions) {
                 : write(paths.stream().map(options::around).toList());
     }
 
-    /** The paths of the key that a template means; none if the user must choose. */
+    /**
+     * Returns the property paths that a wrong key template probably means. Returns an empty list if that is ambiguous,
+     * so that the user must choose.
+     */
     List<String> keyPaths(String text) {
         List<String> named = named(text, true);
         if (!named.isEmpty()) {
@@ -37,7 +41,10 @@ record Advice(Suggestions suggestions) {
         return all.size() == 1 && identifies(suggestions.typeAt(all.get(0))) ? all : List.of();
     }
 
-    /** The remedy for a template of the payload, given the paths of the key. */
+    /**
+     * Returns the advice for fixing a wrong payload template. {@code key} has the property paths that the key already
+     * reads.
+     */
     String forPayload(String text, Collection<String> key) {
         Predicate<String> addsToKey = path -> addsTo(key, path);
         List<String> named = named(text, false);
@@ -111,7 +118,10 @@ record Advice(Suggestions suggestions) {
         return suggestions.parameters().keySet().stream().flatMap(this::values);
     }
 
-    /** The properties at a path, or the path itself if it has none. */
+    /**
+     * Returns the paths of all properties of the value at a path. Returns the path itself if the value is a scalar or
+     * has no properties.
+     */
     private Stream<String> values(String path) {
         Type type = suggestions.typeAt(path);
         List<String> names = Suggestions.properties(type).stream()

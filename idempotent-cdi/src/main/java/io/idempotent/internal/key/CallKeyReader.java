@@ -22,9 +22,14 @@ import io.idempotent.internal.types.JdkClasses;
 import io.idempotent.internal.types.UnusableValueException;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the key and the payload of one call. Every failure rejects the call and names the part, never its value. */
+/**
+ * Reads the key and the payload from the arguments of one call. Any failure rejects the call with a message that names
+ * the faulty part, but never its value.
+ */
 final class CallKeyReader {
-    /** Numbers that count from 0, such as the coordinates of a Kafka record. */
+    /**
+     * Matches the names of key parts for which 0 is a normal value, such as the partition and offset of a Kafka record.
+     */
     private static final Pattern ZERO_BASED = Pattern.compile("(?i).*(?:partition|offset|index|shard)\\W*");
 
     private final String operation;
@@ -41,14 +46,16 @@ final class CallKeyReader {
         this.operation = operation;
     }
 
-    /** A part of the key that comes from an argument, before the option {@code text} applies. */
+    /**
+     * The value of a key part that was read from an argument, before the {@code text} option converts it to a string.
+     */
     private record Value(Argument source, Type type, CanonicalValue form) {
         boolean isAbsent() {
             return form.equals(CanonicalValue.ABSENT);
         }
     }
 
-    /** Appends one template of the key. */
+    /** Evaluates one key template against the call's arguments, and appends its parts to the key. */
     void add(List<Part> template, @Nullable Object[] arguments) {
         text.append(text.isEmpty() ? "" : "|");
         for (Part part : template) {
@@ -74,7 +81,7 @@ final class CallKeyReader {
             risks.add(new CollisionRisk.UnsetField(part.label()));
         }
         addValue(part, value);
-        // An entity that was never stored has the same id as every other new one.
+        // Reject a generated id of 0. All entities that are not persisted yet have that id, and would share one key.
         CanonicalValue last = parts.get(parts.size() - 1);
         if (!last.isBinary() && last.text().equals("0") && part.path().endsGenerated(argument)) {
             throw new UnusableValueException("is 0, since the database has not generated it yet");
@@ -100,7 +107,11 @@ final class CallKeyReader {
         recordType(part, CanonicalForms.bare(value), start);
     }
 
-    /** {@code Paid("7")} and {@code Refunded("7")} have one digest, so their fingerprints must differ. */
+    /**
+     * Notes the class of a key value if other classes could take its place, so that the class name becomes part of the
+     * fingerprint. For example, {@code Paid("7")} and {@code Refunded("7")} have the same digest, so their fingerprints
+     * must differ.
+     */
     private void recordVariant(ValueObjects.Typed part) {
         Class<?> actual = Objects.requireNonNull(part.value()).getClass();
         if (ValueObjects.isVariant(actual, DeclaredTypes.raw(part.type()))) {
@@ -108,7 +119,10 @@ final class CallKeyReader {
         }
     }
 
-    /** The class of a value object, record or enum is not in the digest. */
+    /**
+     * Adds a {@link CollisionRisk} for a value object, record or enum whose class differs from the declared type. The
+     * digest omits the class, so equal values of two classes would be the same key.
+     */
     private void recordType(Argument part, @Nullable Object value, int start) {
         if (value == null || value.getClass() == part.type() || JdkClasses.contains(value.getClass())) {
             return;
@@ -145,7 +159,10 @@ final class CallKeyReader {
         return value;
     }
 
-    /** Rejects the call, unless its key is optional. The other parts must be usable all the same. */
+    /**
+     * Handles a missing key part: rejects the call, or only notes the part if the whole key is optional. In that case
+     * the remaining parts are still read and validated.
+     */
     private void missing(Argument part, String why) {
         if (type != KeyType.OPTIONAL_PARAM) {
             throw KeyInvalidException.missing(operation, part.label(), why);
@@ -158,7 +175,7 @@ final class CallKeyReader {
         text.append(part.shown());
     }
 
-    /** Completes the key, and reads the payload. */
+    /** Validates the key parts that were added, reads the payload, and returns the call's key with its fingerprints. */
     CallKey finish(List<Part> payload, @Nullable Object[] arguments) {
         checkValues();
         if (!missingParts.isEmpty()) {
@@ -192,7 +209,8 @@ final class CallKeyReader {
         try {
             Object value = part.path().read(argument);
             if (value != null && part.path().isUnset(argument)) {
-                // No stored fingerprint has a whole message, so an unset one can count as null.
+                // An unset protobuf field that is itself a message counts as null. That changes no stored fingerprint,
+                // because earlier releases did not accept whole messages.
                 if (DataFormats.hasSchema(value.getClass())) {
                     return PayloadForms.of(null, part.label(), risks);
                 }
@@ -224,7 +242,10 @@ final class CallKeyReader {
         }
     }
 
-    /** Of numbers without a declared type only the last one counts, since an earlier one may be a partition. */
+    /**
+     * Adds a {@link CollisionRisk} for each number in the key that is 0 and may be an unset primitive field. Among
+     * numbers without a declared type only the last one is checked, because an earlier one may be a partition number.
+     */
     private void recordZeros() {
         List<Value> numbers =
                 values.stream().filter(value -> value.form().tag() == 'N').toList();

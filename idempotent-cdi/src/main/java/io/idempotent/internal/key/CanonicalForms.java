@@ -44,16 +44,22 @@ import io.idempotent.internal.types.PerClass;
 import io.idempotent.internal.types.UnusableValueException;
 import org.jspecify.annotations.Nullable;
 
-/** Which canonical form each single value has. The tags are part of the stored digests: never change or reuse one. */
+/**
+ * Converts single values, such as strings, numbers and dates, into their {@link CanonicalValue}. A one-character tag
+ * identifies the kind of value. The tags are part of stored digests: never change or reuse one.
+ */
 final class CanonicalForms {
 
-    /** More digits than any amount has, before or after the point; 1E+1000000000 would fill the memory with zeros. */
+    /**
+     * The maximum number of digits before or after the decimal point. No real amount has more, and writing out a number
+     * such as 1E+1000000000 would exhaust the memory.
+     */
     private static final int MAX_DIGITS = 1000;
 
     private static final int MAX_BITS = (int) (MAX_DIGITS * 3.33);
     private static final int DOUBLE_DIGITS = 17;
 
-    /** Types whose own text is their canonical one. */
+    /** The tags of the types whose {@code toString()} is their canonical text. */
     private static final Map<Class<?>, Character> TAGS = Map.ofEntries(
             Map.entry(String.class, 'T'),
             Map.entry(Character.class, 'T'),
@@ -79,7 +85,7 @@ final class CanonicalForms {
             Map.entry(OffsetTime.class, 'h'),
             Map.entry(URI.class, 'R'));
 
-    /** Types whose form is computed. */
+    /** The supported types whose canonical form needs a conversion other than a lookup in {@code TAGS}. */
     private static final List<Class<?>> COMPUTED = List.of(
             BigInteger.class,
             BigDecimal.class,
@@ -99,14 +105,20 @@ final class CanonicalForms {
             OptionalLong.class,
             OptionalDouble.class);
 
-    /** Days and times of day in the zone of the process, which other nodes may see as others. By name: JDBC is optional. */
+    /**
+     * The date and time types that are not supported, because their values depend on the JVM's time zone and could
+     * differ between nodes. They are listed by name, because JDBC is optional.
+     */
     private static final Set<String> ZONED = Set.of("java.sql.Date", "java.sql.Time");
 
     private static final PerClass<Boolean> IS_SINGLE_JSON = new PerClass<>(CanonicalForms::isSingleJson);
 
     private CanonicalForms() {}
 
-    /** An Optional stands for what it holds, and for null when it holds nothing; a value of JSON for the one that it writes. */
+    /**
+     * Unwraps a value. It returns the content of an {@link Optional}, null for an empty one, and the Java value of a
+     * JSON node. Any other value is returned unchanged.
+     */
     static @Nullable Object bare(@Nullable Object value) {
         if (value != null && IS_SINGLE_JSON.get(value.getClass())) {
             return ofJson(value);
@@ -129,7 +141,10 @@ final class CanonicalForms {
         return value;
     }
 
-    /** Whether it is a JSON node that release 1.0 compared like any other class. */
+    /**
+     * Returns whether the class is a JSON node of a library that release 1.0 did not recognize. That release compared
+     * such nodes like ordinary objects.
+     */
     static boolean isLaterTree(Class<?> type) {
         return JsonTree.of(type).filter(tree -> tree != JsonTree.JACKSON_2).isPresent();
     }
@@ -140,7 +155,10 @@ final class CanonicalForms {
                 && DeclaredTypes.hierarchy(type).stream().anyMatch(CanonicalForms::isAnyJson);
     }
 
-    /** Whether it is the type of everything that JSON can hold. By name, since JSON is optional. */
+    /**
+     * Returns whether the class is {@code jakarta.json.JsonValue}, which can hold any JSON value. The name is compared,
+     * because JSON-P is optional.
+     */
     static boolean isAnyJson(Class<?> type) {
         return type.getName().equals("jakarta.json.JsonValue");
     }
@@ -180,7 +198,8 @@ final class CanonicalForms {
             return Optional.of(new CanonicalValue('Z', zone.getId()));
         }
         if (value instanceof Locale locale) {
-            // The tag drops what is ill-formed: that of new Locale("en_US") is "und".
+            // A language tag drops ill-formed parts: new Locale("en_US") becomes "und". If the tag loses information,
+            // the locale's own text is appended.
             String language = locale.toLanguageTag();
             return Optional.of(new CanonicalValue(
                     'l', Locale.forLanguageTag(language).equals(locale) ? language : language + " " + locale));
@@ -198,7 +217,10 @@ final class CanonicalForms {
                 .or(() -> DataFormats.single(value));
     }
 
-    /** From this magnitude on, neighbouring integers are rounded to one floating-point number, so different ids would be one key. */
+    /**
+     * Rejects a floating-point number that is too large to represent every integer. Neighbouring ids would be rounded
+     * to the same number, and so become the same key.
+     */
     static void requireIntegerPrecision(Object value) {
         if ((value instanceof Double wide && Math.abs(wide) >= 0x1p53)
                 || (value instanceof Float narrow && Math.abs(narrow) >= 0x1p24f)) {
@@ -209,8 +231,8 @@ final class CanonicalForms {
     }
 
     /**
-     * A number as one plain decimal text: no exponent, no trailing zeros, no negative zero. The same number has the same text
-     * whatever type held it. Empty for what is no number of the Java platform.
+     * Formats a number as plain decimal text, without an exponent, trailing zeros or a negative zero. Equal numbers get
+     * the same text regardless of their type. Returns empty for an unsupported subclass of {@link Number}.
      */
     private static Optional<String> number(Object number) {
         if (number instanceof BigDecimal decimal) {
@@ -236,7 +258,7 @@ final class CanonicalForms {
     }
 
     private static String text(BigDecimal value) {
-        // Before the zeros are stripped: stripping a long number is slow.
+        // Check the size first, because stripping the zeros of a very long number is slow.
         if (value.unscaledValue().bitLength() > MAX_BITS) {
             throw tooManyDigits();
         }
@@ -248,8 +270,9 @@ final class CanonicalForms {
     }
 
     /**
-     * The decimal of the fewest digits that reads back as the same number. Not the platform's own text: that changed
-     * with JDK 19, and one double must be one key on all nodes while the JDK is being replaced.
+     * Returns the decimal with the fewest digits that parses back to the same floating-point number.
+     * {@code Double.toString} is not used, because its output changed in JDK 19, and a number must give the same key on
+     * all nodes during a JDK upgrade.
      */
     private static BigDecimal shortest(double value, Predicate<String> readsBack) {
         if (Double.isNaN(value) || Double.isInfinite(value)) {
@@ -290,7 +313,10 @@ final class CanonicalForms {
         return "is a " + type.getTypeName() + ", which has no canonical form: name the properties that identify it";
     }
 
-    /** Whether a value of the type can be a single one. */
+    /**
+     * Returns whether a value of this declared type can be a single value, such as a string or a number, as opposed to
+     * a structure.
+     */
     static boolean isSingle(Class<?> type) {
         return type.isPrimitive()
                 || JsonTree.of(type).equals(Optional.of(JsonTree.JACKSON_2))

@@ -14,17 +14,18 @@ import io.idempotent.internal.types.UnusableValueException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One value of a key or payload in its canonical form: a tag and bytes, the same in every process, zone and locale.
- * Values that mean the same have one form (99.9 and 99.90, one instant in two zones), other values never do. Text is
- * taken as it is: neither trimmed nor folded. {@code docs/internals/digest.md} lists the forms.
+ * One value of a key or payload in its canonical form: a type tag and content that are the same in every process, time
+ * zone and locale. Equivalent values have the same form, for example 99.9 and 99.90, or one instant in two zones.
+ * Different values never do. Strings are neither trimmed nor case-folded. {@code docs/internals/digest.md} lists the
+ * forms.
  *
- * <p>Immutable; compared by tag and content. Its text form shows no value.
+ * <p>Instances are immutable, and are equal if their tag and content are. {@code toString()} does not reveal the value.
  */
 public final class CanonicalValue {
-    /** Null in a payload, and an optional part of a key that is absent. */
+    /** Represents null in a payload, and an optional key part that is absent. */
     static final CanonicalValue ABSENT = new CanonicalValue('0', "");
 
-    /** The length of the longest id, in characters. A longer value is a body. */
+    /** The maximum length of an ordinary id, in characters. A longer value counts as a message body. */
     static final int MAX_LENGTH = 255;
 
     static final String NO_TEXT = "is binary, and cannot be compared as text: remove that option";
@@ -35,12 +36,12 @@ public final class CanonicalValue {
     private final String text;
     private final byte @Nullable [] bytes;
 
-    /** A value whose content is a string. */
+    /** Creates a value whose content is a string. */
     CanonicalValue(char tag, String text) {
         this(tag, text, null);
     }
 
-    /** A value whose content is bytes, or other values. */
+    /** Creates a value whose content is binary: raw bytes, or the encoded elements of a structure. */
     CanonicalValue(char tag, byte[] bytes) {
         this(tag, "", bytes);
     }
@@ -52,9 +53,9 @@ public final class CanonicalValue {
     }
 
     /**
-     * A string.
+     * Returns the canonical form of a string.
      *
-     * @param text any text, also an empty one
+     * @param text any string, which may be empty
      * @return its canonical form
      */
     public static CanonicalValue text(String text) {
@@ -62,9 +63,9 @@ public final class CanonicalValue {
     }
 
     /**
-     * The constant of an enum whose name this text is.
+     * Reinterprets this string as the name of an enum constant.
      *
-     * @return the constant; this value itself if it is no string, or none that can be such a name
+     * @return the canonical form of that constant; this value itself if it is not a string, or not a Java identifier
      */
     public CanonicalValue asConstant() {
         return tag == 'T' && text.matches("\\p{javaJavaIdentifierStart}\\p{javaJavaIdentifierPart}*")
@@ -73,11 +74,11 @@ public final class CanonicalValue {
     }
 
     /**
-     * A single value, as a key is made of.
+     * Returns the canonical form of one key part, which must be a single value.
      *
-     * @param value a value
-     * @return its canonical form; empty for what names nothing: null, an empty Optional, a blank text
-     * @throws UnusableValueException if it has none
+     * @param value the value of the key part
+     * @return its canonical form; empty if the value identifies nothing: null, an empty Optional or a blank string
+     * @throws UnusableValueException if the value has no canonical form
      */
     static Optional<CanonicalValue> ofKey(@Nullable Object value) {
         Object bare = CanonicalForms.bare(value);
@@ -86,7 +87,10 @@ public final class CanonicalValue {
                 : Optional.of(CanonicalForms.single(bare)).filter(form -> !form.isBlank());
     }
 
-    /** The string with the canonical text of this value, which is not {@linkplain #isBinary binary}. */
+    /**
+     * Converts this value to a string value with the same text, so that, for example, 7 and "7" become equal. This
+     * value must not be {@linkplain #isBinary binary}.
+     */
     CanonicalValue asText() {
         return text(text);
     }
@@ -99,7 +103,7 @@ public final class CanonicalValue {
         return bytes != null;
     }
 
-    /** Whether it is what a primitive field holds that was never set. */
+    /** Returns whether this is the default value of a primitive field: 0, false or the NUL character. */
     boolean isDefault() {
         return switch (tag) {
             case 'N' -> text.equals("0");
@@ -109,23 +113,27 @@ public final class CanonicalValue {
         };
     }
 
-    /** Whether it is what senders make of a missing id. */
+    /** Returns whether this is a typical placeholder for a missing id: "null", "undefined" or the nil UUID. */
     boolean isPlaceholder() {
         return (tag == 'T' || tag == 'U') && PLACEHOLDER.matcher(text).matches();
     }
 
     /**
-     * A value of any shape, as a payload is made of: single values, null, and objects, collections, arrays and maps of them.
+     * Returns the canonical form of a payload value. That may be a single value, null, or an object, collection, array
+     * or map of such values.
      *
-     * @param value a value
+     * @param value the payload value
      * @return its canonical form
-     * @throws UnusableValueException if it has none
+     * @throws UnusableValueException if the value has no canonical form
      */
     static CanonicalValue ofPayload(@Nullable Object value) {
         return PayloadForms.of(value, "", new ArrayList<>()).byName();
     }
 
-    /** The value for display: bytes in hexadecimal, nothing for structures. It must not appear in a message. */
+    /**
+     * Returns the value as text: bytes in hexadecimal, and an empty string for a structure. The text must not appear in
+     * a log or exception message.
+     */
     String text() {
         return tag == 'X' && bytes != null ? HexFormat.of().formatHex(bytes) : text;
     }
@@ -134,7 +142,10 @@ public final class CanonicalValue {
         return bytes == null ? text.length() > MAX_LENGTH : bytes.length > MAX_LENGTH / 2;
     }
 
-    /** The value as the key text of a record shows it: a body by its hash, so that no payload is stored there. */
+    /**
+     * Returns the text that represents this value in a record's stored key text. A long value, such as a message body,
+     * is replaced by its hash, so that no payload is stored there.
+     */
     String shown() {
         return isBody()
                 ? "sha256:"

@@ -4,27 +4,36 @@ package io.idempotent.internal.key;
 
 import java.lang.reflect.Field;
 
-/** Something in a call's arguments that can make different calls equal. {@link CollisionWarnings} decides when to warn. */
+/**
+ * Describes a property of a call's arguments that could make a different call count as its duplicate.
+ * {@link CollisionWarnings} decides when to warn about it.
+ */
 public sealed interface CollisionRisk {
     /** Every value in the key is the default of a primitive type. */
     record OnlyDefaults() implements CollisionRisk {}
 
-    /** A number in the key is 0, and its type cannot express that it was never set. */
+    /** A number in the key is 0 and may be a field that was never set, because a primitive type cannot be null. */
     record Zero(String part) implements CollisionRisk {}
 
-    /** A part of the key is what senders make of a missing id. */
+    /** A part of the key is a typical placeholder for a missing id, such as "null" or the nil UUID. */
     record Placeholder(String part) implements CollisionRisk {}
 
-    /** A map or collection in the payload has a field of its own, which stored fingerprints omit. */
+    /**
+     * A map or collection class in the payload declares an additional field. The fingerprint covers only the elements,
+     * and ignores that field.
+     */
     record OmittedField(Field field) implements CollisionRisk {}
 
-    /** An unset protobuf field counts as its default value, as it does in stored records. */
+    /**
+     * The key or payload reads an unset protobuf field. It counts as its default value, because existing records were
+     * stored that way.
+     */
     record UnsetField(String part) implements CollisionRisk {}
 
     /**
-     * A value's canonical form omits its type.
+     * The canonical form of a value omits its class, so equal values of two classes cannot be distinguished.
      *
-     * @param layout a hash that is the same for types whose values can have one form
+     * @param layout a hash of the value's structure, which is the same for classes whose values can have the same form
      */
     record OmittedType(String position, long layout, String type) implements CollisionRisk {
         static OmittedType of(String position, Enum<?> constant) {

@@ -23,7 +23,10 @@ import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.types.DeclaredTypes;
 import org.jspecify.annotations.Nullable;
 
-/** Warns of different values that count as equal, if stored digests or valid programs rule out a fix. Thread-safe. */
+/**
+ * Warns if different keys or payloads could count as equal. It covers the cases that the library cannot fix, because a
+ * fix would change stored digests or reject valid programs. Thread-safe.
+ */
 public final class CollisionWarnings {
     private static final int CAPACITY = 10_000;
 
@@ -33,7 +36,10 @@ public final class CollisionWarnings {
 
     private final Map<List<Object>, String> seen = new ConcurrentHashMap<>();
 
-    /** Passes the number and text of each warning that the declared types of a key and payload call for. */
+    /**
+     * Checks the declared types of a key and a payload for possible collisions, and passes the number and text of each
+     * warning to {@code warnings}.
+     */
     public static void checkTypes(KeyTemplate template, BiConsumer<Message, String> warnings) {
         for (Part part : template.keyParts()) {
             if (part instanceof Argument argument && SupportedTypes.isOpenInterface(argument.type())) {
@@ -64,7 +70,11 @@ public final class CollisionWarnings {
         }
     }
 
-    /** Two variants of a sealed type with the same components, at a position where the fingerprint omits their types. */
+    /**
+     * Searches a payload type for two records that implement the same sealed type and have the same components, and
+     * returns their names. It searches only where the fingerprint omits class names, so that the two records would
+     * count as equal.
+     */
     private static Optional<String> lookAlikes(Type declared, Set<Type> visited) {
         Class<?> type = DeclaredTypes.raw(declared);
         if (!visited.add(declared)) {
@@ -101,7 +111,10 @@ public final class CollisionWarnings {
                 : Stream.<Class<?>>of(type).filter(Class::isRecord);
     }
 
-    /** Checks a call against the earlier calls on this node. */
+    /**
+     * Warns about the {@link CollisionRisk}s of one call. Some risks cause a warning only if an earlier call on this
+     * node makes a collision likely.
+     */
     public void check(String operation, CallKey key, BiConsumer<Message, String> warnings) {
         for (CollisionRisk risk : key.risks()) {
             if (risk instanceof CollisionRisk.OnlyDefaults) {
@@ -109,7 +122,7 @@ public final class CollisionWarnings {
                         Message.PLACEHOLDER_KEY,
                         "a key consists only of the default value of a primitive type" + CHECK_MAPPING);
             } else if (risk instanceof CollisionRisk.Zero zero) {
-                // Sequences start at 0, so the first such key is no sign of a fault.
+                // Sequences may start at 0, so warn only if the same key arrives a second time.
                 if (remember(List.of(operation, zero, DigestEncoder.fingerprint(key.parts())), "") != null) {
                     warnings.accept(
                             Message.PLACEHOLDER_KEY,
@@ -136,7 +149,7 @@ public final class CollisionWarnings {
         }
     }
 
-    /** Checks a key that has come with a request. */
+    /** Warns if the key that an HTTP request has sent is a placeholder for a missing id, such as the nil UUID. */
     public static void checkRequestKey(String key, BiConsumer<Message, String> warnings) {
         if (CanonicalValue.text(key).isPlaceholder()) {
             warnOfPlaceholder("the key of a request", warnings);
@@ -159,7 +172,7 @@ public final class CollisionWarnings {
                         + " field instead of inheriting them. Retries of earlier calls then get KeyReusedException");
     }
 
-    /** Returns the value that was remembered first, or null. */
+    /** Stores the value unless the key already has one. Returns the earlier value, or null if there was none. */
     private @Nullable String remember(List<Object> key, String value) {
         String earlier = seen.get(key);
         if (earlier != null) {

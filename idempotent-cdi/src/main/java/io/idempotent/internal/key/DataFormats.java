@@ -43,10 +43,10 @@ final class DataFormats {
     private DataFormats() {}
 
     /**
-     * Which known type a class has.
+     * Describes which of the supported library types a class implements.
      *
-     * @param name of that type; empty for none
-     * @param methods the callable methods of the class, by name and number of parameters
+     * @param name the name of that library type, or an empty string if the class implements none
+     * @param methods the methods of that library type, by name and number of parameters
      */
     private record Kind(String name, Map<String, Method> methods) {}
 
@@ -59,7 +59,10 @@ final class DataFormats {
                 .orElse(new Kind("", Map.of()));
     }
 
-    /** Those that are called here have no overload with as many parameters. */
+    /**
+     * Indexes the public methods of a library type by name and number of parameters. That is unambiguous for the
+     * methods that this class calls.
+     */
     private static Map<String, Method> methods(Class<?> known) {
         return Arrays.stream(known.getMethods())
                 .collect(Collectors.toUnmodifiableMap(
@@ -68,7 +71,10 @@ final class DataFormats {
                         (one, other) -> one));
     }
 
-    /** An application's own implementation may have more state, and is an ordinary class. */
+    /**
+     * Returns whether the class is one of JavaMoney's own {@code MonetaryAmount} implementations. An application's
+     * implementation may have more state, so it is treated as an ordinary class.
+     */
     static boolean isMoney(Class<?> type) {
         return KIND.get(type).name().equals(MONEY) && type.getName().startsWith("org.javamoney.");
     }
@@ -81,13 +87,19 @@ final class DataFormats {
                 new BigDecimal(call(amount, "getNumber").toString()));
     }
 
-    /** Whether instances have the fields of a schema, beside their getters. */
+    /**
+     * Returns whether the class is an Avro record or a protobuf message, whose fields can be read through a schema as
+     * well as through getters.
+     */
     static boolean hasSchema(Class<?> type) {
         String kind = KIND.get(type).name();
         return kind.equals(AVRO_RECORD) || kind.equals(MESSAGE);
     }
 
-    /** Whether an instance can have a field. A generated class knows its schema; for any other, it is known only at run time. */
+    /**
+     * Returns whether an Avro record or protobuf message of this class may have the named field. A generated class is
+     * checked against its schema. Any other such class passes, because its schema is known only at run time.
+     */
     static boolean mayHaveField(Class<?> type, String name) {
         if (!hasSchema(type)) {
             return false;
@@ -102,7 +114,10 @@ final class DataFormats {
         }
     }
 
-    /** The value of a field of an Avro record or a protobuf message; null if it is not set, or the sender's schema lacks it. */
+    /**
+     * Returns the value of a field of an Avro record or a protobuf message. Returns null if the field is not set, or
+     * the sender's schema lacks it.
+     */
     static @Nullable Object field(Object owner, String name) {
         if (KIND.get(owner.getClass()).name().equals(AVRO_RECORD)) {
             return schemaField(call(owner, "getSchema"), name, true)
@@ -115,7 +130,7 @@ final class DataFormats {
                 .orElse(null);
     }
 
-    /** All fields of an Avro record, or those of a protobuf message that are set, by name. */
+    /** Returns field values by name: all fields of an Avro record, or the fields of a protobuf message that are set. */
     static Map<String, @Nullable Object> fields(Object owner) {
         Map<String, @Nullable Object> values = new HashMap<>();
         if (isProtobuf(owner.getClass())) {
@@ -137,7 +152,10 @@ final class DataFormats {
         return KIND.get(type).name().equals(MESSAGE);
     }
 
-    /** Whether a generated protobuf getter returns a default because its field is not set. */
+    /**
+     * Returns whether the property is an unset field of a generated protobuf message, whose getter then returns a
+     * default value.
+     */
     static boolean isUnset(Object owner, String property) {
         Method has = PRESENCE.get(owner.getClass()).get(property);
         try {
@@ -147,7 +165,11 @@ final class DataFormats {
         }
     }
 
-    /** The {@code hasX()} method of each property, also for the further getters of an enum, string or message field. */
+    /**
+     * Maps each property of a protobuf class to its {@code hasX()} method. The additional getters that protobuf
+     * generates, such as {@code getXValue()} and {@code getXBytes()}, map to the method of their field. The map is
+     * empty for other classes.
+     */
     private static Map<String, Method> presence(Class<?> type) {
         if (DeclaredTypes.hierarchy(type).stream()
                 .noneMatch(each -> each.getName().equals(ANY_MESSAGE))) {
@@ -161,7 +183,8 @@ final class DataFormats {
                 checks.put(Properties.decapitalised(method.getName().substring(3)), method);
             }
         }
-        // A field named xValue has a constant with its number; the second getter of a field x has none.
+        // getXValue() may be an additional getter of the field x, or the getter of a real field xValue. Only a real
+        // field has a FIELD_NUMBER constant.
         Set<String> constants = Arrays.stream(type.getFields())
                 .map(field -> field.getName().replace("_", ""))
                 .collect(Collectors.toSet());
@@ -172,7 +195,10 @@ final class DataFormats {
         return checks;
     }
 
-    /** A field of protobuf also goes by its JSON name, which is that of its getter. */
+    /**
+     * Finds a field in an Avro or protobuf schema by name. A protobuf field also matches by its JSON name, which is the
+     * property name of its getter.
+     */
     private static Optional<?> schemaField(Object schema, String name, boolean isAvro) {
         return ((List<?>) ask(schema, "getFields"))
                 .stream()
@@ -182,7 +208,10 @@ final class DataFormats {
                         .findFirst();
     }
 
-    /** Protobuf gives a map as a list of messages with a key and a value. */
+    /**
+     * Converts the value of a protobuf map field, which is a list of key-value messages, into a {@link Map}. Other
+     * values are returned unchanged.
+     */
     private static Object protobufValue(Object field, Object value) {
         if (!(Boolean) ask(field, "isMapField")) {
             return value;
@@ -192,13 +221,16 @@ final class DataFormats {
         return map;
     }
 
-    /** Whether instances are single values: enum constants or bytes. */
+    /** Returns whether the class is an Avro or protobuf type for a single value: an enum constant or bytes. */
     static boolean isSingle(Class<?> type) {
         String kind = KIND.get(type).name();
         return !kind.isEmpty() && !kind.equals(MONEY) && !hasSchema(type);
     }
 
-    /** The same form as that of the Java enum or {@code byte[]}; empty for any other value. */
+    /**
+     * Returns the canonical form of an Avro or protobuf enum constant or byte string. It equals the form of the
+     * corresponding Java enum or {@code byte[]}. Returns empty for any other value.
+     */
     static Optional<CanonicalValue> single(Object value) {
         return switch (KIND.get(value.getClass()).name()) {
             case AVRO_ENUM -> Optional.of(new CanonicalValue('E', value.toString()));

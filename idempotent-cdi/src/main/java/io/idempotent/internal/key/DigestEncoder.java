@@ -16,12 +16,12 @@ import io.idempotent.spi.Digest;
 import io.idempotent.spi.Fingerprint;
 
 /**
- * Turns what identifies a call into the digest of its record, and what must not change under a key into a fingerprint.
- * The encodings are published with test vectors in {@code docs/internals/digest.md}. They are a stored format: another encoding
- * needs another version, and forgets every record.
+ * Computes the digest that identifies a call's record, and the fingerprint of the call's payload. The encodings are
+ * published with test vectors in {@code docs/internals/digest.md}. They are a stored format: a different encoding needs
+ * a new version, and would no longer find any existing record.
  *
- * <p>An encoder writes one encoding, in frames: each begins with its length, so that no content can look like a delimiter.
- * Numbers have four bytes, the highest first.
+ * <p>An instance collects the bytes to be hashed. It writes values as frames, each of which begins with its length, so
+ * that no content can be mistaken for a delimiter. Numbers have four bytes, in big-endian order.
  */
 public final class DigestEncoder {
     private static final byte[] DIGEST_V1 = "idempotent/digest/1".getBytes(StandardCharsets.US_ASCII);
@@ -35,16 +35,16 @@ public final class DigestEncoder {
     private byte[] content = new byte[160];
     private int length;
 
-    /** Nothing is written yet. */
+    /** Creates an empty encoder. */
     DigestEncoder() {}
 
     /**
-     * The digest of a record.
+     * Computes the digest that identifies the record of a call.
      *
-     * @param tenant the tenant, if there are tenants
+     * @param tenant the tenant, if the application has tenants
      * @param principal the caller, if the key belongs to a caller
      * @param operation the operation's name; empty if one key serves all operations
-     * @param parts the key
+     * @param parts the parts of the key
      * @return the digest
      */
     public static Digest digest(
@@ -64,10 +64,10 @@ public final class DigestEncoder {
     }
 
     /**
-     * The fingerprint of a payload.
+     * Computes the fingerprint of a payload: the hash by which a retry is compared with the first call.
      *
-     * @param parts the payload
-     * @return the fingerprint; {@link Fingerprint#NONE} for no parts
+     * @param parts the parts of the payload
+     * @return the fingerprint, or {@link Fingerprint#NONE} if there are no parts
      */
     static Fingerprint fingerprint(List<CanonicalValue> parts) {
         return parts.isEmpty()
@@ -80,10 +80,10 @@ public final class DigestEncoder {
     }
 
     /**
-     * A key for a call that an idempotent call makes elsewhere.
+     * Derives a child key: an idempotency key that an idempotent call passes to another system.
      *
-     * @param digest the idempotent call's record
-     * @param name tells several such calls apart
+     * @param digest the digest of the idempotent call's record
+     * @param name distinguishes several child keys of the same call
      * @return 32 hexadecimal digits
      */
     public static String childKey(Digest digest, String name) {
@@ -94,7 +94,7 @@ public final class DigestEncoder {
         return new DigestEncoder().raw(CHILD_V1).raw(digest.value().toArray()).text(childName);
     }
 
-    // Writing.
+    // The following methods append bytes to the encoding.
 
     DigestEncoder octet(int value) {
         ensureCapacity(1);
@@ -117,7 +117,7 @@ public final class DigestEncoder {
         return number(bytes.length).raw(bytes);
     }
 
-    /** A frame with a string in UTF-8. */
+    /** Appends a string in UTF-8, preceded by its length in bytes. */
     DigestEncoder text(String text) {
         int start = length;
         number(0);
@@ -138,7 +138,10 @@ public final class DigestEncoder {
         return this;
     }
 
-    /** The fast path. Returns the index of the first non-ASCII character. */
+    /**
+     * Appends the leading ASCII characters of a string, as a fast path. Returns the index of the first non-ASCII
+     * character, or the string's length if there is none.
+     */
     private int ascii(String text) {
         ensureCapacity(text.length());
         int index = 0;
@@ -151,8 +154,9 @@ public final class DigestEncoder {
     }
 
     /**
-     * Writes a lone surrogate as three bytes, as any other character of its range. The platform's encoder
-     * would replace each with a question mark, so different strings would collide.
+     * Appends a non-ASCII code point in UTF-8. An unpaired surrogate is written as three bytes, like any other
+     * character of its range. The JDK's encoder would replace it with a question mark, so different strings would
+     * collide.
      */
     private void multiByte(int point) {
         if (point < 0x800) {
@@ -169,7 +173,10 @@ public final class DigestEncoder {
         return 0x80 | (bits & 0x3F);
     }
 
-    /** One octet tells absence from presence, so that "none" equals no text, not even the empty one. */
+    /**
+     * Appends an optional string. A leading byte marks whether the string is present, so that an absent string differs
+     * from every string, even the empty one.
+     */
     DigestEncoder optional(Optional<String> text) {
         return text.isPresent() ? octet(1).text(text.get()) : octet(0);
     }
@@ -185,7 +192,7 @@ public final class DigestEncoder {
         return Arrays.copyOf(content, length);
     }
 
-    /** The SHA-256 of what was written so far. */
+    /** Returns the SHA-256 hash of the bytes that were appended so far. */
     byte[] sha256() {
         MessageDigest spare = SPARE.getAndSet(null);
         MessageDigest function = spare == null ? newFunction() : spare;

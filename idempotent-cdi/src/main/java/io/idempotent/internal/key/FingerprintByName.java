@@ -15,11 +15,12 @@ import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Fingerprint;
 
 /**
- * The second fingerprint of a payload: the components of each record are sorted by name, and those that are null are left out. So
- * it survives a release that reorders components or adds an optional one. Nulls in lists and maps are data, and count.
+ * Computes the second fingerprint of a payload, which sorts the components of each record by name and omits those that
+ * are null. This fingerprint stays the same if a new version of the application reorders components or adds an optional
+ * one. Nulls in lists and maps are data, and are included.
  *
- * <p>It is computed from the canonical form, so that the payload is read once. The encoding is a stored format; see
- * {@code docs/internals/digest.md}.
+ * <p>The fingerprint is computed from the canonical form, so that the payload is read only once. The encoding is a
+ * stored format; see {@code docs/internals/digest.md}.
  */
 final class FingerprintByName {
     private static final byte[] VERSION = "idempotent/by-name/1".getBytes(StandardCharsets.US_ASCII);
@@ -27,10 +28,10 @@ final class FingerprintByName {
     private FingerprintByName() {}
 
     /**
-     * The fingerprint of a payload.
+     * Computes the second fingerprint of a payload.
      *
      * @param parts the parts of the payload by their names
-     * @return {@link Fingerprint#NONE} for no parts
+     * @return the fingerprint, or {@link Fingerprint#NONE} if there are no parts
      */
     static Fingerprint of(Map<String, CanonicalValue> parts) {
         return parts.isEmpty()
@@ -38,14 +39,20 @@ final class FingerprintByName {
                 : new Fingerprint(Bytes.of(Arrays.copyOf(encoded(parts).sha256(), Fingerprint.LENGTH)));
     }
 
-    /** The parts are treated like the components of a record. */
+    /**
+     * Returns the bytes to be hashed. Like the components of a record, the parts of the payload are sorted by name, and
+     * null parts are omitted.
+     */
     static DigestEncoder encoded(Map<String, CanonicalValue> parts) {
         DigestEncoder components = new DigestEncoder().number(parts.size());
         parts.forEach((name, value) -> value.writeTo(components.text(name)));
         return new DigestEncoder().raw(VERSION).raw(components(ByteBuffer.wrap(components.toArray())));
     }
 
-    /** Reads one value, and returns it with all records in it normalized. */
+    /**
+     * Reads one encoded value from the buffer and encodes it again, with the components of all nested records sorted by
+     * name and their nulls omitted.
+     */
     private static byte[] value(ByteBuffer form) {
         byte tag = form.get();
         byte[] content = frame(form);

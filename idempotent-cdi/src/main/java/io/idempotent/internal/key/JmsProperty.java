@@ -10,8 +10,9 @@ import io.idempotent.internal.types.PerClass;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A step of a path that reads a property of a JMS message. It is chosen by the declared type, so that a getter of the provider's
- * class, such as {@code getType()}, never takes the property's place. It uses reflection, since JMS is optional.
+ * A step of a {@link PropertyPath} that reads a property of a JMS message. The step is chosen at deployment from the
+ * declared type, so that a getter of the provider's message class, such as {@code getType()}, is never read instead of
+ * the property. It uses reflection, because JMS is optional.
  */
 record JmsProperty(String name) {
     private static final PerClass<Optional<Method>> GETTER =
@@ -25,7 +26,10 @@ record JmsProperty(String name) {
         return GETTER.get(type).isPresent();
     }
 
-    /** JMS reserves its prefix for headers, apart from {@code JMSX} and {@code JMS_}. */
+    /**
+     * Returns whether a message property can have this name. Names that begin with {@code JMS} are reserved for
+     * headers, except those that begin with {@code JMSX} or {@code JMS_}.
+     */
     static boolean isName(String name) {
         return !name.matches("JMS[^X_].*");
     }

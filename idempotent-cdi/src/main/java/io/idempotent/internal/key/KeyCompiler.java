@@ -28,26 +28,30 @@ import io.idempotent.internal.types.UnusableValueException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compiles the key and the payload of one method, and collects everything that is wrong with them.
+ * Compiles the key and payload templates of one method into a {@link KeyTemplate}, and collects all errors in them.
  *
- * <p>A template may mix plain text and expressions, as in <code>order-#{order.number}</code>; every piece is a part of its own,
- * so that no value can look like a delimiter. An expression names a parameter and, from there, a {@link PropertyPath}, with
- * {@link PartOptions} around it or not; or it quotes a string, as in <code>#{'#1'}</code>.
+ * <p>A template may mix plain text and expressions, as in <code>order-#{order.number}</code>. Each piece becomes a
+ * separate part, so that no value can be mistaken for a delimiter. An expression is a parameter name followed by a
+ * {@link PropertyPath}, optionally wrapped in {@link PartOptions}. It can also be a quoted string, as in
+ * <code>#{'#1'}</code>.
  *
- * <p>An expression in the syntax of another language would be plain text: one key for all calls, so that the second caller
- * gets the result of the first. So plain text that may have been meant as an expression is rejected.
+ * <p>Plain text that may have been meant as an expression is rejected. An expression in another language's syntax would
+ * otherwise be a constant key, and the second caller would get the result of the first.
  */
 public final class KeyCompiler {
     private static final Pattern EXPRESSION = Pattern.compile("#\\{((?:'[^']*'|\"[^\"]*\"|[^'\"{}])*)}");
     private static final Pattern QUOTED = Pattern.compile("'([^']+)'|\"([^\"]+)\"");
 
-    /** Any other character, and a colon that begins a word as in JPQL, belongs to some expression language. */
+    /**
+     * Matches the plain text that a template may contain. Any other character, or a colon that begins a word as in
+     * JPQL, suggests an expression in another language.
+     */
     private static final Pattern PLAIN =
             Pattern.compile("(?:[\\p{L}\\p{M}\\p{N} _./|,;=-]|(?<=[\\p{L}\\p{M}\\p{N}}]):|:(?![\\p{L}_]))*");
 
     private static final Pattern TIMER = Pattern.compile("jakarta\\.ejb\\.Timeout|.*\\.Schedule[sd]?");
 
-    /** Part of stored digests. */
+    /** The key of a periodic job that declares none. It is part of stored digests, so it must never change. */
     private static final String JOB = "job";
 
     private static final List<String> JOB_KEY = List.of("#{'" + JOB + "'}");
@@ -59,17 +63,20 @@ public final class KeyCompiler {
     private final Suggestions suggestions;
     private final Advice advice;
 
-    /** The paths that the key reads, or will read once it is corrected. */
+    /**
+     * The property paths that the key reads, or would read once its errors are fixed. Advice for the payload leaves
+     * these paths out.
+     */
     private final Set<String> keyPaths = new HashSet<>();
 
     private final List<Problem> problems = new ArrayList<>();
 
     /**
-     * A compiler for one method.
+     * Creates a compiler for one method.
      *
      * @param method the idempotent method
      * @param beanClass the class of the bean, which may bind the type variables of a superclass
-     * @param place how problems name the method
+     * @param place the name of the method in error messages
      */
     public KeyCompiler(Method method, Class<?> beanClass, String place) {
         this.method = method;
@@ -82,18 +89,19 @@ public final class KeyCompiler {
         advice = new Advice(suggestions);
     }
 
-    /** What is wrong: where, what, and what to do. */
+    /** Returns the errors that compilation has found, each with its location and its remedy. */
     public List<Problem> problems() {
         return List.copyOf(problems);
     }
 
     /**
-     * Compiles the templates of the annotation, together with the marked parameters.
+     * Compiles the templates of the annotation, and the parameters that are annotated with {@code @IdempotencyKey}.
      *
-     * @param key the templates of the key; empty when parameters are marked {@code @IdempotencyKey}
+     * @param key the templates of the key; empty if parameters are annotated instead
      * @param payload the templates of the payload
-     * @param mayBeConstant whether all calls may have one key, as a job that must not run twice at once
-     * @return how to read them; of no use if there are {@link #problems()}
+     * @param mayBeConstant whether all calls may have the same key, for example for a job that must not run twice at
+     *     once
+     * @return the compiled template, which must not be used if there are {@link #problems()}
      */
     public KeyTemplate compile(List<String> key, List<String> payload, boolean mayBeConstant) {
         List<Argument> marked = marked();
@@ -122,12 +130,18 @@ public final class KeyCompiler {
                 parts, texts("payload", payload).stream().flatMap(List::stream).toList());
     }
 
-    /** Returns the key by which a record is searched. No parts stand for a job without a key. */
+    /**
+     * Returns the key parts with which an operator's search looks up a record. An empty key is replaced by the default
+     * key of a periodic job.
+     */
     public static @Nullable Object[] searched(@Nullable Object[] key) {
         return key.length == 0 ? new Object[] {JOB} : key;
     }
 
-    /** The same for a method with a period. It needs no key, unless it has arguments that may tell one job from another. */
+    /**
+     * Compiles the templates like {@link #compile}, for a method that has a period. Such a method needs no key, unless
+     * it has parameters that could distinguish one job from another.
+     */
     public KeyTemplate compileForPeriod(List<String> key, List<String> payload) {
         boolean isOneJob = key.isEmpty()
                 && Arrays.stream(method.getParameters())
@@ -137,8 +151,8 @@ public final class KeyCompiler {
     }
 
     /**
-     * Whether one call is not like the other: it has arguments, or a timer or an executor makes it. By name: any scheduler has its
-     * own.
+     * Returns whether a constant key is probably a mistake, because the method has parameters or a scheduler calls it
+     * repeatedly. Schedulers are recognized by the names of their annotations and types, because each has its own.
      */
     private boolean hasDistinctCalls() {
         return !parameters.isEmpty() || isScheduled();
@@ -175,7 +189,10 @@ public final class KeyCompiler {
         return remedy(text, isKey, PartOptions.NONE);
     }
 
-    /** The advice keeps the options: without them it would be another key. */
+    /**
+     * Returns the advice for fixing a wrong template. A proposed key expression retains the given options, because it
+     * would produce a different key without them.
+     */
     private String remedy(String text, boolean isKey, PartOptions options) {
         if (parameters.isEmpty()) {
             return "the method has no parameters, so add one that identifies the call";
@@ -233,7 +250,10 @@ public final class KeyCompiler {
                 : "; list all the properties that together identify a call in @IdempotencyKey({...})";
     }
 
-    /** Rejects a path that no call could read. */
+    /**
+     * Creates the key or payload part that reads a property path from a parameter. Throws
+     * {@link UnusableValueException} if the declared types show that no call could supply a usable value.
+     */
     private Argument argument(int index, PropertyPath path, PartOptions options, String label, boolean isKey) {
         Type type = path.follow(List.copyOf(parameters.values()).get(index));
         SupportedTypes.problem(type, isKey).ifPresent(problem -> {
@@ -325,7 +345,8 @@ public final class KeyCompiler {
             }
             return argument;
         } catch (UnusableValueException wrong) {
-            // Advice for one expression must not read as a replacement for the whole template.
+            // If the advice covers only one expression of a longer template, name that expression, so that the user
+            // does not replace the whole template.
             String remedy = hasOptions
                     ? (text.equals(expression.group()) ? "" : "in place of " + expression.group() + ", ")
                             + remedy(declared.path(), isKey, declared.options())
@@ -343,7 +364,10 @@ public final class KeyCompiler {
         return new KeyTemplate.Constant(CanonicalValue.text(text));
     }
 
-    /** One problem of a class, however many of its methods have keys. */
+    /**
+     * Reports that the class was compiled without parameter names. The problem names the class instead of the method,
+     * so that it is reported once per class.
+     */
     private void nameless() {
         Problem problem = new Problem(
                 Message.NO_PARAMETER_NAMES,
@@ -378,8 +402,8 @@ public final class KeyCompiler {
     }
 
     /**
-     * Whether a word may stand for a parameter. Beside an expression it may also be a label, as in
-     * <code>order-#{order.number}</code>.
+     * Returns whether a word in plain text was probably meant as a reference to a parameter. Next to an expression, a
+     * parameter's name may be just a label, as in <code>order-#{order.number}</code>.
      */
     private boolean mayMean(String word, boolean isAlone, List<String> read) {
         return Suggestions.same(suggestions.parameters().keySet(), word)
@@ -398,8 +422,8 @@ public final class KeyCompiler {
     }
 
     /**
-     * Whether a string means a parameter or a property, also with a letter wrong, as in <code>nubmer</code>, or with both in one
-     * word, as in <code>orderNumber</code>.
+     * Returns whether plain text resembles the name of a parameter or of one of its properties. That includes a typo,
+     * as in <code>nubmer</code>, and both names in one word, as in <code>orderNumber</code>.
      */
     private boolean namesAny(String text) {
         String last = text.substring(text.lastIndexOf('.') + 1);

@@ -17,9 +17,9 @@ import io.idempotent.spi.Fingerprint;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How the key and the payload of a call are read from its arguments: compiled once, at deployment, by a
- * {@link KeyCompiler}. Reading touches the arguments alone, never the bean that is called. Every failure rejects the call
- * and names the part, never its value. Thread-safe.
+ * Reads the key and the payload of a call from its arguments. A {@link KeyCompiler} creates the template once, at
+ * deployment. The template accesses only the arguments, never the bean that is called. Any failure rejects the call
+ * with a message that names the faulty part, but never its value. Thread-safe.
  */
 public final class KeyTemplate {
     private static final Pattern EXPRESSION = Pattern.compile("[#$]\\{[^{}]+}");
@@ -37,24 +37,24 @@ public final class KeyTemplate {
     /** One part of a key or payload. */
     sealed interface Part {}
 
-    /** Plain text in a template. */
+    /** A part that is plain text in the template, and so has the same value in every call. */
     record Constant(CanonicalValue value) implements Part {}
 
     /**
-     * An argument, or something inside of it.
+     * A part that is read from a method argument, or from a property inside it.
      *
      * @param type the declared type at the end of the path; {@code Object} if it is known only at run time
-     * @param isKey whether it is part of a key; else of a payload
-     * @param label how messages name it
+     * @param isKey true for a part of the key, and false for a part of the payload
+     * @param label the name of the part in messages
      */
     record Argument(int index, PropertyPath path, Type type, boolean isKey, PartOptions options, String label)
             implements Part {
-        /** A component of this part, which is a record. */
+        /** Returns a part that describes one component of this part's value, which is a Java record. */
         Argument component(String name, Type declared) {
             return new Argument(index, path, declared, isKey, options, label + " (" + name + ")");
         }
 
-        /** The exception for a call in which this part cannot be read. */
+        /** Converts a failure to read this part into the exception that rejects the call. */
         IdempotencyException rejection(String operation, RuntimeException failure) {
             if (failure instanceof IdempotencyException rejection) {
                 return rejection;
@@ -67,7 +67,10 @@ public final class KeyTemplate {
                     : invalid(operation, unreadable(failure));
         }
 
-        /** Its name in a {@link FingerprintByName}, which is stored: the expression, or else the position. */
+        /**
+         * Returns the name of this part in a {@link FingerprintByName}: its expression, or else its position. Stored
+         * fingerprints depend on this name.
+         */
         String name() {
             return label.startsWith("#{")
                     ? label.substring(2, label.length() - 1).strip()
@@ -79,7 +82,10 @@ public final class KeyTemplate {
                     operation, label, isKey || label.endsWith(OF_PAYLOAD) ? why : OF_PAYLOAD.strip() + " " + why);
         }
 
-        /** The type only: messages of the application may contain values. */
+        /**
+         * Describes a failure by its exception class only, because the application's exception messages may contain
+         * values.
+         */
         private static String unreadable(RuntimeException failure) {
             return "cannot be read from the arguments ("
                     + Problem.rootCause(failure).getClass().getSimpleName() + ")";
@@ -94,7 +100,7 @@ public final class KeyTemplate {
         return payload;
     }
 
-    /** The template of a method whose key does not come from its arguments. */
+    /** Returns the empty template, for a method whose key does not come from its arguments. */
     public static KeyTemplate none() {
         return NONE;
     }
@@ -112,7 +118,10 @@ public final class KeyTemplate {
         return read(operation, KeyType.PARAM, arguments);
     }
 
-    /** The same for a type of key that may be optional. */
+    /**
+     * Reads the key and the payload from the arguments of a call. If the type is {@code OPTIONAL_PARAM}, a missing key
+     * part gives a {@linkplain CallKey#isMissing missing} key instead of an exception.
+     */
     public CallKey read(String operation, KeyType type, @Nullable Object[] arguments) {
         return read(operation, type, arguments, arguments);
     }
@@ -127,7 +136,7 @@ public final class KeyTemplate {
     }
 
     /**
-     * Takes values that a program names itself.
+     * Builds a key from values that the application passes directly, without a template.
      *
      * @param operation the operation's name, for exceptions
      * @param key the parts of the key
@@ -139,7 +148,10 @@ public final class KeyTemplate {
         return ofValues(operation, KeyType.PARAM, key, payload);
     }
 
-    /** The same for a type of key that may be optional. */
+    /**
+     * Builds a key from values that the application passes directly. If the type is {@code OPTIONAL_PARAM}, a missing
+     * key part gives a {@linkplain CallKey#isMissing missing} key instead of an exception.
+     */
     public static CallKey ofValues(String operation, KeyType type, @Nullable Object[] key, @Nullable Object[] payload) {
         if (key.length == 0) {
             if (type == KeyType.OPTIONAL_PARAM) {
@@ -186,11 +198,14 @@ public final class KeyTemplate {
     /**
      * The key and fingerprints of one call.
      *
-     * @param parts the parts of the key; none if an optional key is missing
-     * @param payload what must not change under the key; {@link Fingerprint#NONE} when nothing is compared
-     * @param payloadByName the same without the order of components and without those that are null
-     * @param text the key for display, bounded, without control characters; never part of a decision or a message
-     * @param risks what can make a different call equal to this one
+     * @param parts the parts of the key; empty if an optional key is missing
+     * @param payload the fingerprint of the payload, which a retry must match; {@link Fingerprint#NONE} if nothing is
+     *     compared
+     * @param payloadByName the second fingerprint of the payload, which ignores the order of components and null
+     *     components
+     * @param text the key for display, with limited length and without control characters; it is never compared or put
+     *     into a message
+     * @param risks the reasons why a different call could count as a duplicate of this one
      */
     public record CallKey(
             List<CanonicalValue> parts,
@@ -206,13 +221,16 @@ public final class KeyTemplate {
             return parts.isEmpty();
         }
 
-        /** Shows no value. */
+        /** Describes the key without its values, so that the text is safe to log. */
         @Override
         public String toString() {
             return "CallKey[" + parts.size() + " parts]";
         }
 
-        /** Databases reject some control characters and halves of characters; the text decides nothing. */
+        /**
+         * Makes a key's text safe to store: replaces control characters and unpaired surrogates, which some databases
+         * reject, and truncates the text. This loses nothing important, because the text is only for display.
+         */
         static String printable(String line) {
             StringBuilder clean = null;
             for (int i = 0; i < line.length(); i++) {

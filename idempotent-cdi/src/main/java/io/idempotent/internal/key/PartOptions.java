@@ -6,11 +6,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What a program declares about one part of a key.
+ * The options that the application declares for one part of a key.
  *
- * @param isText whether the part counts by its text
+ * @param isText whether the part is compared as a string, so that 7 and "7" are the same key
  * @param isOptional whether the part may be absent
- * @param isAnyLength whether the part may be longer than an id
+ * @param isAnyLength whether the part may exceed the length limit for ids
  */
 record PartOptions(boolean isText, boolean isOptional, boolean isAnyLength) {
     static final PartOptions NONE = new PartOptions(false, false, false);
@@ -20,7 +20,10 @@ record PartOptions(boolean isText, boolean isOptional, boolean isAnyLength) {
     /** An expression, split into its options and the path inside them. */
     record Declared(PartOptions options, String path) {}
 
-    /** Adds the options of an expression such as {@code optional(text(order.id))}. */
+    /**
+     * Splits an expression such as {@code optional(text(order.id))} into its property path and its options. The result
+     * also includes the options of this instance.
+     */
     Declared parse(String expression) {
         Matcher option = OPTION.matcher(expression);
         if (!option.matches()) {
@@ -34,7 +37,9 @@ record PartOptions(boolean isText, boolean isOptional, boolean isAnyLength) {
                 .parse(option.group(2).strip());
     }
 
-    /** A path with these options, as a program writes it. */
+    /**
+     * Wraps a property path in these options, in the syntax of an expression, for example {@code optional(order.id)}.
+     */
     String around(String path) {
         String body = isAnyLength ? "anyLength(" + path + ")" : path;
         String text = isText ? "text(" + body + ")" : body;

@@ -26,8 +26,8 @@ import io.idempotent.internal.types.UnusableValueException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the state of an ordinary class in a payload. Fields count, not getters: a getter may mask its value, or compute one from the
- * clock.
+ * Reads the state of an ordinary object in a payload. It compares fields instead of getters, because a getter may mask
+ * its value or compute one from the clock.
  */
 final class PayloadClasses {
     private static final Pattern CACHED_HASH = Pattern.compile("(?i)_*(?:cached|memoized)?hash(?:code)?");
@@ -41,22 +41,30 @@ final class PayloadClasses {
 
     private PayloadClasses() {}
 
-    /** The name of a class without its package. */
+    /** Returns the name of a class without its package. */
     static String name(Class<?> type) {
         return type.getName().substring(type.getName().lastIndexOf('.') + 1);
     }
 
-    /** The fields that count, sorted by name; empty if the state of the class cannot be read. */
+    /**
+     * Returns the fields that make up the state of a class, sorted by name. Returns empty if that state cannot be read.
+     */
     static Optional<Map<String, Field>> fields(Class<?> type) {
         return FIELDS.get(type);
     }
 
-    /** Those of its {@link #fields} that only release 1.0 compared. */
+    /**
+     * Returns the names of the transient {@link #fields} of a class. Release 1.0 included them in the fingerprint, and
+     * the current rules omit them.
+     */
     static Set<String> transients(Class<?> type) {
         return TRANSIENTS.get(type);
     }
 
-    /** If all fields are transient, they count: otherwise all instances would be equal. */
+    /**
+     * Finds the transient fields to omit from the fingerprint. If all fields are transient, none is omitted, because
+     * all instances would then be equal.
+     */
     private static Set<String> findTransients(Class<?> type) {
         Map<String, Field> all = fields(type).orElse(Map.of());
         Set<String> dropped = all.entrySet().stream()
@@ -66,12 +74,18 @@ final class PayloadClasses {
         return dropped.size() < all.size() ? dropped : Set.of();
     }
 
-    /** A field that a class adds to a map or collection of the JDK. */
+    /**
+     * Returns a field that the class adds to a JDK map or collection that it extends, if there is one. The fingerprint
+     * ignores such a field.
+     */
     static Optional<Field> fieldBesideElements(Class<?> type) {
         return BESIDE_ELEMENTS.get(type);
     }
 
-    /** The fields of a class that implements {@code size()} hold the elements themselves. */
+    /**
+     * Finds a field that a subclass adds to a JDK map or collection. A class that implements {@code size()} itself is
+     * skipped, because its fields hold the elements.
+     */
     private static Optional<Field> findBesideElements(Class<?> type) {
         if (!Map.class.isAssignableFrom(type) && !Collection.class.isAssignableFrom(type)) {
             return Optional.empty();
@@ -91,7 +105,7 @@ final class PayloadClasses {
                 .findFirst();
     }
 
-    /** The declared types of the components of a record, or of the fields of a class. */
+    /** Returns the declared types of the components of a record, or of the fields of a class, by name. */
     static Map<String, Type> types(Type declared) {
         Map<String, Type> types = new LinkedHashMap<>();
         Class<?> raw = DeclaredTypes.raw(declared);
@@ -137,7 +151,11 @@ final class PayloadClasses {
         }
     }
 
-    /** A getter may fill its field. It may also fail for an unset one, which matters only if JPA could not load the value. */
+    /**
+     * Calls a property's getter before its field is read, because the getter may load the field lazily. A failure is
+     * ignored, since a getter may throw for an unset field. It is rethrown only if JPA has enhanced the class, because
+     * the value may then have failed to load.
+     */
     private static void load(Object owner, String name, Properties properties) {
         try {
             properties.read(owner, name);

@@ -22,16 +22,22 @@ import org.jspecify.annotations.Nullable;
 final class PayloadForms {
     private static final int MAX_DEPTH = 32;
 
-    /** Each path through a graph counts, so the work for objects that all refer to each other is exponential. */
+    /**
+     * The maximum number of objects that are visited in a payload with cycles. Every path through the graph is encoded,
+     * so the work is exponential if many objects refer to each other.
+     */
     private static final int MAX_OBJECTS_IN_GRAPH = 100_000;
 
-    /** The component that holds the name of an object's type. No field has this name. */
+    /**
+     * The name of the synthetic component that holds an object's class name. It is empty, so that it cannot clash with
+     * a field.
+     */
     private static final String TYPE = "";
 
     private final Rules rules;
     private final List<CollisionRisk> risks;
 
-    /** The objects around the current value, the outermost first. */
+    /** The objects that contain the value being encoded, with the outermost first. They are used to detect cycles. */
     private final List<Object> enclosing = new ArrayList<>();
 
     private boolean dependsOnRules;
@@ -44,24 +50,30 @@ final class PayloadForms {
     }
 
     private enum Rules {
-        /** Transient fields with an accessor count, as do the internals of amounts and of most JSON trees. */
+        /**
+         * The rules of release 1.0. They include transient fields that have an accessor, and encode monetary amounts
+         * and most JSON trees by their internal fields.
+         */
         RELEASE_1_0,
         CURRENT
     }
 
     /**
-     * The forms of one value for its two fingerprints. A call matches a record if either fingerprint does.
+     * The canonical forms of one payload value for its two fingerprints. A call matches a record if either fingerprint
+     * matches.
      *
-     * @param first the form of release 1.0, if that accepted the value, so that its records and nodes still match
+     * @param first the form under the rules of release 1.0, so that records and nodes of that release still match; the
+     *     current form if that release rejected the value
      */
     record Forms(CanonicalValue first, CanonicalValue byName) {}
 
     /**
-     * Where a value is.
+     * The position of a value inside a payload.
      *
-     * @param name the path from the part of the payload, with a hash for the key of a map
-     * @param namesRecords whether a record that is a variant counts with its type. Stored fingerprints rule that out, unless it
-     *     is inside a structure that no earlier release accepted
+     * @param name the property path from the payload part to the value; a map key appears as its hash
+     * @param namesRecords whether the form of a Java record includes its class name if other classes could take its
+     *     place. That would change stored fingerprints, so it is true only inside structures that no earlier release
+     *     accepted
      */
     private record Position(String name, int depth, boolean namesRecords) {
         Position inside(String inner) {
@@ -81,7 +93,10 @@ final class PayloadForms {
         }
     }
 
-    /** Adds what the forms omit to {@code risks}. */
+    /**
+     * Computes both canonical forms of a payload value. For each detail that the forms omit, it adds a
+     * {@link CollisionRisk} to {@code risks}.
+     */
     static Forms of(@Nullable Object value, String part, List<CollisionRisk> risks) {
         Position root = new Position(part, 0, false);
         PayloadForms current = new PayloadForms(Rules.CURRENT, risks);
@@ -166,7 +181,10 @@ final class PayloadForms {
         return object(value, components, position);
     }
 
-    /** The way back in a two-way relation is the number of objects to go up. */
+    /**
+     * Returns the canonical form of an object. A reference back to an enclosing object, as in a bidirectional relation,
+     * is encoded as the number of levels up to that object.
+     */
     private CanonicalValue object(Object value, Map<String, @Nullable Object> components, Position position) {
         if (isGraph && ++objects > MAX_OBJECTS_IN_GRAPH) {
             throw new UnusableValueException("has too many cyclic relations: name the properties that identify it");
@@ -185,7 +203,8 @@ final class PayloadForms {
 
     private CanonicalValue components(Class<?> type, Map<String, @Nullable Object> components, Position position) {
         DigestEncoder encoder = new DigestEncoder().number(components.size());
-        // Like the fingerprint by name, the layout ignores order and nulls.
+        // The layout is a hash of the object's structure. Like FingerprintByName, it ignores the order of components
+        // and null components.
         long layout = Objects.hashCode(components.get(TYPE));
         for (Map.Entry<String, @Nullable Object> component : components.entrySet()) {
             String name = component.getKey();
@@ -221,7 +240,7 @@ final class PayloadForms {
         return new CanonicalValue('K', encoder.toArray());
     }
 
-    /** The form of a list of the key and the value. */
+    /** Encodes a map entry as a list of two elements, the key and the value. */
     private CanonicalValue pair(Map.Entry<?, ?> entry, Position position) {
         DigestEncoder encoder = new DigestEncoder().number(2);
         of(entry.getKey(), position.inside("key")).writeTo(encoder);
@@ -237,7 +256,10 @@ final class PayloadForms {
                         .toList()));
     }
 
-    /** Counts encoded values, and joins them in an order that every process agrees on. */
+    /**
+     * Returns the number of encoded elements, followed by the elements sorted by their bytes. The result does not
+     * depend on iteration order.
+     */
     static byte[] sorted(List<byte[]> elements) {
         DigestEncoder encoder = new DigestEncoder().number(elements.size());
         elements.stream().sorted(Arrays::compareUnsigned).forEachOrdered(encoder::raw);

@@ -26,9 +26,9 @@ import io.idempotent.internal.types.PerClass;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a type lets be read by name: record components, public getters, public fields, and public methods that are named like
- * the field whose value they return, in this order of preference. An interface also exposes what its methods without parameters
- * return.
+ * Finds and reads the named properties of a class. In order of preference, a property is a record component, a public
+ * getter, a public field, or a public method with the name and type of a field. For an interface, each abstract method
+ * without parameters is a property, too.
  */
 final class Properties {
     private static final PerClass<Properties> BY_TYPE = new PerClass<>(Properties::new);
@@ -36,7 +36,10 @@ final class Properties {
     private final Map<String, Member> readers = new LinkedHashMap<>();
     private final List<String> components;
 
-    /** Those that the database gives when it stores an entity: until then, all new ones have the same. */
+    /**
+     * The names of the properties that are annotated with {@code @GeneratedValue}. They have the same value in all
+     * entities that are not persisted yet.
+     */
     private final Set<String> generated = new HashSet<>();
 
     private Properties(Class<?> type) {
@@ -45,7 +48,7 @@ final class Properties {
             add(component.getName(), component.getAccessor());
         }
         components = List.copyOf(readers.keySet());
-        // A getter of a class that the platform hides can be called by its interface.
+        // Search the supertypes too: a getter of an inaccessible JDK class can still be called through its interface.
         Set<Class<?>> types = DeclaredTypes.hierarchy(type);
         for (String prefix : List.of("get", "is")) {
             types.stream()
@@ -53,7 +56,7 @@ final class Properties {
                     .filter(method -> isGetter(method, prefix))
                     .forEach(method -> add(decapitalised(method.getName().substring(prefix.length())), method));
         }
-        // To JavaBeans, getXId() is XId, but its class may call it xId.
+        // JavaBeans calls the property of getXId() "XId". Also accept the name of its field, such as "xId".
         types.stream()
                 .flatMap(each -> DeclaredTypes.methods(each).stream())
                 .filter(method -> isGetter(method, "get"))
@@ -61,7 +64,7 @@ final class Properties {
                         .map(Field::getName)
                         .filter(name -> method.getName().equalsIgnoreCase("get" + name))
                         .forEach(name -> add(name, method)));
-        // The fields of a lazy proxy stay empty, and would be one key for all.
+        // Do not read the fields of a lazy proxy. They stay empty, so all proxies would have the same key.
         boolean isProxy = Weaving.isLazyProxy(type);
         types.stream()
                 .filter(each -> !isProxy)
@@ -83,14 +86,20 @@ final class Properties {
         });
     }
 
-    /** By name, since Jakarta Persistence is optional. */
+    /**
+     * Returns whether a member is annotated with {@code @GeneratedValue}. The annotation's name is compared, because
+     * Jakarta Persistence is optional.
+     */
     private static boolean isGenerated(AnnotatedElement member) {
         return Arrays.stream(member.getAnnotations())
                 .anyMatch(annotation ->
                         annotation.annotationType().getSimpleName().equals("GeneratedValue"));
     }
 
-    /** A public member of a class that only its own package sees can be read, too. */
+    /**
+     * Registers the member that reads a property, unless the name is already taken. The member is made accessible, so
+     * that a public member of a package-private class can be read.
+     */
     private void add(String name, Member reader) {
         if (!readers.containsKey(name) && ((AccessibleObject) reader).trySetAccessible()) {
             readers.put(name, reader);
@@ -121,7 +130,10 @@ final class Properties {
                                 && field.getType() == method.getReturnType());
     }
 
-    /** As in a sealed interface of records. The run-time class decides whether it is an accessor. */
+    /**
+     * Returns whether an interface method may be a property accessor, as in a sealed interface that records implement.
+     * The argument's class at run time decides whether it really is one.
+     */
     private static boolean isInterfaceAccessor(Method method) {
         return isOpen(method)
                 && method.getParameterCount() == 0
@@ -130,7 +142,10 @@ final class Properties {
                 && !JdkClasses.contains(method.getDeclaringClass());
     }
 
-    /** As JavaBeans do: a name that begins with two capitals keeps them. */
+    /**
+     * Converts the first letter to lower case. As in JavaBeans, a name that begins with two capital letters stays
+     * unchanged.
+     */
     static String decapitalised(String name) {
         boolean keeps =
                 name.length() > 1 && Character.isUpperCase(name.charAt(0)) && Character.isUpperCase(name.charAt(1));
@@ -149,12 +164,15 @@ final class Properties {
         return generated.contains(name);
     }
 
-    /** The names of a record's components in the order of their declaration. */
+    /**
+     * Returns the names of a record's components in the order of their declaration, or an empty list for any other
+     * class.
+     */
     List<String> components() {
         return components;
     }
 
-    /** The type of a property as the type that has it declares it. */
+    /** Returns the declared type of a property, with its type variables resolved against the owner's type. */
     Type type(String name, Type owner) {
         Member reader = reader(name);
         return DeclaredTypes.resolved(

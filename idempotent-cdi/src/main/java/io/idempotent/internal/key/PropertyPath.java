@@ -18,11 +18,11 @@ import io.idempotent.internal.types.UnusableValueException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A path from a value to one inside of it: {@code customer.name}, {@code lines[0].article}, {@code attributes['order-id']}.
- * It leads through record components, getters, public fields, maps, lists and arrays, through what an Optional holds,
- * and through the containers of {@link DataFormats}.
+ * A path from an object to a value inside it, such as {@code customer.name}, {@code lines[0].article} or
+ * {@code attributes['order-id']}. A path can pass through record components, getters, public fields, maps, lists,
+ * arrays, Optionals, and the containers of {@link DataFormats}.
  *
- * @param steps names, indexes and {@link JmsProperty JMS properties}
+ * @param steps the property names, indexes and {@link JmsProperty JMS properties} that make up the path
  */
 record PropertyPath(List<Object> steps) {
     private static final PropertyPath NONE = new PropertyPath(List.of());
@@ -60,7 +60,10 @@ record PropertyPath(List<Object> steps) {
         return steps.size() == 1 ? NONE : new PropertyPath(steps.subList(1, steps.size()));
     }
 
-    /** Reads the value; null if a step on the path is null. */
+    /**
+     * Follows the path from an object, and returns the value at its end. Returns null if any value along the path is
+     * null.
+     */
     @Nullable
     Object read(@Nullable Object start) {
         Object value = start;
@@ -81,7 +84,10 @@ record PropertyPath(List<Object> steps) {
         return value != null && isTreeGetter(value.getClass(), step) ? value : CanonicalForms.bare(value);
     }
 
-    /** Stored keys were read by paths such as {@code id.asString}. Any other name is that of a member. */
+    /**
+     * Returns whether a step calls a getter of a JSON node, as in {@code id.asString}. Such paths must keep working,
+     * because stored keys were read with them. Any other step names a member of the JSON object.
+     */
     private static boolean isTreeGetter(Class<?> type, Object step) {
         return CanonicalForms.isLaterTree(type)
                 && step instanceof String name
@@ -89,7 +95,9 @@ record PropertyPath(List<Object> steps) {
                 && Properties.of(type).names().contains(name);
     }
 
-    /** Whether the path reads an unset protobuf field through its getter. */
+    /**
+     * Returns whether the path reads an unset protobuf field through its getter, which then returns a default value.
+     */
     boolean isUnset(@Nullable Object start) {
         Object value = start;
         for (int i = 0; i < steps.size(); i++) {
@@ -106,7 +114,8 @@ record PropertyPath(List<Object> steps) {
     }
 
     /**
-     * This path, with a last step in brackets read as a property if it follows a JMS message. After a dot, an unknown name is more
+     * Returns this path with its last step replaced by a {@link JmsProperty}, if that step is in brackets and follows a
+     * JMS message, as in {@code message['eventId']}. A name after a dot is not replaced: if it is unknown, it is more
      * likely a typo or a field of the body, and fails deployment.
      */
     PropertyPath withJmsProperty(Type start, String text) {
@@ -124,7 +133,7 @@ record PropertyPath(List<Object> steps) {
         return new PropertyPath(List.copyOf(resolved));
     }
 
-    /** Whether the path ends at a property that the database generates. */
+    /** Returns whether the path ends at a property whose value the database generates, such as an entity's id. */
     boolean endsGenerated(@Nullable Object start) {
         if (steps.isEmpty()) {
             return false;
@@ -154,7 +163,10 @@ record PropertyPath(List<Object> steps) {
                 : properties.read(value, name);
     }
 
-    /** The keys of Avro's maps are text, but no strings. */
+    /**
+     * Returns the map's value for a name. It also compares the name with keys of any {@link CharSequence} type, because
+     * the keys of Avro's maps are not strings.
+     */
     private static @Nullable Object entry(Map<?, ?> map, String name) {
         Object value = map.get(name);
         if (value != null) {
@@ -169,9 +181,9 @@ record PropertyPath(List<Object> steps) {
     }
 
     /**
-     * The type at the end of the path, according to declared types; {@code Object} if it is known only at run time.
+     * Returns the declared type at the end of the path, or {@code Object} if the type is known only at run time.
      *
-     * @throws UnusableValueException if no value of the type has what the path names
+     * @throws UnusableValueException if the path names a property or an index that the declared types do not have
      */
     Type follow(Type start) {
         Type type = start;

@@ -10,7 +10,10 @@ import java.util.regex.Pattern;
 
 import io.idempotent.internal.key.KeyTemplate.Argument;
 
-/** What EJB timers, Quarkus and Quartz pass to a job. By name, since none of them need be there. */
+/**
+ * Recognizes the arguments that EJB timers, Quarkus and Quartz pass to a scheduled job. It compares class names,
+ * because all these APIs are optional.
+ */
 public final class SchedulerArguments {
 
     private static final Set<String> TYPES = Set.of("Timer", "ScheduledExecution", "JobExecutionContext");
@@ -22,7 +25,10 @@ public final class SchedulerArguments {
         return TYPES.contains(parameter.getType().getSimpleName());
     }
 
-    /** The names of the fire times that a method's key reads from such arguments. */
+    /**
+     * Returns the names of the time properties, such as {@code fireTime}, that a method's key reads from a scheduler's
+     * argument.
+     */
     public static List<String> timesIn(KeyTemplate keys, Method method) {
         return keys.keyParts().stream()
                 .filter(Argument.class::isInstance)

@@ -26,8 +26,9 @@ import io.idempotent.internal.key.KeyTemplate.Part;
 import io.idempotent.internal.types.DeclaredTypes;
 
 /**
- * Describes what the digest and the fingerprint of a method depend on, for the test kit. Types with the same canonical form have
- * the same shape. Applications check the text in, so it must not change.
+ * Describes as text the <em>shape</em> of a method's key and payload: the structure that its digest and fingerprint
+ * depend on. Types with the same canonical form have the same shape. Applications commit this text to version control
+ * for the test kit to compare, so its format must not change.
  */
 public final class Shapes {
     private static final Map<String, List<Class<?>>> FAMILIES = Map.of(
@@ -48,17 +49,20 @@ public final class Shapes {
             "bytes", List.of(byte[].class, ByteBuffer.class),
             "instant", List.of(Instant.class, OffsetDateTime.class, ZonedDateTime.class, Date.class, Calendar.class));
 
-    /** The classes that are being described, the outermost first. */
+    /** The classes that are being described, with the outermost first. They are used to detect recursive types. */
     private final List<Class<?>> enclosing = new ArrayList<>();
 
     private Shapes() {}
 
-    /** The parts of the key, in order. */
+    /** Returns the shape of each part of the key, in order. */
     public static List<String> ofKey(KeyTemplate template) {
         return template.keyParts().stream().map(Shapes::of).toList();
     }
 
-    /** The same without what can change and leave the digests as they are: expressions, and the set of an enum's constants. */
+    /**
+     * Returns the shape of each part of the key, without the details that do not affect digests: the text of
+     * expressions, and the list of an enum's constants.
+     */
     public static List<String> ofDigest(KeyTemplate template) {
         return template.keyParts().stream().map(Shapes::inDigest).toList();
     }
@@ -72,7 +76,7 @@ public final class Shapes {
                 : ofType(ValueObjects.unwrapType(argument.type())).replaceAll("enum\\([^)]*\\)", "enum");
     }
 
-    /** The parts of the payload, in order. */
+    /** Returns the shape of each part of the payload, in order. */
     public static List<String> ofPayload(KeyTemplate template) {
         return template.payloadParts().stream().map(Shapes::of).toList();
     }
@@ -81,7 +85,10 @@ public final class Shapes {
         return new Shapes().of(type);
     }
 
-    /** With its expression, since two parts of one type can change places. */
+    /**
+     * Returns the shape of one part, preceded by its expression. The expression reveals if two parts of the same type
+     * have swapped places.
+     */
     private static String of(Part part) {
         if (!(part instanceof Argument argument)) {
             return "'" + ((KeyTemplate.Constant) part).value().text() + "'";

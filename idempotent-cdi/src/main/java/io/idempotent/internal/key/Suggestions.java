@@ -23,11 +23,12 @@ import io.idempotent.internal.types.JdkClasses;
 import io.idempotent.internal.types.UnusableValueException;
 
 /**
- * Finds what a wrong key probably means, so that a message can show the right form: the words of the text are looked up
- * among the parameters and their properties, whatever stands between them. It corrects spelling and syntax, and never
- * chooses a value that the text does not name: a key with too few parts loses events.
+ * Guesses what a wrong key template was meant to be, so that an error message can show the correct form. It looks up
+ * the template's words among the parameters and their properties, and ignores the characters between the words. It only
+ * corrects spelling and syntax, and never picks a value that the template does not name: a key with too few parts would
+ * drop distinct events as duplicates.
  *
- * @param parameters the parameters of the method in their order; none if their names are unknown
+ * @param parameters the method's parameters in their order; empty if their names are unknown
  */
 record Suggestions(Map<String, Type> parameters) {
     private static final Pattern WORD = Pattern.compile("[\\p{L}_][\\p{L}\\p{M}\\p{N}_]*|\\d+");
@@ -37,20 +38,26 @@ record Suggestions(Map<String, Type> parameters) {
     private static final Pattern CONVERSION =
             Pattern.compile("valueOf|hash(?:Code)?|trim|strip|length|concat|to\\p{Lu}\\w+");
 
-    /** In shorter names, a typo cannot be distinguished from another word. */
+    /**
+     * The minimum length of a name in which typos are recognized. In a shorter name, a typo cannot be distinguished
+     * from another word.
+     */
     private static final int MIN_TYPO_LENGTH = 5;
 
     Type type(String parameter) {
         return parameters.getOrDefault(parameter, Object.class);
     }
 
-    /** Splits into words, after normalizing full-width letters and removing zero-width characters. */
+    /** Splits a text into words, after normalizing full-width letters and removing zero-width characters. */
     static List<String> words(String text) {
         String visible = Normalizer.normalize(text, Normalizer.Form.NFKC).replaceAll("\\p{Cf}", "");
         return WORD.matcher(visible).results().map(MatchResult::group).toList();
     }
 
-    /** The paths that a template names, such as {@code order.number}; none if any of them is uncertain. */
+    /**
+     * Returns the property paths that a template seems to name, such as {@code order.number}. Returns an empty list if
+     * any word is ambiguous or unknown.
+     */
     List<String> paths(String text) {
         Deque<String> words =
                 new ArrayDeque<>(same(parameters.keySet(), text).map(List::of).orElseGet(() -> words(text)));
@@ -68,19 +75,22 @@ record Suggestions(Map<String, Type> parameters) {
                 return List.of();
             }
         }
-        // A parameter beside its own property is a label.
+        // Drop a path that is a prefix of another one. In "order-#{order.number}", the first "order" is only a label.
         return paths.stream()
                 .filter(path -> paths.stream().noneMatch(other -> other.startsWith(path + ".")))
                 .toList();
     }
 
-    /** Whether a word names no value: it is a keyword, a class, a number, a single letter or a method. */
+    /**
+     * Returns whether a word is syntax instead of the name of a value: a keyword, a class name, a number, a single
+     * letter or a conversion method.
+     */
     private static boolean isSyntax(String word, String text) {
         return SYNTAX.matcher(word).matches()
                 || (text.contains(word + "(") && CONVERSION.matcher(word).matches());
     }
 
-    /** The parameters and properties that a word can mean. */
+    /** Returns the parameters, and the properties of parameters, that a word could refer to. */
     private List<String> starts(String word) {
         List<String> starts =
                 new ArrayList<>(similar(parameters.keySet(), word).stream().toList());
@@ -92,7 +102,10 @@ record Suggestions(Map<String, Type> parameters) {
         return starts;
     }
 
-    /** Consumes the words that continue a path. */
+    /**
+     * Extends a path by the following words, for as long as they name properties, map keys or indexes of its value.
+     * Those words are removed from the queue.
+     */
     private String extended(String path, Deque<String> words) {
         Type type = typeAt(path);
         Class<?> raw = DeclaredTypes.raw(type);
@@ -118,7 +131,7 @@ record Suggestions(Map<String, Type> parameters) {
     }
 
     /**
-     * The declared type at a path that starts with a parameter.
+     * Returns the declared type at the end of a path that starts with a parameter's name.
      *
      * @throws UnusableValueException if there is no such path
      */
@@ -127,7 +140,10 @@ record Suggestions(Map<String, Type> parameters) {
         return parsed.withoutFirst().follow(type(parsed.steps().get(0).toString()));
     }
 
-    /** The getters of a single value, a collection or a JSON node describe it, but do not identify it. */
+    /**
+     * Returns the property names of a type that may be suggested for a key. A single value, a collection or a JSON node
+     * has none, because its getters describe it but do not identify it.
+     */
     static Set<String> properties(Type type) {
         Class<?> raw = DeclaredTypes.raw(type);
         boolean hasNone = JdkClasses.contains(raw)
@@ -138,7 +154,10 @@ record Suggestions(Map<String, Type> parameters) {
         return hasNone ? Set.of() : Properties.of(raw).names();
     }
 
-    /** The parameter that a word stands for by its place, as {@code arg0} does. */
+    /**
+     * Returns the name of the parameter that a word refers to by position, for example the first parameter for
+     * {@code arg0}.
+     */
     Optional<String> byPosition(String word) {
         return Optional.of(POSITION.matcher(word))
                 .filter(matcher -> matcher.matches())
@@ -146,12 +165,15 @@ record Suggestions(Map<String, Type> parameters) {
                 .flatMap(index -> parameters.keySet().stream().skip(index).findFirst());
     }
 
-    /** One word in another spelling: case, underscores and the prefix of a getter do not count. */
+    /** Returns the name that equals the word if case, punctuation and a getter's prefix are ignored. */
     static Optional<String> same(Collection<String> names, String word) {
         return names.stream().filter(name -> bare(name).equals(bare(word))).findFirst();
     }
 
-    /** Whether a plain text is one of the names, or one with a typo; a plural is a word of its own. */
+    /**
+     * Returns whether the text equals one of the names, or differs from it by one typo. An added or missing suffix, as
+     * in a plural, does not count as a typo.
+     */
     static boolean matchesWithTypo(Collection<String> names, String text) {
         String word = bare(text);
         return names.stream()
@@ -185,7 +207,7 @@ record Suggestions(Map<String, Type> parameters) {
         return getter.replaceAll("[^\\p{L}\\p{N}]", "").toLowerCase(Locale.ROOT);
     }
 
-    /** How many letters differ, by Levenshtein. */
+    /** Returns the Levenshtein distance of two strings. */
     private static int distance(String one, String other) {
         int[] row = new int[other.length() + 1];
         for (int i = 0; i <= one.length(); i++) {

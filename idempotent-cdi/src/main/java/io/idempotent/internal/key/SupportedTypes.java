@@ -19,15 +19,21 @@ import io.idempotent.internal.types.DeclaredTypes;
 import io.idempotent.internal.types.JdkClasses;
 import io.idempotent.internal.types.JsonTree;
 
-/** Finds the declared types of which no value can be a key or a payload. */
+/** Checks at deployment whether values of a declared type can be used in a key or a payload. */
 final class SupportedTypes {
     private static final int MAX_DEPTH = 32;
 
-    /** Implemented by servers and client libraries, which keep connections and delivery counters in them. */
+    /**
+     * Matches the types that cannot be payloads because servers and client libraries implement them. Their instances
+     * hold connections and delivery counters.
+     */
     private static final Pattern OF_CONTAINER = Pattern.compile(
             "jakarta\\.(?:jms\\.\\w*Message|servlet\\..*Request|ejb\\.Timer|ws\\.rs\\.core\\.(?:UriInfo|HttpHeaders))");
 
-    /** No application implements these interfaces with an enum or a string. */
+    /**
+     * Matches the types of standard APIs. No application implements such an interface with an enum or a string, so it
+     * cannot be a key.
+     */
     private static final Pattern STANDARD =
             Pattern.compile("(?:java\\.(?:nio|sql|util\\.stream)|jakarta|org\\.eclipse\\.microprofile|org\\.w3c)\\..+");
 
@@ -45,7 +51,10 @@ final class SupportedTypes {
         return names.matcher(type.getName()).matches();
     }
 
-    /** Why no value of a type has a canonical form; empty if some may have one. */
+    /**
+     * Returns the reason why no value of the declared type can be used in a key, or in a payload if {@code isKey} is
+     * false. Returns empty if some values may be usable.
+     */
     static Optional<String> problem(Type declared, boolean isKey) {
         if (!isKey) {
             return reachable(declared, SupportedTypes::inside).stream()
@@ -59,7 +68,7 @@ final class SupportedTypes {
                 : Optional.of(CanonicalForms.rejectionMessage(DeclaredTypes.raw(declared)));
     }
 
-    /** Whether a type is a single value, or a value object around one. */
+    /** Returns whether a type is a single value, such as a string or a number, or a value object that wraps one. */
     static boolean isScalar(Type declared) {
         Class<?> type = DeclaredTypes.raw(ValueObjects.unwrapType(declared));
         return (CanonicalForms.isSingle(type) && !matches(JSON_STRUCTURE, type))
@@ -67,7 +76,10 @@ final class SupportedTypes {
                 || JsonTree.of(type).filter(tree -> tree.isRoot(type)).isPresent();
     }
 
-    /** Whether a key of this type works only if its implementations happen to be single values, such as enums. */
+    /**
+     * Returns whether the type is a non-sealed interface that works as a key only if the argument happens to be a
+     * single value, such as an enum constant.
+     */
     static boolean isOpenInterface(Type declared) {
         Class<?> type = DeclaredTypes.raw(ValueObjects.unwrapType(declared));
         return type.isInterface()
@@ -114,14 +126,20 @@ final class SupportedTypes {
                 || JsonTree.of(type).isPresent();
     }
 
-    /** A type without a canonical form in a payload that deploys all the same, since calls may never pass one. */
+    /**
+     * Returns a class inside a payload type that has no canonical form, if there is one. Such a class causes only a
+     * warning, because calls may never pass an instance of it.
+     */
     static Optional<Class<?>> doubtful(Type declared) {
         return classesIn(declared).stream()
                 .filter(type -> !mayBePayload(type) || isPlatformInterface(type))
                 .findFirst();
     }
 
-    /** The platform implements these, for example {@code Path} and {@code Blob}, with fields that cannot be read. */
+    /**
+     * Returns whether the type is an interface such as {@code Path} or {@code Blob}, which the platform implements with
+     * classes whose fields cannot be read.
+     */
     private static boolean isPlatformInterface(Class<?> type) {
         return type.isInterface()
                 && (JdkClasses.contains(type) || matches(STANDARD, type))
@@ -132,14 +150,17 @@ final class SupportedTypes {
                 && !Map.class.isAssignableFrom(type);
     }
 
-    /** All classes that a payload declares, with the keys of maps and the variants of sealed types. */
+    /**
+     * Returns all classes that a payload type declares at any depth, including the key types of maps and the permitted
+     * subclasses of sealed types.
+     */
     static List<Class<?>> classesIn(Type declared) {
         return reachable(declared, type -> Stream.concat(inside(type), furtherInside(type))).stream()
                 .<Class<?>>map(DeclaredTypes::raw)
                 .toList();
     }
 
-    /** A payload's type and the types inside it. */
+    /** Returns the declared type and all types that can be reached from it by applying {@code inside} repeatedly. */
     private static Set<Type> reachable(Type declared, Function<Type, Stream<Type>> inside) {
         Set<Type> found = new LinkedHashSet<>();
         collect(declared, inside, found);

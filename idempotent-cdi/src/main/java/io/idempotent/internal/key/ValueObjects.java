@@ -17,11 +17,14 @@ import io.idempotent.internal.types.PerClass;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A value object around one value, such as {@code record OrderId(UUID value)}, is the same key as that value. It is a record or
- * class of the application with exactly one field, so nothing else can tell two instances apart.
+ * Unwraps value objects, so that a wrapper such as {@code record OrderId(UUID value)} gives the same key as the value
+ * inside it. A value object is a record or class of the application with exactly one field, so that nothing else can
+ * distinguish two instances.
  */
 final class ValueObjects {
-    /** An object can wrap itself. */
+    /**
+     * The maximum number of nested wrappers that are unwrapped. The limit is needed because an object can wrap itself.
+     */
     private static final int MAX_DEPTH = 8;
 
     private static final PerClass<Optional<Field>> FIELD = new PerClass<>(ValueObjects::onlyField);
@@ -31,7 +34,10 @@ final class ValueObjects {
     /** A value with its declared type. */
     record Typed(@Nullable Object value, Type type) {}
 
-    /** The value inside all wrappers; any other value as it is. Passes on each wrapper. */
+    /**
+     * Unwraps nested value objects, and returns the innermost value with its declared type. Any other value is returned
+     * as it is. Each value object is passed to {@code wrappers}.
+     */
     static Typed unwrap(@Nullable Object value, Type declared, Consumer<Typed> wrappers) {
         Object inner = CanonicalForms.bare(value);
         Type type = declared;
@@ -47,7 +53,7 @@ final class ValueObjects {
         return new Typed(inner, type);
     }
 
-    /** Whether a value is a record whose components are the parts of a key. */
+    /** Returns whether the class is a record with several components, each of which becomes a part of the key. */
     static boolean isComposite(Class<?> type, Class<?> declared) {
         return type.isRecord()
                 && Properties.of(type).components().size() > 1
@@ -55,7 +61,12 @@ final class ValueObjects {
                 && isKey(type, declared);
     }
 
-    /** An interface that is not sealed may be a mere marker. In case it is not, the fingerprint names the class. */
+    /**
+     * Returns whether instances of a class may be unwrapped into key parts, which omit the class name. The class must
+     * be the declared type or, if that is {@code Object}, have no sealed supertype and no superclass of the
+     * application. A non-sealed interface is allowed, because it may be just a marker; in case it is not, the
+     * fingerprint includes the class name.
+     */
     private static boolean isKey(Class<?> type, Class<?> declared) {
         return declared == Object.class
                 ? DeclaredTypes.hierarchy(type).stream()
@@ -64,7 +75,11 @@ final class ValueObjects {
                 : declared == type;
     }
 
-    /** Whether another class can take its place. {@code Paid("7")} and {@code Refunded("7")} must not be one key. */
+    /**
+     * Returns whether another class could be passed in place of this one, for example another implementation of the
+     * same interface. The class name then matters: {@code Paid("7")} and {@code Refunded("7")} must not count as the
+     * same call.
+     */
     static boolean isVariant(Class<?> type, Class<?> declared) {
         return declared == Object.class
                 ? DeclaredTypes.hierarchy(type).stream()
@@ -72,7 +87,7 @@ final class ValueObjects {
                 : declared != type;
     }
 
-    /** The same for a declared type. */
+    /** Returns the declared type inside all nested value objects, or the type itself if it is not a value object. */
     static Type unwrapType(Type declared) {
         Type inner = declared;
         for (int depth = 0; depth < MAX_DEPTH; depth++) {
@@ -101,7 +116,8 @@ final class ValueObjects {
                 .flatMap(each -> DeclaredTypes.fields(each).stream())
                 .filter(field -> !Modifier.isStatic(field.getModifiers()) && !Weaving.isWoven(field))
                 .toList();
-        // All entities that are not stored yet have the same generated id.
+        // A class whose only field is a generated id is not a value object, because all entities that are not persisted
+        // yet have the same id.
         return state.size() == 1
                         && !Properties.of(type).isGenerated(state.get(0).getName())
                 ? Optional.of(state.get(0)).filter(Field::trySetAccessible)

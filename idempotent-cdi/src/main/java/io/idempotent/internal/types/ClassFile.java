@@ -20,8 +20,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Reads from a compiled class what its methods call and make: reflection tells nothing of the code. The names of chapters 4
- * and 6 of the Java Virtual Machine Specification are used. A class is read without being loaded.
+ * Parses a class file to find out which methods each method calls and which objects it creates, which reflection cannot
+ * show. The class is not loaded. Names follow chapters 4 and 6 of the Java Virtual Machine Specification.
  */
 public final class ClassFile {
     private static final int BRIDGE = Modifier.VOLATILE;
@@ -34,13 +34,16 @@ public final class ClassFile {
 
     private static final int LOST = -1;
 
-    /** By opcode: by how many slots an instruction makes the operand stack grow, plus 4. A dot stands for one that is not followed. */
+    /**
+     * A table with one character per opcode. A digit is the number of slots by which the instruction grows the operand
+     * stack, plus 4. A dot marks an instruction for which this table gives no value.
+     */
     private static final String GROWTH = "4555555556655566555565656555556666555566665555343433333232333332"
             + "2223333222233331010111132555666432323232323232323232444433333332"
             + "3232454533445534344413311333333222222224...................5444."
             + "4433..33..";
 
-    /** One type in a descriptor. */
+    /** Matches one type in a JVM method or field descriptor. */
     private static final Pattern TYPE = Pattern.compile("\\[*(?:L[^;]*;|[BCDFIJSZ])");
 
     private final DataInputStream content;
@@ -58,9 +61,9 @@ public final class ClassFile {
         this.references = new int[constants][];
     }
 
-    /** A method or a field as code names it. */
+    /** A reference to a method or a field in bytecode: its class, its name and its JVM descriptor. */
     public record Signature(String owner, String name, String descriptor) {
-        /** A damaged file can refer to a constant that is no text. */
+        /** Rejects null, which occurs if a damaged class file refers to a constant that is not a string. */
         public Signature {
             Objects.requireNonNull(name);
             Objects.requireNonNull(descriptor);
@@ -78,7 +81,10 @@ public final class ClassFile {
             return parameters().contains('L' + type.replace('.', '/') + ';');
         }
 
-        /** What a method returns, or what is in a field; empty for a primitive or an array. */
+        /**
+         * Returns the class name of the method's return type or of the field's type. Returns empty for a primitive type
+         * or an array.
+         */
         public Optional<String> type() {
             String type = descriptor.substring(descriptor.indexOf(')') + 1);
             return type.startsWith("L")
@@ -92,18 +98,21 @@ public final class ClassFile {
     }
 
     /**
-     * What one method does.
+     * Summarizes the bytecode of one method.
      *
      * @param method the method
-     * @param isStatic whether it has no {@code this}
-     * @param calls the methods that it calls, or makes references to as {@code this::pay}, and the static fields that it reads
-     * @param ownCalls those of its calls whose object is {@code this}, or the one around an inner class, as far as that is evident
-     * @param superCalls what it calls of a superclass, as {@code super.pay()}
-     * @param inspected the instance fields that it reads, and the types that it tests or casts to, without a name
-     * @param made the classes of the objects that it makes
-     * @param enclosing the classes whose object it reaches from an inner class, as {@code Desk.this}
-     * @param others the classes of all other objects that it gets
-     * @param returned for each return of a value, the name of the field that it returns as it is, or else ""
+     * @param isStatic whether the method is static
+     * @param calls the methods that it calls or refers to, for example with {@code this::pay}, and the static fields
+     *     that it reads
+     * @param ownCalls the calls that are evidently made on {@code this}, or on the enclosing instance of an inner class
+     * @param superCalls the superclass methods that it calls, for example with {@code super.pay()}
+     * @param inspected the instance fields that it reads, and the types that it tests or casts to; a type has an empty
+     *     member name
+     * @param made the classes that it instantiates
+     * @param enclosing the classes whose enclosing instance it accesses from an inner class, for example with
+     *     {@code Desk.this}
+     * @param others the classes of all other objects that it obtains, for example from fields, calls and casts
+     * @param returned for each return of a value, the name of the field that is returned unchanged, or else ""
      * @param written the names of the fields that it sets
      */
     public record Code(
@@ -138,7 +147,10 @@ public final class ClassFile {
         }
     }
 
-    /** Whether a class can have an annotation: quicker than to read it. */
+    /**
+     * Returns whether the class file contains the annotation's descriptor anywhere. This is a quick way to rule out an
+     * annotation without parsing the file.
+     */
     public static boolean mentions(String name, Class<?> annotation, ClassLoader loader) {
         try (InputStream file = loader.getResourceAsStream(name.replace('.', '/') + ".class")) {
             return file != null
@@ -149,7 +161,10 @@ public final class ClassFile {
         }
     }
 
-    /** Empty if there is no class file, as for a class that was made at run time. */
+    /**
+     * Returns the parsed class file of the named class. Returns empty if the file is unreadable or missing, for example
+     * because the class was generated at run time.
+     */
     public static Optional<ClassFile> of(String name, ClassLoader loader) {
         return RecentClassFiles.of(loader).computeIfAbsent(name, unread -> parse(name, loader));
     }
@@ -169,13 +184,16 @@ public final class ClassFile {
     }
 
     /**
-     * A class without its code.
+     * A summary of a class file, without the code of its methods.
      *
-     * @param named the types of its annotations and fields
+     * @param named the types of the class's annotations and fields
      */
     public record Outline(String name, String superclass, boolean isAnnotation, Set<String> named) {}
 
-    /** Empty for a damaged file, which no server loads either. */
+    /**
+     * Reads the {@link Outline} of a class file. Returns empty if the file is damaged; no server could load such a
+     * class either.
+     */
     public static Optional<Outline> outline(byte[] file) {
         try {
             ClassFile read = new ClassFile(new DataInputStream(new ByteArrayInputStream(file)));
@@ -201,7 +219,10 @@ public final class ClassFile {
         return code;
     }
 
-    /** Whether a type is named anywhere, as that of an annotation is. */
+    /**
+     * Returns whether the class file contains the type's descriptor, as it does for each annotation that the class
+     * uses.
+     */
     public boolean names(Class<?> type) {
         return Arrays.asList(texts).contains(type.descriptorString());
     }
@@ -241,7 +262,7 @@ public final class ClassFile {
             Signature method =
                     new Signature(name, texts[content.readUnsignedShort()], texts[content.readUnsignedShort()]);
             byte[] instructions = attribute("Code");
-            // What a bridge calls, the compiler wrote.
+            // Skip bridge methods, because the compiler generated their calls.
             if ((modifiers & BRIDGE) == 0) {
                 reading.add(() -> read(new Code(method, Modifier.isStatic(modifiers)), instructions));
             }
@@ -250,7 +271,10 @@ public final class ClassFile {
         reading.forEach(Runnable::run);
     }
 
-    /** Reads all attributes, and returns the one of a name; empty if there is none. */
+    /**
+     * Reads the next attribute table, and returns the content of the attribute with the given name. Returns an empty
+     * array if there is no such attribute.
+     */
     private byte[] attribute(String name) throws IOException {
         byte[] found = {};
         for (int attributes = content.readUnsignedShort(); attributes > 0; attributes--) {
@@ -283,7 +307,7 @@ public final class ClassFile {
             for (int i = 0; i < instructions.limit(); i += length(instructions, i)) {
                 read(method, instructions, i);
                 int opcode = instructions.get(i) & 0xff;
-                if (opcode >= 0xac && opcode <= 0xb0) { // ireturn to areturn
+                if (opcode >= 0xac && opcode <= 0xb0) { // These are the opcodes from ireturn to areturn.
                     method.returned().add(field);
                 }
                 field = opcode == 0xb4 ? signature(index(instructions, i)).name() : "";
@@ -317,8 +341,9 @@ public final class ClassFile {
     }
 
     /**
-     * Follows {@code this} from where it is loaded to the instruction that takes it, by counting what lies on it on the operand stack.
-     * One branch is enough, since all branches of an expression leave the same.
+     * Records a call in {@code ownCalls} if the {@code this} that is loaded at position {@code load} is its receiver.
+     * It finds the instruction that consumes {@code this} by counting the slots above it on the operand stack.
+     * Following one branch is enough, because all branches of an expression leave the same stack depth.
      */
     private void ownCall(Code method, ByteBuffer instructions, int load) {
         int above = method.isStatic() ? LOST : 0;
@@ -327,7 +352,7 @@ public final class ClassFile {
             if (opcode >= 0xb2 && opcode <= 0xba) {
                 above = member(method, opcode, index(instructions, position), above);
             } else if (opcode == 0xa7 && instructions.getShort(position + 1) <= 0) {
-                return; // a loop
+                return; // A backward jump is a loop, so stop here.
             } else {
                 above = after(opcode, above);
             }
@@ -339,7 +364,10 @@ public final class ClassFile {
         return position + (isGoto ? instructions.getShort(position + 1) : length(instructions, position));
     }
 
-    /** What lies on {@code this} after an instruction that names a field or a method. */
+    /**
+     * Returns how many stack slots lie above {@code this} after an instruction that accesses a field or calls a method,
+     * or {@code LOST} if the instruction consumes {@code this}. A call on {@code this} is added to {@code ownCalls}.
+     */
     private int member(Code method, int opcode, int index, int above) {
         Signature member =
                 signature(opcode == 0xba ? "" : type(references[index][0]), references[references[index][1]]);
@@ -367,7 +395,10 @@ public final class ClassFile {
                 .sum();
     }
 
-    /** The same after any other instruction. One that reorders the top of the stack may move {@code this}. */
+    /**
+     * Returns how many stack slots lie above {@code this} after an instruction that is not a field access or a call.
+     * Returns {@code LOST} if that is unknown, for example because the instruction reorders the top of the stack.
+     */
     private static int after(int opcode, int above) {
         char growth = GROWTH.charAt(opcode);
         boolean reorders = opcode >= 0x5a && opcode <= 0x5f && above < 4;
@@ -389,7 +420,10 @@ public final class ClassFile {
         (isOfSuperclass ? method.superCalls() : method.calls()).add(called);
     }
 
-    /** A lambda, or a reference to a method. One that takes no object along is given one when it is called. */
+    /**
+     * Records the target of a lambda or a method reference as a call. A reference that captures no receiver gets one
+     * when it is invoked, so the receiver's class is added to {@code others}.
+     */
     private void dynamic(Code method, int[] callSite) {
         Signature taken = signature("", references[callSite[1]]);
         for (int[] handle : handles(callSite)) {

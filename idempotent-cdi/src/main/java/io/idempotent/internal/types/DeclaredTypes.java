@@ -20,11 +20,14 @@ import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
 
-/** What declared types tell of the values that a call will bring. What they leave open is {@code Object}. */
+/**
+ * Reflection helpers for declared types, including generic types. If a declaration does not determine a type, the
+ * methods return {@code Object}.
+ */
 public final class DeclaredTypes {
     private DeclaredTypes() {}
 
-    /** A generic type that no source names. */
+    /** A {@link ParameterizedType} that is constructed at run time instead of being read from a declaration. */
     private record Given(Class<?> raw, List<Type> arguments) implements ParameterizedType {
         @Override
         public Type[] getActualTypeArguments() {
@@ -48,12 +51,15 @@ public final class DeclaredTypes {
         }
     }
 
-    /** A generic type with its arguments. */
+    /** Creates a parameterized type from a class and its type arguments. */
     public static Type generic(Class<?> raw, List<Type> arguments) {
         return new Given(raw, arguments);
     }
 
-    /** A class, its superclasses but {@code Object}, and all their interfaces: the nearest first, classes before interfaces. */
+    /**
+     * Returns a class, its superclasses except {@code Object}, and all their interfaces. Classes come before
+     * interfaces, and nearer types come first.
+     */
     public static Set<Class<?>> hierarchy(Class<?> type) {
         Set<Class<?>> types = new LinkedHashSet<>();
         for (Class<?> each = type; each != null && each != Object.class; each = each.getSuperclass()) {
@@ -70,12 +76,15 @@ public final class DeclaredTypes {
         }
     }
 
-    /** A class and its superclasses but {@code Object}, the nearest first. */
+    /** Returns a class and its superclasses except {@code Object}, with the nearest first. */
     public static List<Class<?>> superclasses(Class<?> type) {
         return hierarchy(type).stream().filter(each -> !each.isInterface()).toList();
     }
 
-    /** The methods that a class declares itself; none if one of them names a type that is not there. */
+    /**
+     * Returns the non-synthetic methods that a class declares itself. Returns an empty list if one of them refers to a
+     * class that is missing from the class path.
+     */
     public static List<Method> methods(Class<?> type) {
         try {
             return Arrays.stream(type.getDeclaredMethods())
@@ -86,7 +95,10 @@ public final class DeclaredTypes {
         }
     }
 
-    /** The fields that a class declares itself; none if one of them has a type that is not there. */
+    /**
+     * Returns the fields that a class declares itself. Returns an empty list if the type of one of them is missing from
+     * the class path.
+     */
     public static List<Field> fields(Class<?> type) {
         try {
             return List.of(type.getDeclaredFields());
@@ -95,7 +107,7 @@ public final class DeclaredTypes {
         }
     }
 
-    /** The class of a type's values; for an Optional that of what it holds. */
+    /** Returns the raw class of a type. For an {@link Optional}, it returns the raw class of the content. */
     public static Class<?> raw(Type type) {
         if (type instanceof Class<?> known) {
             return known == Optional.class ? Object.class : known;
@@ -117,7 +129,7 @@ public final class DeclaredTypes {
                 : ((TypeVariable<?>) type).getBounds()[0];
     }
 
-    /** What an array, a list or a map contains. */
+    /** Returns the element type of an array or a list, or the value type of a map. */
     public static Type element(Type container) {
         Type type = bare(container);
         if (type instanceof GenericArrayType array) {
@@ -132,12 +144,12 @@ public final class DeclaredTypes {
                 : resolved(List.class.getTypeParameters()[0], type);
     }
 
-    /** What a map finds its entries by. */
+    /** Returns the key type of a map type. */
     public static Type key(Type map) {
         return resolved(Map.class.getTypeParameters()[0], map);
     }
 
-    /** An Optional stands for what it holds. */
+    /** Returns the content type of an {@link Optional}, and any other type unchanged. */
     private static Type bare(Type type) {
         return type instanceof ParameterizedType generic && generic.getRawType() == Optional.class
                 ? bare(generic.getActualTypeArguments()[0])
@@ -145,8 +157,8 @@ public final class DeclaredTypes {
     }
 
     /**
-     * A type that a member names, with the type variables filled in that its owner gives: in a {@code Page<Order>},
-     * {@code List<T>} is {@code List<Order>}.
+     * Replaces the type variables in a member's type with the type arguments of the member's owner. For example, in a
+     * {@code Page<Order>}, {@code List<T>} becomes {@code List<Order>}.
      */
     public static Type resolved(Type type, Type owner) {
         if (type instanceof TypeVariable<?> variable) {
@@ -158,7 +170,8 @@ public final class DeclaredTypes {
         if (type instanceof ParameterizedType generic) {
             List<Type> arguments = new ArrayList<>();
             for (Type argument : generic.getActualTypeArguments()) {
-                // A bound may name its own variable, as in T extends Comparable<T>.
+                // An unresolved variable becomes Object instead of its bound. The bound may refer to the variable
+                // itself, as in T extends Comparable<T>, and the recursion would never end.
                 arguments.add(
                         argument instanceof TypeVariable<?> variable
                                 ? argument(variable, bare(owner)).orElse(Object.class)

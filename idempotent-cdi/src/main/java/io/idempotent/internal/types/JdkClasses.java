@@ -2,11 +2,14 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.types;
 
-/** Tells the JDK's classes from those of the application and its libraries. */
+/** Distinguishes the JDK's classes from those of the application and its libraries. */
 public final class JdkClasses {
     private JdkClasses() {}
 
-    /** Also true for primitive types, and for arrays of either. */
+    /**
+     * Returns whether a class belongs to the JDK. That includes primitive types, and arrays of JDK classes or primitive
+     * types.
+     */
     public static boolean contains(Class<?> type) {
         ClassLoader loader = type.getClassLoader();
         return loader == null || loader == ClassLoader.getPlatformClassLoader();

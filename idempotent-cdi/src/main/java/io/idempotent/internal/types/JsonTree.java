@@ -24,7 +24,10 @@ public enum JsonTree {
     JACKSON_3("tools.jackson.databind.", "JsonNode"),
     GSON("com.google.gson.", "JsonElement");
 
-    /** Stands for Jackson's missing node among plain values, which hold no other set. */
+    /**
+     * Represents Jackson's {@code MissingNode} in the result of {@link #toPlain}. It is unambiguous, because that
+     * result contains no other set.
+     */
     private static final Set<Object> MISSING = Set.of();
 
     private static final PerClass<Optional<JsonTree>> OF = new PerClass<>(type -> Arrays.stream(values())
@@ -45,17 +48,20 @@ public enum JsonTree {
         this.root = prefix + root;
     }
 
-    /** The library of which a class is a node. */
+    /** Returns the JSON library that the class is a tree node of, or empty if the class is not a JSON node. */
     public static Optional<JsonTree> of(Class<?> type) {
         return OF.get(type);
     }
 
-    /** Whether a class is the type of all nodes. */
+    /** Returns whether the class is this library's base class of all nodes, such as {@code JsonNode}. */
     public boolean isRoot(Class<?> type) {
         return type.getName().equals(root);
     }
 
-    /** A node as a map or list of its children, or as the single value that it holds. */
+    /**
+     * Returns the content of a node: a map of its children for an object, a list of them for an array, and otherwise
+     * its scalar value.
+     */
     public @Nullable Object content(Object node) {
         return this == GSON ? contentOfGson(node) : contentOfJackson(node);
     }
@@ -107,7 +113,10 @@ public enum JsonTree {
         return elements;
     }
 
-    /** A whole tree as maps, lists and single values. Numbers keep their class, which Jackson's nodes compare. */
+    /**
+     * Converts a whole tree into maps, lists and scalar values. Numbers retain their class, because Jackson's nodes are
+     * equal only if their number types are.
+     */
     public @Nullable Object toPlain(Object node, int maxDepth) {
         if (maxDepth == 0) {
             throw new UnusableValueException("its JSON tree is cyclic, or nested too deeply");
@@ -129,7 +138,7 @@ public enum JsonTree {
         return this != GSON && is(node, "isMissingNode") ? MISSING : content;
     }
 
-    /** Reverses {@link #toPlain}, with the classes that a loader sees. */
+    /** Rebuilds a tree from the result of {@link #toPlain}. The node classes are loaded with the given class loader. */
     public Object fromPlain(@Nullable Object plain, ClassLoader loader) {
         Object node;
         try {
@@ -171,7 +180,7 @@ public enum JsonTree {
             return get(factory, plain instanceof Map ? "objectNode" : "arrayNode");
         }
         if (plain instanceof BigDecimal) {
-            // The factory of some versions strips trailing zeros.
+            // Bypass JsonNodeFactory, which strips trailing zeros in some versions of Jackson.
             return loader.loadClass(prefix + "node.DecimalNode")
                     .getConstructor(BigDecimal.class)
                     .newInstance(plain);
@@ -193,7 +202,10 @@ public enum JsonTree {
         return Objects.requireNonNull(call(target, name, arguments));
     }
 
-    /** The last argument chooses among overloads. */
+    /**
+     * Calls a public method by reflection. Among overloads, it chooses by the number of arguments and the type of the
+     * last argument.
+     */
     private static @Nullable Object call(Object target, String name, Object... arguments) {
         int last = arguments.length - 1;
         try {

@@ -7,10 +7,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /**
- * What is known of classes, found out once for each. A class of the application keeps it itself, and takes it along. A class
- * of the Java platform or the server outlives the application and would keep that in memory: what is known of it is stored here.
+ * Caches one value per class, without keeping an undeployed application in memory. The value for an application class
+ * is stored in a {@link ClassValue}, and is collected with that class. The value for a class of the JDK or the server
+ * is stored in a map here, because such a class outlives the application and would retain it through the value.
  *
- * @param <T> what is known
+ * @param <T> the type of the cached values
  */
 public final class PerClass<T> {
     private final Map<Class<?>, T> ofThePlatform = new ConcurrentHashMap<>();
@@ -23,25 +24,28 @@ public final class PerClass<T> {
     };
 
     /**
-     * Nothing is known yet.
+     * Creates an empty cache.
      *
-     * @param reading finds it out
+     * @param reading computes the value for a class
      */
     public PerClass(Function<Class<?>, T> reading) {
         this.reading = reading;
     }
 
     /**
-     * What is known of a class.
+     * Returns the value for a class, and computes it on first use.
      *
      * @param type the class
-     * @return what was found out
+     * @return the cached value
      */
     public T get(Class<?> type) {
         return isOfThePlatform(type) ? ofThePlatform.computeIfAbsent(type, reading) : ofOthers.get(type);
     }
 
-    /** Of the Java platform or the server: an application's classes have the loader of its libraries. */
+    /**
+     * Returns whether a class counts as one of the JDK or the server, because it has another class loader than this
+     * library. An application's classes share their loader with its libraries.
+     */
     private static boolean isOfThePlatform(Class<?> type) {
         return type.getClassLoader() != PerClass.class.getClassLoader();
     }

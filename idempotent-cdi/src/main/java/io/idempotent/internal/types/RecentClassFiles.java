@@ -8,7 +8,10 @@ import java.util.Optional;
 import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Caches class files, since several checks read the same ones. The garbage collector may drop them. Thread-safe. */
+/**
+ * Caches parsed class files, because several deployment checks read the same ones. The garbage collector may clear the
+ * cache. Thread-safe.
+ */
 final class RecentClassFiles {
     private static final int MOST_PER_LOADER = 1000;
     private static final Map<ClassLoader, SoftReference<Map<String, Optional<ClassFile>>>> BY_LOADER =

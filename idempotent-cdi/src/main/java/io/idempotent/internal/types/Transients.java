@@ -6,13 +6,19 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.Set;
 
-/** Tells a transient field that is no state from one that its class serializes by hand. */
+/**
+ * Distinguishes a transient field that is not part of an object's state from one that its class serializes with custom
+ * code.
+ */
 public final class Transients {
     private static final Set<String> SERIALIZERS = Set.of("writeObject", "writeReplace", "writeExternal");
 
     private Transients() {}
 
-    /** Whether a field is transient, and Java's serialization would drop its value. */
+    /**
+     * Returns whether Java serialization would drop the field's value: the field is transient, and its class has no
+     * custom serialization method.
+     */
     public static boolean isDropped(Field field, Class<?> owner) {
         return Modifier.isTransient(field.getModifiers())
                 && DeclaredTypes.superclasses(owner).stream()

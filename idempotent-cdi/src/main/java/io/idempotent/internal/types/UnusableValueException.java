@@ -3,13 +3,14 @@
 package io.idempotent.internal.types;
 
 /**
- * A value cannot identify a call, as part of a key or payload, or cannot be replayed as a result. The message is a part of a
- * sentence that the catcher begins, and never tells the value.
+ * Thrown if a value cannot be used in a key or a payload, or cannot be replayed as a result. The message is the end of
+ * a sentence, such as "is not a finite number"; the code that catches the exception adds the subject. The message never
+ * contains the value.
  */
 public final class UnusableValueException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    /** Takes what is wrong, as the rest of a sentence. */
+    /** Creates the exception with the reason, worded as the end of a sentence about the value. */
     public UnusableValueException(String why) {
         super(why);
     }
