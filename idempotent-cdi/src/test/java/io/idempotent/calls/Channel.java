@@ -39,24 +39,24 @@ public class Channel {
     }
 
     /** How often somebody asked for money. */
-    int requests() {
+    public int requests() {
         return requests.get();
     }
 
-    void forget(String key) {
+    public void forget(String key) {
         charges.remove(key);
     }
 
-    void answers(boolean does) {
+    public void answers(boolean does) {
         answers.set(does);
     }
 
-    List<DoubtfulAttempt> questions() {
+    public List<DoubtfulAttempt> questions() {
         return List.copyOf(questions);
     }
 
     /** From now on a query about a key gets no reply, until the latch is open. */
-    void hangsOn(String key, CountDownLatch until) {
+    public void hangsOn(String key, CountDownLatch until) {
         hanging.put(key, until);
     }
 

@@ -17,7 +17,7 @@ import io.idempotent.Recovery;
 /** Methods whose effect is elsewhere, where no rollback reaches it. */
 @ApplicationScoped
 public class ChargeDesk {
-    static final String CHARGE = "charge";
+    public static final String CHARGE = "charge";
     static final String TRANSACTIONAL = "charge-and-book";
     static final String STAGED = "charge-later";
     static final String STAGED_CHECKED = "charge-later-if-allowed";

@@ -16,7 +16,7 @@ import jakarta.interceptor.InvocationContext;
 /** Calls that something of the application's rejects, between this library's two interceptors. */
 @InterceptorBinding
 @Retention(RetentionPolicy.RUNTIME)
-@interface Checked {
+public @interface Checked {
 
     /** Rejects the call if the test asks for it. */
     @Checked
@@ -44,11 +44,11 @@ import jakarta.interceptor.InvocationContext;
             return isClosed.get();
         }
 
-        void close() {
+        public void close() {
             isClosed.set(true);
         }
 
-        void open() {
+        public void open() {
             isClosed.set(false);
         }
     }

@@ -18,24 +18,24 @@ import io.idempotent.testing.Application;
 import io.idempotent.testing.Eventually;
 
 /** An application whose Redis a test chooses, and the calls that show whether it deduplicates. */
-record OnRedis(Application application) implements AutoCloseable {
+public record OnRedis(Application application) implements AutoCloseable {
 
     /** Redis at an address, alone. */
-    static OnRedis at(String address, Class<?>... more) {
+    public static OnRedis at(String address, Class<?>... more) {
         return start(Map.of("idempotent.redis.address", address), more);
     }
 
     /** Redis at an address, in front of the database. */
-    static OnRedis inFrontOfTheDatabase(String address) {
+    public static OnRedis inFrontOfTheDatabase(String address) {
         return start(Map.of("idempotent.redis.address", address, "idempotent.datasource", "default"));
     }
 
     /** Redis as a file of Redisson's own describes it, alone. */
-    static OnRedis byFile(String yaml) {
+    public static OnRedis byFile(String yaml) {
         return start(Map.of("idempotent.redis.config-file", file(yaml).toString()));
     }
 
-    static OnRedis start(Map<String, String> settings, Class<?>... more) {
+    public static OnRedis start(Map<String, String> settings, Class<?>... more) {
         Map<String, String> all = new HashMap<>(settings);
         Class<?>[] beans = java.util.stream.Stream.concat(
                         java.util.stream.Stream.of(Desk.class, Ledger.class, Steps.class, Nesting.class),
@@ -56,16 +56,16 @@ record OnRedis(Application application) implements AutoCloseable {
         }
     }
 
-    static String anyOrder() {
+    public static String anyOrder() {
         return UUID.randomUUID().toString();
     }
 
-    Receipt book(String order) throws Exception {
+    public Receipt book(String order) throws Exception {
         return application.bean(Desk.class).book(order, BigDecimal.ONE);
     }
 
     /** Books as soon as the store can decide: on a busy machine a new connection may come too late for the first call. */
-    Receipt bookPatiently(String order) {
+    public Receipt bookPatiently(String order) {
         AtomicReference<Receipt> receipt = new AtomicReference<>();
         Eventually.holds(Duration.ofSeconds(60), () -> {
             try {
@@ -81,7 +81,7 @@ record OnRedis(Application application) implements AutoCloseable {
     }
 
     /** Books, if the store can decide. */
-    boolean books(String order) {
+    public boolean books(String order) {
         try {
             return book(order) != null;
         } catch (StoreUnavailableException notYet) {
@@ -91,11 +91,11 @@ record OnRedis(Application application) implements AutoCloseable {
         }
     }
 
-    void on(String order, Steps.Step step) {
+    public void on(String order, Steps.Step step) {
         application.bean(Steps.class).on(order, step);
     }
 
-    long rows(String order) throws Exception {
+    public long rows(String order) throws Exception {
         return application.bean(Ledger.class).rows(order);
     }
 

@@ -10,7 +10,7 @@ import io.idempotent.testing.Application;
 import io.idempotent.testing.RedisProcess;
 
 /** The stores that an application can be deployed on. */
-enum OnStore {
+public enum OnStore {
     MEMORY(false, false),
     REDIS(true, false),
     SQL(false, true),
@@ -24,15 +24,15 @@ enum OnStore {
         this.durable = durable;
     }
 
-    boolean isDurable() {
+    public boolean isDurable() {
         return durable;
     }
 
-    Deployed deploy(Class<?>... beans) {
+    public Deployed deploy(Class<?>... beans) {
         return deploy(Map.of(), beans);
     }
 
-    Deployed deploy(Map<String, String> more, Class<?>... beans) {
+    public Deployed deploy(Map<String, String> more, Class<?>... beans) {
         Map<String, String> settings = new HashMap<>(Map.of("idempotent.max-result", "10000"));
         settings.putAll(more);
         Optional<RedisProcess> process = redis ? Optional.of(RedisProcess.started()) : Optional.empty();
@@ -49,12 +49,12 @@ enum OnStore {
     }
 
     /** An application that runs, with whatever it needs. */
-    record Deployed(Application application, Optional<RedisProcess> redis) implements AutoCloseable {
-        <T> T bean(Class<T> type) {
+    public record Deployed(Application application, Optional<RedisProcess> redis) implements AutoCloseable {
+        public <T> T bean(Class<T> type) {
             return application.bean(type);
         }
 
-        long rows(String order) throws Exception {
+        public long rows(String order) throws Exception {
             return bean(Ledger.class).rows(order);
         }
 

@@ -30,15 +30,15 @@ public class Watch {
         }
     }
 
-    List<Outcome> outcomes() {
+    public List<Outcome> outcomes() {
         return events.stream().map(IdempotencyEvent::outcome).toList();
     }
 
-    List<IdempotencyEvent> events() {
+    public List<IdempotencyEvent> events() {
         return List.copyOf(events);
     }
 
-    void forget() {
+    public void forget() {
         events.clear();
     }
 }

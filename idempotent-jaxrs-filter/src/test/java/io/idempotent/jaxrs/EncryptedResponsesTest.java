@@ -25,7 +25,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class EncryptedResponsesTest {
     private static final Path CODEC = Path.of(
             System.getProperty("basedir", "."),
-            "../idempotent-cdi/src/test/java/io/idempotent/calls/EncryptedResults.java");
+            "../idempotent-cdi/src/test/java/io/idempotent/calls/results/EncryptedResults.java");
 
     @TempDir
     Path folder;

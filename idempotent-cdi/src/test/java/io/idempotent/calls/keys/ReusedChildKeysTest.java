@@ -1,0 +1,101 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.calls.keys;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.transaction.Transactional;
+
+import io.idempotent.IdempotencyContext;
+import io.idempotent.Idempotent;
+import io.idempotent.KeyReusedException;
+import io.idempotent.testing.Application;
+import io.idempotent.testing.LogBook;
+import io.idempotent.testing.OnDatabases;
+import io.idempotent.testing.TestDatabase;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.Parameter;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+/** A retry with another payload, after a failed attempt has used a child key. */
+@OnDatabases
+class ReusedChildKeysTest {
+    @Parameter
+    TestDatabase database;
+
+    private Application start(String defaults) {
+        return Application.start(
+                database, Map.of("idempotent.datasource", "default", "idempotent.defaults", defaults), Desk.class);
+    }
+
+    @Test
+    void byDefault_warns() {
+        try (Application application = start("1.0");
+                LogBook log = LogBook.open()) {
+            Desk desk = application.bean(Desk.class);
+            assertThatThrownBy(() -> desk.charge("A", 10, Ending.RESET)).hasMessage("RESET");
+            assertThat(desk.charge("A", 500, Ending.DONE)).isEqualTo(500);
+            assertThat(log.warnings())
+                    .filteredOn(warning -> warning.startsWith("IDEMPOTENT-501"))
+                    .hasSize(1);
+        }
+    }
+
+    @Test
+    void withSaferDefaults_onlyTheFirstPayloadRuns() {
+        try (Application application = start("1.1")) {
+            Desk desk = application.bean(Desk.class);
+            for (String order : List.of("failed", "crashed")) {
+                assertThatThrownBy(() -> desk.charge(order, 7, Ending.INVALID)).hasMessage("INVALID");
+                assertThatThrownBy(() -> desk.charge(order, 10, Ending.RESET)).hasMessage("RESET");
+            }
+            desk.charge("not done", 10, Ending.NOT_DONE);
+            assertThat(application.number("SELECT MIN(expires_at - reserved_at) FROM idempotency_reservation"))
+                    .isGreaterThan(Duration.ofDays(6).toMillis());
+            application.execute("UPDATE idempotency_reservation SET state = 'P', result = NULL, lease_until = 0"
+                    + " WHERE key_text = 'crashed'");
+
+            for (String order : List.of("failed", "crashed", "not done")) {
+                assertThatThrownBy(() -> desk.charge(order, 500, Ending.DONE)).isInstanceOf(KeyReusedException.class);
+                assertThatThrownBy(() -> desk.charge(order, 10, Ending.INVALID)).hasMessage("INVALID");
+                assertThatThrownBy(() -> desk.charge(order, 500, Ending.INVALID))
+                        .isInstanceOf(KeyReusedException.class);
+                assertThat(desk.charge(order, 10, Ending.DONE)).isEqualTo(10);
+                assertThat(desk.charge(order, 10, Ending.INVALID)).isEqualTo(10);
+            }
+        }
+    }
+
+    enum Ending {
+        INVALID,
+        RESET,
+        NOT_DONE,
+        DONE
+    }
+
+    @ApplicationScoped
+    static class Desk {
+        @Inject
+        IdempotencyContext context;
+
+        @Transactional
+        @Idempotent(name = "charge", key = "#{order}", payload = "#{amount}")
+        int charge(String order, int amount, Ending ending) {
+            if (ending != Ending.INVALID) {
+                context.childKey("card");
+            }
+            if (ending == Ending.NOT_DONE) {
+                context.markNotDone();
+            } else if (ending != Ending.DONE) {
+                throw new IllegalStateException(ending.name());
+            }
+            return amount;
+        }
+    }
+}
