@@ -3,7 +3,6 @@
 package io.idempotent.jaxrs;
 
 import java.net.http.HttpResponse;
-import java.util.Map;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -82,17 +81,7 @@ class ChangedComparisonTest {
     static void start() throws Exception {
         redis = RedisProcess.started();
         server = RunningServer.with(
-                Map.of(
-                        "idempotent.store",
-                        "auto",
-                        "idempotent.datasource",
-                        "default",
-                        "idempotent.redis.address",
-                        redis.address(),
-                        "idempotent.redis.timeout",
-                        "PT5S",
-                        "idempotent.redis.max-durable-timeout",
-                        "PT5S"),
+                RunningServer.tieredSettings(redis),
                 Versions.class,
                 TestLogin.class);
     }

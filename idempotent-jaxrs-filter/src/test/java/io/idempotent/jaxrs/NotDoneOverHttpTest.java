@@ -120,19 +120,7 @@ public class NotDoneOverHttpTest {
     static void start() throws Exception {
         redis = RedisProcess.started();
         server = RunningServer.with(
-                Map.of(
-                        "idempotent.store",
-                        "auto",
-                        "idempotent.datasource",
-                        "default",
-                        "idempotent.redis.address",
-                        redis.address(),
-                        "idempotent.redis.timeout",
-                        "PT5S",
-                        "idempotent.redis.max-durable-timeout",
-                        "PT5S",
-                        "idempotent.http.allow-anonymous",
-                        "true"),
+                RunningServer.tieredSettings(redis, Map.of("idempotent.http.allow-anonymous", "true")),
                 Hooks.class);
     }
 

@@ -51,23 +51,7 @@ public abstract class OnServer {
     private static void start() throws Exception {
         redis = RedisProcess.started();
         server = RunningServer.started(
-                Map.of(
-                        "idempotent.store",
-                        "auto",
-                        "idempotent.datasource",
-                        "default",
-                        "idempotent.redis.address",
-                        redis.address(),
-                        "idempotent.redis.timeout",
-                        "PT5S",
-                        "idempotent.redis.max-durable-timeout",
-                        "PT5S",
-                        "idempotent.http.operators-role",
-                        "operator",
-                        "idempotent.reconcile.interval",
-                        "PT0.1S",
-                        "io.idempotent.jaxrs.Deliveries/claimed/Idempotent/durability",
-                        "CLAIMED"),
+                RunningServer.tieredSettings(redis, Map.of("idempotent.http.operators-role", "operator", "idempotent.reconcile.interval", "PT0.1S", "io.idempotent.jaxrs.Deliveries/claimed/Idempotent/durability", "CLAIMED")),
                 Desk.class,
                 Deliveries.class,
                 Deliveries.Signatures.class,

@@ -112,19 +112,7 @@ class OtherRequestsTest {
         redis = RedisProcess.started();
         try (LogOf log = new LogOf()) {
             server = RunningServer.with(
-                    Map.of(
-                            "idempotent.store",
-                            "auto",
-                            "idempotent.suppress-checks",
-                            Suppressed.class.getName() + ":175",
-                            "idempotent.datasource",
-                            "default",
-                            "idempotent.redis.address",
-                            redis.address(),
-                            "idempotent.redis.timeout",
-                            "PT5S",
-                            "idempotent.redis.max-durable-timeout",
-                            "PT5S"),
+                    RunningServer.tieredSettings(redis, Map.of("idempotent.suppress-checks", Suppressed.class.getName() + ":175")),
                     Payouts.class,
                     Suppressed.class,
                     TestLogin.class,

@@ -73,17 +73,7 @@ class ReplayedResponsesTest {
     static void start() throws Exception {
         redis = RedisProcess.started();
         server = RunningServer.with(
-                Map.of(
-                        "idempotent.store",
-                        "auto",
-                        "idempotent.datasource",
-                        "default",
-                        "idempotent.redis.address",
-                        redis.address(),
-                        "idempotent.redis.timeout",
-                        "PT5S",
-                        "idempotent.redis.max-durable-timeout",
-                        "PT5S"),
+                RunningServer.tieredSettings(redis),
                 Resource.class,
                 Filter.class,
                 Bodies.Hiding.class,

@@ -8,6 +8,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -22,6 +23,7 @@ import jakarta.ws.rs.core.Application;
 import jakarta.ws.rs.ext.RuntimeDelegate;
 
 import io.idempotent.testing.Loopback;
+import io.idempotent.testing.RedisProcess;
 
 /** A real JAX-RS runtime with CDI behind a real socket on loopback. */
 final class RunningServer implements AutoCloseable {
@@ -60,6 +62,22 @@ final class RunningServer implements AutoCloseable {
             container.ifPresent(SeContainer::close);
             throw failure;
         }
+    }
+
+    /** Returns the settings that put Redis in front of the database, with timeouts that are long enough for a busy machine. */
+    static Map<String, String> tieredSettings(RedisProcess redis) {
+        return Map.of(
+                "idempotent.store", "auto",
+                "idempotent.datasource", "default",
+                "idempotent.redis.address", redis.address(),
+                "idempotent.redis.timeout", "PT5S",
+                "idempotent.redis.max-durable-timeout", "PT5S");
+    }
+
+    static Map<String, String> tieredSettings(RedisProcess redis, Map<String, String> more) {
+        Map<String, String> settings = new HashMap<>(tieredSettings(redis));
+        settings.putAll(more);
+        return settings;
     }
 
     /** With port 0, Jersey would choose one that the system may give to a client while the application deploys. */
