@@ -59,18 +59,17 @@ public final class OutgoingKey {
     /**
      * Runs a call with its retries.
      *
+     * <p>An asynchronous call should return its future, with the retries composed into it. They keep the key until that future
+     * completes, and the stages that you add to the result do not get the key. After that, for example in an
+     * {@code InvocationCallback}, only a request with the same method, path, query and entity gets it.
+     *
      * @param call what to run
      * @param <T> its result's type
-     * @return its result
+     * @return its result, or a copy that completes with it if that is a pending {@code CompletableFuture}
      * @throws Exception whatever it throws
      */
     public <T> T during(Callable<T> call) throws Exception {
-        String previous = CurrentKey.replace(key);
-        try {
-            return call.call();
-        } finally {
-            CurrentKey.replace(previous);
-        }
+        return CurrentKey.during(key, call);
     }
 
     /**
@@ -97,15 +96,8 @@ public final class OutgoingKey {
         /** Also if there is no key: the thread may have one of its own. */
         @Override
         public void execute(Runnable task) {
-            String key = CurrentKey.get();
-            threads.execute(() -> {
-                String previous = CurrentKey.replace(key);
-                try {
-                    task.run();
-                } finally {
-                    CurrentKey.replace(previous);
-                }
-            });
+            CurrentKey.Snapshot key = CurrentKey.snapshot();
+            threads.execute(() -> key.run(task));
         }
 
         @Override

@@ -47,7 +47,7 @@ public class OutgoingKeyFilter implements ClientRequestFilter {
         if (SAFE.contains(request.getMethod()) || request.getHeaders().containsKey(header)) {
             return;
         }
-        String key = CurrentKey.get();
+        String key = CurrentKey.take(request).orElse(null);
         if (key == null) {
             check.keyMissing(request);
         } else {

@@ -6,7 +6,6 @@ import java.util.Map;
 
 import org.eclipse.microprofile.context.spi.ThreadContextProvider;
 import org.eclipse.microprofile.context.spi.ThreadContextSnapshot;
-import org.jspecify.annotations.Nullable;
 
 /** Lets MicroProfile Context Propagation carry the {@link CurrentKey} to other threads. Only its service loader loads this class. */
 public final class KeyContextProvider implements ThreadContextProvider {
@@ -17,18 +16,15 @@ public final class KeyContextProvider implements ThreadContextProvider {
 
     @Override
     public ThreadContextSnapshot currentContext(Map<String, String> properties) {
-        return snapshot(CurrentKey.get());
+        return snapshot(CurrentKey.snapshot());
     }
 
     @Override
     public ThreadContextSnapshot clearedContext(Map<String, String> properties) {
-        return snapshot(null);
+        return snapshot(CurrentKey.NONE);
     }
 
-    private static ThreadContextSnapshot snapshot(@Nullable String key) {
-        return () -> {
-            String previous = CurrentKey.replace(key);
-            return () -> CurrentKey.replace(previous);
-        };
+    private static ThreadContextSnapshot snapshot(CurrentKey.Snapshot key) {
+        return () -> key.apply()::run;
     }
 }
