@@ -50,6 +50,16 @@ public interface ServedRequest {
     }
 
     /**
+     * Asks the request to store its sent response, because the result that the method has just returned cannot be stored.
+     *
+     * @return true if it will; {@link #withholdsResult} is true from then on
+     * @since 1.2.0
+     */
+    default boolean storeResponseOnly() {
+        return false;
+    }
+
+    /**
      * Does nothing. The library never calls this method.
      *
      * @deprecated every replay goes through {@link #replay}

@@ -179,7 +179,9 @@ public final class OutcomeFormat {
      * @throws ResultNotStorableException if a duplicate would get another result, or none
      */
     public Bytes returned(@Nullable Object result) {
-        return untilSent(result, () -> unfiltered(result));
+        Bytes outcome = untilSent(result, () -> unfiltered(result));
+        // Serializing the result may have shown that only its response can be stored.
+        return isWithheld(result) && !FilteredOutcome.isFiltered(outcome) ? untilSent(result, this::gone) : outcome;
     }
 
     private Bytes untilSent(@Nullable Object outcome, Supplier<Bytes> unfiltered) {
@@ -207,15 +209,46 @@ public final class OutcomeFormat {
         if (isResponse()) {
             return rendered(result).map(this::answered).orElseGet(this::gone);
         }
-        if (!isReplayed
-                || (result != null
-                        && request.filter(ServedRequest::withholdsResult).isPresent())) {
+        if (!isReplayed || isWithheld(result)) {
             return gone();
         }
         if (result == null) {
             return envelope(OutcomeKind.NOTHING, returnsNothing() ? NO_RESULT : EMPTY);
         }
-        return responses.isPresent() ? replaceable(result) : stored(result);
+        return responses.isPresent() ? replaceable(result) : storedOrWithheld(result);
+    }
+
+    private boolean isWithheld(@Nullable Object result) {
+        return result != null && request.filter(ServedRequest::withholdsResult).isPresent();
+    }
+
+    private Bytes storedOrWithheld(Object result) {
+        try {
+            return stored(result);
+        } catch (ResultNotStorableException unstorable) {
+            if (fallBackToResponse(result, unstorable.reason())) {
+                return gone();
+            }
+            throw unstorable;
+        }
+    }
+
+    /**
+     * Lets the request store its response in place of a result that cannot be replayed, and returns whether it does. A result
+     * that is too large, or that cannot even be written, still rolls the call back.
+     */
+    private boolean fallBackToResponse(Object result, String reason) {
+        boolean isReplaced = request.isPresent()
+                && (roundTrip.isWritableAsJson(result)
+                        || request.get().format().write(result).isPresent())
+                && request.get().storeResponseOnly();
+        if (isReplaced) {
+            warnings.accept(
+                    Message.REPLAY_DIFFERS,
+                    "a replay would differ from the result, so only the sent response is stored, for retries of the same"
+                            + " caller. Other callers, Java code and retries after a crash get ANSWER_GONE: " + reason);
+        }
+        return isReplaced;
     }
 
     private Bytes stored(Object result) {
@@ -224,11 +257,11 @@ public final class OutcomeFormat {
         if (written.deviation().isEmpty()) {
             return envelope(OutcomeKind.RESULT, content);
         }
-        if (responses.isEmpty()) {
+        String reason = written.deviation().get() + "; " + RoundTripCheck.REMEDY;
+        if (responses.isEmpty() && !fallBackToResponse(result, reason)) {
             warnings.accept(
                     Message.REPLAY_DIFFERS,
-                    "a replay would differ from the result, so duplicates are rejected with ANSWER_GONE: "
-                            + written.deviation().get() + "; " + RoundTripCheck.REMEDY);
+                    "a replay would differ from the result, so duplicates are rejected with ANSWER_GONE: " + reason);
         }
         return gone();
     }

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.ServiceConfigurationError;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Supplier;
@@ -172,6 +173,15 @@ final class RoundTripCheck {
         }
     }
 
+    /** Returns whether the result can be written as JSON within the limit, even if it would not come back the same. */
+    boolean isWritableAsJson(Object result) {
+        try {
+            return codec instanceof JsonbResultCodec json && json.writePlain(result, type, limit).length <= limit;
+        } catch (RuntimeException | StackOverflowError | LinkageError | ServiceConfigurationError unwritable) {
+            return false;
+        }
+    }
+
     /** The typed format, if it preserves what plain JSON alters. */
     private Optional<Written> exact(Object result, JsonbResultCodec json) {
         try {
@@ -229,11 +239,21 @@ final class RoundTripCheck {
         try {
             return typed(result, json);
         } catch (UnusableValueException mismatch) {
-            // That JSON-B cannot build a class is no longer the obstacle.
-            throw isOfJsonb(plainFailure) || JsonTree.of(result.getClass()).isPresent() ? mismatch : plainFailure;
+            throw isOvercomeByTypedFormat(plainFailure, result) ? mismatch : plainFailure;
         } catch (RuntimeException alsoFailed) {
             throw plainFailure;
         }
+    }
+
+    /**
+     * Returns whether plain JSON may have failed at something that the typed format can store, such as a date in a map. Its
+     * message would then blame the wrong value. No format stores a result of an undeclared subclass.
+     */
+    private boolean isOvercomeByTypedFormat(RuntimeException plainFailure, Object result) {
+        boolean isSubclass = Shape.of(type) instanceof Shape.Fields declared && declared.type() != result.getClass();
+        return (plainFailure instanceof UnusableValueException && !isSubclass)
+                || isOfJsonb(plainFailure)
+                || JsonTree.of(result.getClass()).isPresent();
     }
 
     /** Whether JSON-B itself has failed, and not code of the application that it called. */

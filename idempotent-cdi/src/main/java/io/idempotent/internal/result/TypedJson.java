@@ -13,6 +13,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 import jakarta.json.JsonArray;
 import jakarta.json.JsonObject;
@@ -44,6 +46,8 @@ final class TypedJson {
 
     private static final int MAX_DEPTH = 200;
 
+    private static final Pattern FIELD_NAME = Pattern.compile("[a-z][a-zA-Z_]{0,29}");
+
     private final JsonbResultCodec plain;
 
     TypedJson(JsonbResultCodec plain) {
@@ -57,7 +61,7 @@ final class TypedJson {
 
     String write(Object result, Type declared, int limit) {
         BoundedText out = new BoundedText(limit).add(MARK);
-        write(result, DeclaredTypes.resolved(declared, Object.class), out, MAX_DEPTH);
+        at(() -> "it", () -> write(result, DeclaredTypes.resolved(declared, Object.class), out, MAX_DEPTH));
         return out.toString();
     }
 
@@ -85,8 +89,10 @@ final class TypedJson {
             writeAll((Iterable<?>) value, out, each -> write(each, elements.element(), out, depth));
         } else if (shape instanceof Shape.Entries entries) {
             writeAll(((Map<?, ?>) value).entrySet(), out, entry -> {
-                write(entry.getKey(), entries.key(), out.add("["), depth);
-                write(entry.getValue(), entries.value(), out.add(","), depth);
+                at(() -> "a key of a map", () -> write(entry.getKey(), entries.key(), out.add("["), depth));
+                at(
+                        () -> nameOfEntry(entry.getKey(), entries),
+                        () -> write(entry.getValue(), entries.value(), out.add(","), depth));
                 out.add("]");
             });
         } else if (shape instanceof Shape.Tree tree) {
@@ -121,7 +127,10 @@ final class TypedJson {
         for (Map.Entry<Field, @Nullable Object> shown :
                 ResultClasses.shown(owner).entrySet()) {
             out.add(separator + '"' + shown.getKey().getName() + "\":");
-            write(shown.getValue(), typeOf(shown.getKey(), type), out, depth);
+            at(
+                    () -> "'" + shown.getKey().getName() + "' of "
+                            + owner.getClass().getTypeName(),
+                    () -> write(shown.getValue(), typeOf(shown.getKey(), type), out, depth));
             separator = ",";
         }
         out.add("}");
@@ -131,9 +140,28 @@ final class TypedJson {
         return DeclaredTypes.resolved(field.getGenericType(), owner);
     }
 
+    /** Writes a part of the result. If a message begins with a space, it still lacks its place, and gets this one. */
+    private static void at(Supplier<String> place, Runnable writing) {
+        try {
+            writing.run();
+        } catch (UnusableValueException unusable) {
+            String why = String.valueOf(unusable.getMessage());
+            throw why.startsWith(" ") ? new UnusableValueException(place.get() + why) : unusable;
+        }
+    }
+
+    /** The keys of a map can be data. So a key is quoted only if the map stands in for a record, and the key for a field. */
+    private static String nameOfEntry(@Nullable Object key, Shape.Entries map) {
+        return OpenTypes.isOpen(Shape.raw(map.value()))
+                        && key instanceof String name
+                        && FIELD_NAME.matcher(name).matches()
+                ? "the entry '" + name + "'"
+                : "an entry of a map";
+    }
+
     private static UnusableValueException undeclared(Object value, Type type) {
         return new UnusableValueException(
-                "it holds a " + value.getClass().getTypeName() + " where it declares " + type.getTypeName()
+                " holds a " + value.getClass().getTypeName() + " where it declares " + type.getTypeName()
                         + ", and no class is built that only stored data names: declare that subclass, or a sealed type");
     }
 

@@ -272,6 +272,28 @@ class TypedJsonTest {
         }
     }
 
+    static List<Arguments> unstorableEntries() {
+        return List.of(
+                arguments("status", Skipped.TEST, "the entry 'status' holds a " + Skipped.class.getName()),
+                arguments(
+                        "paid", List.of(new Paid("TOPSECRET", 5)), "the entry 'paid' holds a " + Paid.class.getName()),
+                arguments("outer", Map.of("inner", Skipped.TEST), "the entry 'inner' holds a "),
+                arguments("counts", Map.of(Skipped.TEST, 1), "a key of a map holds a "),
+                arguments("ann@TOPSECRET", Skipped.TEST, "an entry of a map holds a "));
+    }
+
+    @ParameterizedTest
+    @MethodSource("unstorableEntries")
+    void unstorableEntry_isNamed_andNotTheDateBeforeIt(String name, Object value, String message) {
+        Map<String, Object> result = new LinkedHashMap<>(Map.of("day", LocalDate.EPOCH));
+        result.put(name, value);
+
+        assertThatThrownBy(() -> stored(result, declared("map")))
+                .hasMessageStartingWith(message)
+                .hasMessageNotContaining("LocalDate")
+                .hasMessageNotContaining("TOPSECRET");
+    }
+
     @Test
     void hiddenFields_areNeverStored() {
         for (Object result : List.of(
