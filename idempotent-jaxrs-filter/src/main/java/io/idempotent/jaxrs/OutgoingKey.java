@@ -12,15 +12,15 @@ import java.util.concurrent.TimeUnit;
 import io.idempotent.jaxrs.internal.client.CurrentKey;
 
 /**
- * The key of one logical call, around all of its retries: what is sent from within {@link #during} carries the same key,
- * however often it is sent. An {@link OutgoingKeyFilter} sends it.
+ * The idempotency key of one logical call and all of its retries. Each request that is sent within {@link #during} carries
+ * this key, if its client has an {@link OutgoingKeyFilter}.
  *
  * <pre>{@code
  * Receipt receipt = OutgoingKey.fresh().during(() -> retrying(() -> payments.pay(order)));
  * }</pre>
  *
- * <p>Around a MicroProfile Rest Client whose methods are annotated with {@code @Retry}, it goes around the call of the
- * interface. To send the same request again after a restart, keep the key with the business object: {@link #of}.
+ * <p>If the methods of a MicroProfile Rest Client have {@code @Retry}, wrap the call of the interface in {@code during}.
+ * To retry after a restart, store the key with your business object, and pass it to {@link #of}.
  *
  * <p>Clients run their filters on other threads for {@code async()}, {@code rx()} and methods that return a
  * {@code CompletionStage}. MicroProfile Context Propagation carries the key there; without it, give such a client an
@@ -35,7 +35,7 @@ public final class OutgoingKey {
     }
 
     /**
-     * A key that was never used.
+     * Creates a key for a new call.
      *
      * @return a random key
      */
@@ -44,7 +44,7 @@ public final class OutgoingKey {
     }
 
     /**
-     * A key of the application's own.
+     * Uses a key that the application has chosen, such as an order's id.
      *
      * @param key 1 to 255 printable ASCII characters that stand for one logical call
      * @return the key
@@ -73,7 +73,7 @@ public final class OutgoingKey {
     }
 
     /**
-     * An executor for clients that send on other threads: each task has the key of the thread that has handed it over.
+     * Wraps the executor of a client that sends on other threads. Each task gets the key of the thread that submits it.
      *
      * <pre>{@code
      * ClientBuilder.newBuilder().executorService(OutgoingKey.executor(threads)).register(OutgoingKeyFilter.class)
@@ -93,7 +93,10 @@ public final class OutgoingKey {
             this.threads = threads;
         }
 
-        /** Also if there is no key: the thread may have one of its own. */
+        /**
+         * Replaces the key of the executing thread even if the submitting thread has none, so that no task gets a
+         * foreign key.
+         */
         @Override
         public void execute(Runnable task) {
             CurrentKey.Snapshot key = CurrentKey.snapshot();
@@ -126,7 +129,7 @@ public final class OutgoingKey {
         }
     }
 
-    /** Shows no key. */
+    /** Returns a text without the key, so that the key never reaches a log. */
     @Override
     public String toString() {
         return "OutgoingKey";

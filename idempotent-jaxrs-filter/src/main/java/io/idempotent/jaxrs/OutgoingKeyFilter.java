@@ -12,8 +12,8 @@ import io.idempotent.jaxrs.internal.client.MissingKeyCheck;
 import io.idempotent.jaxrs.internal.request.KeyHeader;
 
 /**
- * Sends the key of the present {@link OutgoingKey} with every request that is not safe by itself. Without one it sends none:
- * a key that a retry does not repeat would protect nothing. A header that is there already stays. Register it with a client:
+ * Adds the current {@link OutgoingKey} to every request but GET, HEAD, OPTIONS and TRACE, unless the request already has the
+ * header. The filter never generates a key, because a retry would not repeat it. Register it with a client:
  * {@code ClientBuilder.newClient().register(OutgoingKeyFilter.class)} or
  * {@code @RegisterProvider(OutgoingKeyFilter.class)} on a MicroProfile Rest Client.
  *
@@ -35,7 +35,7 @@ public class OutgoingKeyFilter implements ClientRequestFilter {
      * Sends another header, whose value is the plain key, as APIs with a header of their own expect it. For a MicroProfile
      * Rest Client, extend this class with a constructor that names the header.
      *
-     * @param header the header's name, as {@code PayPal-Request-Id} or {@code x-idempotency-key}
+     * @param header the header's name, such as {@code PayPal-Request-Id} or {@code x-idempotency-key}
      */
     public OutgoingKeyFilter(String header) {
         this.header = header;
@@ -56,7 +56,7 @@ public class OutgoingKeyFilter implements ClientRequestFilter {
         }
     }
 
-    /** As RFC 9651 writes a string. */
+    /** Quotes and escapes the key as a string of RFC 9651. */
     private static String quoted(String key) {
         return '"' + key.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
     }

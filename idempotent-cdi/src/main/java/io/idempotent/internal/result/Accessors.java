@@ -16,7 +16,9 @@ import io.idempotent.internal.types.DeclaredTypes;
 import io.idempotent.internal.types.JdkClasses;
 import io.idempotent.internal.types.PerClass;
 
-/** Tells the accessors of a result, which the library may call, from its business methods, which it never calls. */
+/**
+ * Distinguishes the accessors of a result, which the library may call, from its business methods, which it never calls.
+ */
 final class Accessors {
     private static final Pattern GETTER = Pattern.compile("(?:get|is)\\p{Lu}.*");
     private static final Pattern COMMAND = Pattern.compile("get(?:And|Or|Next)(?:\\p{Lu}.*)?");
@@ -46,7 +48,10 @@ final class Accessors {
                                 .equalsIgnoreCase(field.getName()));
     }
 
-    /** Whether a method without parameters may be called to read a field. Only the field's getter may fill it. */
+    /**
+     * Returns whether a method without parameters may be called to read a field. A method that sets fields may be
+     * called only if it is this field's getter, which may load the value lazily.
+     */
     static boolean isAccessor(Method method, Field field) {
         if (isNamedLike(method, field)) {
             return isGetter(method) || field.getDeclaringClass().isRecord() || !setsFields(method);
@@ -58,7 +63,10 @@ final class Accessors {
                 && !setsFields(method);
     }
 
-    /** Whether a method returns a field as it is, and not masked, for example. Only its code tells without a call. */
+    /**
+     * Returns whether a method returns the whole value of a field, and not a masked one, for example. It reads the
+     * method's bytecode, because the method must not be called.
+     */
     static boolean returnsField(Method method, Field field) {
         boolean isOnlyField = DeclaredTypes.fields(field.getDeclaringClass()).stream()
                 .allMatch(each -> each.equals(field) || Modifier.isStatic(each.getModifiers()));
@@ -75,7 +83,7 @@ final class Accessors {
                                 .matches());
     }
 
-    /** Whether callers can read a field that is not merely the cache of a method. */
+    /** Returns whether callers can read a field, unless the field only caches the result of a method. */
     static boolean isExposed(Field field, Class<?> owner) {
         return Modifier.isPublic(field.getModifiers())
                 || Arrays.stream(owner.getMethods())

@@ -11,7 +11,7 @@ final class BoundedText extends Writer {
     private final StringBuilder text = new StringBuilder();
     private final int limit;
 
-    /** @param limit in bytes; a character takes at least one */
+    /** Takes the limit in bytes. It counts characters, since each takes at least one byte. */
     BoundedText(int limit) {
         this.limit = limit;
     }

@@ -34,15 +34,17 @@ import io.idempotent.internal.types.Transients;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares a result with its deserialized copy: the objects, field by field, regardless of their {@code equals}.
- * Collections and maps are compared by what is in them, since a caller gets what the method declares, not the first one's
- * implementation. One thread compares one result.
+ * Compares a result with its deserialized copy, field by field and regardless of {@code equals}. Collections and maps
+ * are compared by their content, since a caller may rely only on the declared type, and not on the implementation. One
+ * thread uses one instance for one result.
  */
 final class Comparison {
-    /** An application with a codec of its own need not have JSON. */
+    /** JSON-P is optional, since an application with its own codec does not need it. */
     private static final Optional<Class<?>> JSON_VALUE = jsonValue();
 
-    /** Their {@code equals} is specified, and their fields hold caches that differ between equal objects. */
+    /**
+     * These types are compared by {@code equals}, because their fields hold caches that differ between equal objects.
+     */
     private static final Set<String> WITH_VALUE_EQUALITY =
             Set.of("com.google.protobuf.MessageLite", "javax.money.MonetaryAmount");
 
@@ -58,7 +60,7 @@ final class Comparison {
             "jakarta.persistence.Entity", "jakarta.persistence.MappedSuperclass", "jakarta.persistence.Embeddable");
 
     private static final PerClass<Boolean> IS_ENTITY = new PerClass<>(Comparison::isEntity);
-    /** No reference to the method, which would look for JSON-B even if the application needs none. */
+    /** A method reference would load {@link Visibility} and JSON-B, even if the application has no JSON-B. */
     private static final PerClass<Set<String>> IGNORED = new PerClass<>(type -> Visibility.ignored(type));
 
     private static final PerClass<Boolean> EXTENDS_FOREIGN_STATE = new PerClass<>(Comparison::extendsForeignState);
@@ -75,9 +77,9 @@ final class Comparison {
     }
 
     /**
-     * A comparison.
+     * Begins the comparison of one result.
      *
-     * @param isStoredAsJson whether what is hidden from JSON must not be in the result
+     * @param isStoredAsJson whether the codec writes JSON, so that a field that is hidden from JSON counts as a difference
      */
     Comparison(boolean isStoredAsJson) {
         this.isStoredAsJson = isStoredAsJson;
@@ -91,44 +93,47 @@ final class Comparison {
         }
     }
 
-    /** Whether something in the result was null. */
+    /** Returns whether a value in the result was null. */
     boolean metNull() {
         return metNull;
     }
 
-    /** A difference that does not fail the call, since earlier releases accepted it, but that rules out a replay. */
+    /** Returns a difference that rules out a replay. It does not fail the call, since earlier releases accepted it. */
     Optional<String> deviation() {
         return deviations.stream().findFirst();
     }
 
-    /** Whether the result has one of the {@link InitializedFields}. */
+    /** Returns whether the result has one of the {@link InitializedFields}. */
     boolean metInitializedField() {
         return metInitializedField;
     }
 
-    /** Whether JPA may still change something in the result. */
+    /** Returns whether the result holds a JPA entity, which can still change at the commit. */
     boolean metEntity() {
         return metEntity;
     }
 
     /**
-     * Compares.
+     * Describes the first difference between a result and its copy.
      *
      * @param first the result
-     * @param again what was read
-     * @return where they differ, without any value; null if nowhere
+     * @param again the copy that was read back
+     * @return the place and kind of the difference, without any value; null if the two are equal
      */
     @Nullable
     String difference(Object first, Object again) {
         return at("it", different(first, again));
     }
 
-    /** Whether two values are the same in all their fields. */
+    /** Returns whether two values are equal in all their fields. */
     boolean isEqual(@Nullable Object first, @Nullable Object again) {
         return (first == null) == (again == null) && different(first, again) == null;
     }
 
-    /** Names the place of a difference, unless it was named further inside. */
+    /**
+     * Adds the place to a difference that begins with a space. Any other difference already names a place further
+     * inside.
+     */
     private static @Nullable String at(String place, @Nullable String difference) {
         return difference != null && difference.startsWith(" ") ? place + difference : difference;
     }
@@ -173,7 +178,7 @@ final class Comparison {
                 && (first.getClass() != again.getClass() || !first.equals(again));
     }
 
-    /** What a getter makes of null. */
+    /** Returns whether the value is empty, as a getter may return for a null field. */
     static boolean isEmpty(@Nullable Object again) {
         return (again instanceof Collection<?> some && some.isEmpty())
                 || (again instanceof Map<?, ?> map && map.isEmpty())
@@ -183,7 +188,10 @@ final class Comparison {
                 || OptionalDouble.empty().equals(again);
     }
 
-    /** What a database gives for a Date is more than one, and may have a finer time; a time zone has several classes. */
+    /**
+     * Compares two single values. Dates, calendars and time zones are compared by their time and rules instead of
+     * {@code equals}, because their subclasses vary, for example if a JDBC driver creates them.
+     */
     @SuppressWarnings("JavaUtilDate") // results have them
     private static boolean isSame(Object first, Object again) {
         if (first instanceof Date date && again instanceof Date other) {
@@ -247,8 +255,8 @@ final class Comparison {
     }
 
     /**
-     * Takes the equal one, which need not be the same in all its fields. If the elements' class defines no {@code equals}, it
-     * takes one that is the same in all of them; if there is none, any, to tell where they differ.
+     * Removes and returns the copy of a set's element. That is an equal element, or else one whose fields are equal. If
+     * there is neither, any element is taken, so that the message can show a difference.
      */
     private static @Nullable Object partner(@Nullable Object element, Map<Object, Object> left) {
         Object found = left.containsKey(element)
@@ -271,7 +279,7 @@ final class Comparison {
         return difference == null ? ownFields(first, again) : difference;
     }
 
-    /** An application's own collection may have more than its elements. */
+    /** Compares the fields that a collection class of the application may have beside its elements. */
     private @Nullable String ownFields(Object first, Object again) {
         return JdkClasses.contains(again.getClass()) ? null : fields(first, again);
     }
@@ -317,7 +325,7 @@ final class Comparison {
 
     private @Nullable String field(Field field, Object first, Object again) {
         if (Modifier.isTransient(field.getModifiers())) {
-            // The getter of a cache fills it.
+            // A transient field may be a cache, which its getter fills.
             getter(field).ifPresent(getter -> List.of(first, again).forEach(owner -> read(getter, owner)));
         }
         Object value = value(field, first);
@@ -349,7 +357,9 @@ final class Comparison {
         }
     }
 
-    /** The transient numbers that {@link #isState} takes for cached hash codes, although callers can read them. */
+    /**
+     * Returns the transient {@code int} fields that callers can read. {@link #isState} skips them as cached hash codes.
+     */
     private static List<Field> visibleTransients(Class<?> type) {
         return DeclaredTypes.superclasses(type).stream()
                 .takeWhile(each -> !JdkClasses.contains(each))
@@ -363,14 +373,17 @@ final class Comparison {
                 .toList();
     }
 
-    /** Whether a subclass hides what it has inherited: JSON-B writes that, since it asks the class that declares it. */
+    /**
+     * Returns whether a subclass hides an inherited field that has a value. JSON-B would still write that field, since
+     * it looks only at the declaring class.
+     */
     private static boolean isIgnored(Field field, Object owner) {
         return field.getDeclaringClass() != owner.getClass()
                 && IGNORED.get(owner.getClass()).contains(field.getName())
                 && value(field, owner) != null;
     }
 
-    /** Whether a field of an object is as if it was never set, while the same field of another object is not. */
+    /** Returns whether a field of the first object is null or zero, while the other object has a value there. */
     static boolean lacks(Object object, Object other) {
         return Arrays.stream(state(object))
                 .filter(field ->
@@ -378,7 +391,10 @@ final class Comparison {
                 .anyMatch(field -> new Comparison().different(value(field, object), value(field, other)) != null);
     }
 
-    /** Fields of platform classes cannot be read; of collections, the elements are compared. */
+    /**
+     * Returns whether a class inherits from a JDK class, whose fields cannot be read. Records, collections and maps do
+     * not count, since their components and elements are compared.
+     */
     private static boolean extendsForeignState(Class<?> type) {
         return DeclaredTypes.superclasses(type).stream()
                 .filter(JdkClasses::contains)
@@ -389,12 +405,12 @@ final class Comparison {
                 .isPresent();
     }
 
-    /** The fields that make up the state of an object. */
+    /** Returns the fields that make up the state of an object. */
     static Field[] state(Object owner) {
         return STATE.get(owner.getClass());
     }
 
-    /** The same of a class. */
+    /** Returns the fields that make up the state of each instance of a class. */
     static Field[] stateOf(Class<?> type) {
         return STATE.get(type);
     }
@@ -407,7 +423,7 @@ final class Comparison {
         }
     }
 
-    /** All fields of an object that the application may set. Fails if they are inaccessible. */
+    /** Finds the state fields of a class and its superclasses outside the JDK. It fails if they are inaccessible. */
     private static Field[] state(Class<?> type) {
         return DeclaredTypes.superclasses(type).stream()
                 .takeWhile(each -> !JdkClasses.contains(each))
@@ -418,7 +434,9 @@ final class Comparison {
                 .toArray(Field[]::new);
     }
 
-    /** Without what JPA providers weave into entities, and the hash codes that classes remember. */
+    /**
+     * Returns false for static and synthetic fields, for fields that JPA providers weave in, and for cached hash codes.
+     */
     private static boolean isState(Field field) {
         int modifiers = field.getModifiers();
         return !Modifier.isStatic(modifiers)
@@ -427,7 +445,7 @@ final class Comparison {
                 && !field.getName().startsWith("$");
     }
 
-    /** By name: an application need not have JPA. */
+    /** Recognizes the annotations of JPA by their names, since JPA is optional. */
     private static boolean isEntity(Class<?> type) {
         return DeclaredTypes.superclasses(type).stream()
                 .flatMap(each -> Arrays.stream(each.getAnnotations()))

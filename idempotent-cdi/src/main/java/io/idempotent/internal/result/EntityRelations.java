@@ -27,7 +27,7 @@ public final class EntityRelations {
 
     private EntityRelations() {}
 
-    /** The warning for a type that reaches a lazy or two-way relation. */
+    /** Returns a warning if the type reaches a lazy or two-way relation. */
     public static Optional<String> warning(Type result) {
         try {
             return find(result, new HashSet<>())

@@ -17,8 +17,8 @@ import jakarta.json.JsonArray;
 import io.idempotent.internal.types.UnusableValueException;
 
 /**
- * The form in {@link TypedJson} of dates that JSON-B would replay as something else: JDBC's subclasses where {@code Date} or
- * {@code Object} is declared, and calendars. It is a stored format. An earlier release cannot read it, and reports the result as gone.
+ * Writes and reads, for {@link TypedJson}, the dates that JSON-B would alter: calendars, and JDBC's subclasses if {@code Date} or
+ * {@code Object} is declared. This is a stored format. A release that does not know it reports the result as gone.
  *
  * <pre>
  *   {"Timestamp": [seconds, nanos]}   {"Date": [millis]}   {"Time": [millis]}
@@ -27,7 +27,7 @@ import io.idempotent.internal.types.UnusableValueException;
  */
 @SuppressWarnings("JavaUtilDate") // results have them
 final class ExactDates {
-    /** By name, since JDBC is optional. */
+    /** The classes of JDBC are loaded by name, since that module is optional. */
     private static final String JDBC = "java.sql.";
 
     private ExactDates() {}
@@ -36,7 +36,7 @@ final class ExactDates {
         return declared == Date.class || declared == Calendar.class || declared == GregorianCalendar.class;
     }
 
-    /** Empty for a value that is left to JSON-B. */
+    /** Returns the JSON of a date, or empty if JSON-B preserves that date itself. */
     static Optional<String> write(Object value) {
         List<Object> parts = switch (value.getClass().getName()) {
             case JDBC + "Timestamp" -> {

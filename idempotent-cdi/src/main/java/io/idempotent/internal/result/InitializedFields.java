@@ -27,14 +27,17 @@ final class InitializedFields {
 
     private InitializedFields() {}
 
-    /** Whether plain JSON may not restore a value of this object. It cannot set an empty collection, and need not. */
+    /**
+     * Returns whether the object has a value in a field that plain JSON may not restore. Empty collections do not
+     * count, since the copy has them, too.
+     */
     static boolean areIn(Object owner) {
         return OF.get(owner.getClass()).stream()
                 .map(field -> Comparison.value(field, owner))
                 .anyMatch(value -> value != null && !Comparison.isEmpty(value));
     }
 
-    /** A time that the constructor of this new object has set, and that no format restores. */
+    /** Returns a field that the constructor of this new object has set to a time, and that no format restores. */
     static Optional<Field> lostTime(Object created) {
         Class<?> type = created.getClass();
         return Arrays.stream(Comparison.state(created))
@@ -47,7 +50,10 @@ final class InitializedFields {
                 .findFirst();
     }
 
-    /** JSON-B skips a final field, and the setter of another property may overwrite a time. */
+    /**
+     * Finds the final fields and times that JSON-B does not set. It skips a final field, and the setter of another
+     * property may overwrite a time.
+     */
     private static List<Field> find(Class<?> type) {
         return type.isRecord()
                 ? List.of()

@@ -42,16 +42,18 @@ import io.idempotent.spi.ResultCodec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Results as JSON in UTF-8, by JSON-B. The type to build comes from the method alone: what is stored names no class. A
- * string, a number or another single value is stored as JSON by itself, without a wrapper.
+ * Stores results as JSON in UTF-8, with JSON-B. The type to build comes from the method alone, so stored data names no
+ * class. A string, a number or another single value is stored without a wrapper.
  *
- * <p>It writes what an object shows to its callers, and sets fields that have no setter. What it reads, it writes once more
- * and compares with what was stored: JSON-B drops members that a type no longer has, and cuts numbers that no longer fit.
+ * <p>The codec writes the values that an object shows to its callers, and also sets fields that have no setter. After
+ * reading a result, it writes it again and compares that with the stored JSON, because JSON-B drops members that a type
+ * no longer has, and truncates numbers that no longer fit.
  *
- * <p>A result that plain JSON cannot replay is stored as {@link TypedJson}. Thread-safe; one instance serves every call.
+ * <p>A result that plain JSON cannot replay is stored as {@link TypedJson}. Thread-safe; one instance serves every
+ * call.
  */
 public final class JsonbResultCodec implements ResultCodec {
-    // Providers differ in whether they ask an adapter for what null is.
+    // Some JSON-B providers pass null to an adapter, so each adapter accepts it.
     private static final JsonbAdapter<Currency, String> CURRENCY = new JsonbAdapter<>() {
         @Override
         public @Nullable String adaptToJson(@Nullable Currency currency) {
@@ -101,7 +103,7 @@ public final class JsonbResultCodec implements ResultCodec {
         }
     };
 
-    /** As SOAP clients have them: JSON-B would give a day the time and the zone that it lacks. */
+    /** SOAP clients use this type. Without the adapter, JSON-B would add a time and a zone to a plain day. */
     private static final JsonbAdapter<XMLGregorianCalendar, String> XML_DATE = new JsonbAdapter<>() {
         @Override
         public @Nullable String adaptToJson(@Nullable XMLGregorianCalendar date) {
@@ -121,7 +123,9 @@ public final class JsonbResultCodec implements ResultCodec {
     private final TypedJson typed = new TypedJson(this);
     private volatile @Nullable Jsonb lenientReader;
 
-    /** Null entries are retained, bytes are one string, and what JSON-B writes but cannot read has an adapter. */
+    /**
+     * Retains null entries, writes bytes as one string, and adds adapters for the types that JSON-B cannot read back.
+     */
     private static JsonbConfig standard() {
         return new JsonbConfig()
                 .withNullValues(true)
@@ -134,7 +138,10 @@ public final class JsonbResultCodec implements ResultCodec {
         return standard().withPropertyVisibilityStrategy(Visibility.ALL).withAdapters(INSTANT);
     }
 
-    /** For a codec that wraps this one. It gets plain JSON if that can be replayed, or if nothing can. */
+    /**
+     * Serves an application's codec that wraps this one. It returns the typed format only if that can be replayed and
+     * plain JSON cannot.
+     */
     @Override
     public byte[] write(Object result, Type type) {
         if (type == byte[].class) {
@@ -147,19 +154,22 @@ public final class JsonbResultCodec implements ResultCodec {
         }
     }
 
-    /** Plain JSON, the format that every release reads. */
+    /** Writes plain JSON, the format that every release reads. */
     byte[] writePlain(Object result, Type type, int limit) {
         BoundedText out = new BoundedText(limit);
         writeTo(out, result, type);
         return utf8(out.toString());
     }
 
-    /** In the format of {@link TypedJson}. */
+    /** Writes the format of {@link TypedJson}. */
     byte[] writeTyped(Object result, Type type, int limit) {
         return utf8(typed.write(result, type, limit));
     }
 
-    /** Providers differ in how they stream a single value, which has no parts to stop between anyway. */
+    /**
+     * Streams a value, so that writing stops at the size limit. A single value is written at once, because providers
+     * differ in how they stream it.
+     */
     void writeTo(BoundedText out, Object value, Type type) {
         if (Comparison.isValue(value)) {
             out.add(text(value, type));
@@ -176,7 +186,9 @@ public final class JsonbResultCodec implements ResultCodec {
         }
     }
 
-    /** By its declared type alone, JSON-B would write of one of several classes only what the declared one has. */
+    /**
+     * Writes a polymorphic result by its own class. By the declared type, JSON-B would omit the subclass's properties.
+     */
     private String text(Object result, Type type) {
         return rawType(type).isAnnotationPresent(JsonbTypeInfo.class)
                 ? writer.toJson(result)
@@ -188,7 +200,7 @@ public final class JsonbResultCodec implements ResultCodec {
         return raw instanceof Class<?> simple ? simple : Object.class;
     }
 
-    /** Half of a character, as in a truncated string, has no bytes in UTF-8, but an escape in JSON. */
+    /** Encodes JSON, and escapes each lone surrogate, as in a truncated string, because UTF-8 has no bytes for it. */
     private static byte[] utf8(String json) {
         for (int i = 0; i < json.length(); i++) {
             if (Character.isSurrogate(json.charAt(i))) {
@@ -232,7 +244,9 @@ public final class JsonbResultCodec implements ResultCodec {
         return result;
     }
 
-    /** Null if a record has more components now, or what is stored cannot be read at all. */
+    /**
+     * Reads strictly. It returns null if a record has gained components, or if the stored JSON cannot be read at all.
+     */
     private @Nullable Object whole(String stored, Type type) {
         try {
             return reader.fromJson(stored, type);
@@ -241,7 +255,7 @@ public final class JsonbResultCodec implements ResultCodec {
         }
     }
 
-    /** Made when it is needed: after a release whose records have got more components. */
+    /** Returns the reader that accepts missing components. It is created lazily, since only changed records need it. */
     private Jsonb lenientReader() {
         Jsonb known = lenientReader;
         Jsonb reader = known != null ? known : JsonbBuilder.create(reading());
@@ -257,7 +271,9 @@ public final class JsonbResultCodec implements ResultCodec {
         return reader.fromJson(json, JsonValue.class);
     }
 
-    /** JSON-B builds sets and maps that forget their order, unless they are asked for by their class. */
+    /**
+     * Replaces {@code Set} and {@code Map} with their linked classes, because JSON-B otherwise loses the stored order.
+     */
     private static Type ordered(Type type) {
         if (!(type instanceof ParameterizedType generic)) {
             return type;
@@ -274,8 +290,8 @@ public final class JsonbResultCodec implements ResultCodec {
      * The members of a JSON document by their paths, with the numbers at each, whatever their order.
      *
      * @param numbers the numbers at each path
-     * @param present the paths at which something else than null stands
-     * @param booleans the paths at which true or false stands, also as a string
+     * @param present the paths that have a value other than null
+     * @param booleans the paths that have true or false, also as a string
      */
     private record StoredMembers(Map<String, Set<BigDecimal>> numbers, Set<String> present, Set<String> booleans) {
 
@@ -303,11 +319,12 @@ public final class JsonbResultCodec implements ResultCodec {
         }
 
         /**
-         * Rejects a result that has lost something of what was stored. What a getter computes may have changed since, so that
-         * other values count only if they are the stored ones, cut, or if JSON-B took false for what is no boolean.
+         * Rejects a result that has lost a part of the stored JSON. A computed getter may return another value by now.
+         * So a changed value counts only if it is a truncated number, or if JSON-B has read a value that is no boolean
+         * as false.
          *
-         * @param now what the result shows now
-         * @param mayShowMore whether it may have got more getters; if not, all that is new must be null
+         * @param now the members of the result after it was read and written again
+         * @param mayShowMore whether the class may have gained getters; otherwise each new member must be null
          */
         void requirePreserved(StoredMembers now, boolean mayShowMore) {
             boolean isPreserved = now.numbers.keySet().containsAll(numbers.keySet())

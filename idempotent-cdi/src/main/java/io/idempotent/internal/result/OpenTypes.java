@@ -28,8 +28,8 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 
 /**
- * What a result may hold if it declares {@code Object}, as in {@code Map<String, Object>}. Stored data chooses among these
- * types of the Java platform, and can name no other class. Their simple names are a stored format.
+ * Lists the JDK types that a result may hold where it declares {@code Object}, as in {@code Map<String, Object>}.
+ * Stored data chooses among these types, and can name no other class. Their simple names are a stored format.
  */
 final class OpenTypes {
     private static final List<Class<?>> OPEN =
@@ -75,7 +75,7 @@ final class OpenTypes {
         return WITHIN.containsKey(declared);
     }
 
-    /** The types that a value of an open type may have, by name. */
+    /** Returns the types that a value of an open type may have, by their simple names. */
     static Map<String, Type> within(Class<?> declared) {
         return WITHIN.getOrDefault(declared, Map.of());
     }

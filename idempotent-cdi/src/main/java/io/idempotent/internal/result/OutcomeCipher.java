@@ -53,7 +53,9 @@ public final class OutcomeCipher {
         return keys.primary().map(id -> ID_OFFSET + id.length() + NONCE + TAG).orElse(0);
     }
 
-    /** Returns what is stored. An outcome without data of the application stays as it is, and needs no key later. */
+    /**
+     * Returns the bytes to store. An outcome without data of the application is not encrypted, and needs no key later.
+     */
     public Bytes encrypt(Digest record, Bytes outcome) {
         if (keys.primary().isEmpty() || !OutcomeKind.hasData(outcome)) {
             return outcome;
@@ -76,7 +78,10 @@ public final class OutcomeCipher {
         }
     }
 
-    /** Returns the outcome in clear text. One that is unreadable is logged, and still proves that its call is done. */
+    /**
+     * Returns the outcome in clear text. An unreadable outcome is logged and becomes {@link OutcomeKind#GONE}, which
+     * still proves that its call is done.
+     */
     public Bytes decrypt(Digest record, Bytes stored) {
         return tryDecrypt(record, stored).orElseGet(() -> {
             warn(stored);
@@ -107,7 +112,7 @@ public final class OutcomeCipher {
         });
     }
 
-    /** Returns only a well-formed id, since it may be logged. */
+    /** Returns the id of the key that encrypted an outcome, but only if it is well-formed, since it may be logged. */
     private static Optional<String> keyId(Bytes stored) {
         int length = stored.length() < ID_OFFSET ? 0 : Byte.toUnsignedInt(stored.byteAt(ID_OFFSET - 1));
         if (stored.length() < ID_OFFSET + length + NONCE + TAG) {

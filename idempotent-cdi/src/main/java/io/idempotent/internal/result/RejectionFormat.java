@@ -17,8 +17,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How listed exceptions are stored: the listed type's name and the message. Only a type of the operation's own list is
- * ever built, so a stored name is compared, never loaded.
+ * Stores an exception that {@code replayOn} lists, as the name of the listed type and the message. Only a type of that
+ * list is ever built, so a stored name is compared, and never loaded.
  */
 final class RejectionFormat {
     private final List<Class<? extends Exception>> listed;
@@ -27,7 +27,10 @@ final class RejectionFormat {
         this.listed = List.copyOf(listed);
     }
 
-    /** The bytes of a listed exception; without a type if duplicates would get one that lacks something, as an error code. */
+    /**
+     * Serializes a listed exception. If a rebuilt exception would lack a field, such as an error code, the type's name
+     * is left out, so that duplicates get {@code ANSWER_GONE}.
+     */
     byte[] write(Throwable failure) {
         Class<? extends Exception> type = mostSpecific(failure).orElseThrow();
         String message = failure.getMessage();
@@ -37,7 +40,7 @@ final class RejectionFormat {
         return write(isWhole ? type.getName() : "", message);
     }
 
-    /** Whether an exception is listed, by itself or by a supertype. */
+    /** Returns whether the exception's class or one of its superclasses is listed. */
     boolean lists(Throwable failure) {
         return listed.stream().anyMatch(type -> type.isInstance(failure));
     }
@@ -66,8 +69,8 @@ final class RejectionFormat {
     }
 
     /**
-     * The exception that was written; empty if its type is no longer listed, would have another message than the first one
-     * did, or the bytes make no sense.
+     * Rebuilds a stored exception. It returns empty if the type is no longer listed, the exception would have another
+     * message than the first one, or the bytes are damaged.
      */
     Optional<Exception> read(byte[] content) {
         try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(content))) {

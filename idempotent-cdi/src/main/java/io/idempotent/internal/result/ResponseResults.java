@@ -15,14 +15,17 @@ import io.idempotent.spi.ResultCodec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * HTTP responses as the results of a call that no request waits for. Nothing will report how such a response was sent, so it is
- * stored when the method returns, or the call fails like that of any result that cannot be stored.
+ * Stores the HTTP response that a method returns to a caller other than a request. Nothing will report how that
+ * response was sent. So it is stored when the method returns, and the call fails if that is impossible.
  *
  * @param limit the size of the largest response that is stored, in bytes
  */
 public record ResponseResults(AnswerFormat format, int limit) implements AnswerFormat {
 
-    /** Whether the application's codec stores responses itself. Its records stay as they are, which earlier releases can read. */
+    /**
+     * Returns whether the application's codec can store responses. The codec then keeps writing them, so that earlier
+     * releases can read the records.
+     */
     public static boolean areStoredBy(ResultCodec codec, AnswerFormat format, Type type) {
         try {
             return !(codec instanceof JsonbResultCodec)

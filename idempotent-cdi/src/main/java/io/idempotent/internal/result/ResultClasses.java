@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Takes the records and classes of an application apart into their fields, and builds them again. */
 final class ResultClasses {
-    /** They do not change what is stored of a value. Any other, such as an adapter, may be there to mask or encrypt it. */
+    /** These annotations do not change the stored value. Any other one, such as an adapter, may mask or encrypt it. */
     private static final Set<Class<?>> NEUTRAL = Set.of(
             JsonbProperty.class,
             JsonbPropertyOrder.class,
@@ -53,7 +53,9 @@ final class ResultClasses {
 
     private ResultClasses() {}
 
-    /** Whether the application tells JSON-B how to store a class, or the class is JSON itself. */
+    /**
+     * Returns whether the application's annotations tell JSON-B how to store a class, or the class is a JSON-P value.
+     */
     static boolean isMappedByJsonb(Class<?> type) {
         return IS_MAPPED.get(type);
     }
@@ -65,7 +67,7 @@ final class ResultClasses {
                                 && !NEUTRAL.contains(annotation));
     }
 
-    /** Whether code of the application reads the class, or one of its members, from JSON. */
+    /** Returns whether an adapter or deserializer of the application reads the class, or one of its members. */
     static boolean hasAdapter(Class<?> type) {
         return annotations(type)
                 .anyMatch(annotation ->
@@ -81,7 +83,10 @@ final class ResultClasses {
                 .map(Annotation::annotationType);
     }
 
-    /** An inner class is not: its enclosing object would be lost. */
+    /**
+     * Returns whether {@link TypedJson} stores a class by its fields. That excludes an inner class, whose enclosing
+     * object would be lost.
+     */
     static boolean isStoredByFields(Class<?> type) {
         int modifiers = type.getModifiers();
         return !JdkClasses.contains(type)
@@ -92,8 +97,8 @@ final class ResultClasses {
     }
 
     /**
-     * The fields whose values callers can see, with those values. A value that no accessor returns, or that is hidden from JSON,
-     * may be a secret: it is left out, and the round-trip check fails if it is missed.
+     * Returns the fields that callers can see, with their values. A value that no accessor returns, or that is hidden
+     * from JSON, may be a secret. It is left out, and the round-trip check fails if the copy then differs.
      */
     static Map<Field, @Nullable Object> shown(Object result) {
         Map<Field, @Nullable Object> shown = new LinkedHashMap<>();
@@ -106,7 +111,7 @@ final class ResultClasses {
         return shown;
     }
 
-    /** Whether callers can see a field, according to its class. */
+    /** Returns whether a field is public or has an accessor with its name, and is not hidden from JSON. */
     static boolean isShown(Field field, Class<?> type) {
         List<Method> accessors = ACCESSORS.get(type).get(field);
         return accessors != null
@@ -114,7 +119,7 @@ final class ResultClasses {
                         || accessors.stream().anyMatch(method -> Accessors.isNamedLike(method, field)));
     }
 
-    /** Whether a field is public, or a method may return its value without converting it. */
+    /** Returns whether a field is public, or a method may return its value without converting it. */
     static boolean hasAccessorOfItsType(Field field) {
         return Modifier.isPublic(field.getModifiers())
                 || ACCESSORS.get(field.getDeclaringClass()).getOrDefault(field, List.of()).stream()
@@ -122,7 +127,10 @@ final class ResultClasses {
                                 DeclaredTypes.raw(method.getGenericReturnType()).isAssignableFrom(field.getType()));
     }
 
-    /** The accessor is called first: that of a lazy relation fills the field. */
+    /**
+     * Returns whether the accessor returns the field's value. It is called before the field is read, because the
+     * accessor of a lazy relation fills the field.
+     */
     private static boolean returns(Method accessor, Field field, Object owner) {
         if (!Accessors.isAccessor(accessor, field)) {
             return Comparison.value(field, owner) == null || Accessors.returnsField(accessor, field);
@@ -139,7 +147,10 @@ final class ResultClasses {
         }
     }
 
-    /** Of each field that is not hidden: its own accessors, or else those that belong to no field. */
+    /**
+     * Finds the accessors of each field that is not hidden: the methods with its name, or else methods of its type that
+     * are named after no field.
+     */
     private static Map<Field, List<Method>> accessors(Class<?> type) {
         List<Field> fields = List.of(Comparison.stateOf(type));
         List<Method> methods = Arrays.stream(type.getMethods())
@@ -168,13 +179,18 @@ final class ResultClasses {
         return accessors;
     }
 
-    /** Whether a method can show a field of another name: a getter, or any of an immutable value object. */
+    /**
+     * Returns whether a method can show a field of another name. A getter can, and so can a method of a value object.
+     */
     private static boolean mayShow(Method method, List<Field> fields) {
         return Accessors.isGetter(method)
                 || (fields.size() == 1 && (isImmutable(fields.get(0)) || VALUE.contains(method.getName())));
     }
 
-    /** A final field can hold a list that a method such as {@code drain()} empties. */
+    /**
+     * Checks the field's type, too, because a final field can hold a list that a method such as {@code drain()}
+     * empties.
+     */
     private static boolean isImmutable(Field field) {
         Class<?> type = field.getType();
         return Modifier.isFinal(field.getModifiers())
@@ -186,7 +202,7 @@ final class ResultClasses {
     /**
      * Builds an object through one of its constructors, and sets the fields that the constructor has not.
      *
-     * @param values a field that is not among them keeps what the constructor gives it
+     * @param values the stored values; any other field keeps the value that the constructor gives it
      * @throws UnusableValueException if no constructor accepts the values
      */
     static Object build(Class<?> type, Map<Field, @Nullable Object> values) {
@@ -206,7 +222,7 @@ final class ResultClasses {
                 "no constructor of " + type.getTypeName() + " accepts the values of its fields");
     }
 
-    /** That without parameters first, then the longest; in the same order on every node. */
+    /** Returns the constructors in the same order on every node: first the one without parameters, then the longest. */
     private static List<Constructor<?>> constructors(Class<?> type) {
         return type.isRecord()
                 ? List.of(RoundTripCheck.canonical(type))
@@ -219,7 +235,10 @@ final class ResultClasses {
                         .toList();
     }
 
-    /** By name if the class has the names of parameters, else by type in the order of the fields. */
+    /**
+     * Matches the parameters with the fields: by name if the class has parameter names, or else by type in the fields'
+     * order.
+     */
     private static @Nullable Object[] arguments(Constructor<?> constructor, Map<Field, @Nullable Object> values) {
         List<Field> unused = new ArrayList<>(List.of(Comparison.stateOf(constructor.getDeclaringClass())));
         Parameter[] parameters = constructor.getParameters();
@@ -238,7 +257,8 @@ final class ResultClasses {
 
     private static void set(Object built, Map<Field, @Nullable Object> values) throws IllegalAccessException {
         for (Map.Entry<Field, @Nullable Object> value : values.entrySet()) {
-            // An unmodifiable copy that the constructor has made stays.
+            // A field that is already equal is not set, so an unmodifiable copy that the constructor has made is
+            // retained.
             if (!new Comparison().isEqual(value.getValue(), Comparison.value(value.getKey(), built))) {
                 clearMisplaced(built, value.getValue(), values);
                 value.getKey().set(built, value.getValue());
@@ -246,7 +266,10 @@ final class ResultClasses {
         }
     }
 
-    /** The constructor took its arguments in another order, so a field that was not stored may have got this value. */
+    /**
+     * Clears each field that was not stored and has this value. The constructor has then taken its arguments in another
+     * order than the fields have.
+     */
     private static void clearMisplaced(Object built, @Nullable Object value, Map<Field, @Nullable Object> stored)
             throws IllegalAccessException {
         for (Field other : Comparison.stateOf(built.getClass())) {

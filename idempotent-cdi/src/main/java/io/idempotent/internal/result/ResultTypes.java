@@ -70,7 +70,7 @@ public final class ResultTypes {
             Enumeration.class,
             File.class,
             Path.class);
-    /** By name: these come with optional libraries. */
+    /** These types are listed by name, since their libraries are optional. */
     private static final Set<String> ASYNCHRONOUS_NAMES = Set.of(
             "org.reactivestreams.Publisher",
             "io.smallrye.mutiny.Uni",
@@ -81,7 +81,9 @@ public final class ResultTypes {
 
     private static final Set<String> READ_ONCE_NAMES = Set.of("jakarta.ws.rs.core.StreamingOutput");
 
-    /** The types of the JDK that JSON-B stores, apart from collections and those that have a sample. */
+    /**
+     * This matches the JDK types that JSON-B can store, apart from collections and the types that have a sample value.
+     */
     private static final Pattern STORABLE_OF_JDK =
             Pattern.compile("void|java\\.(?:lang\\.Void|math\\.BigInteger|net\\.UR[IL]|sql\\.(?:Date|Time|Timestamp)"
                     + "|time\\.(?!Clock)\\w+" + "|util\\.(?:Optional\\w*|Date|\\w*Calendar|\\w*TimeZone|Locale))"
@@ -94,7 +96,10 @@ public final class ResultTypes {
     private final Optional<ResultCodec> json;
     private final Set<Type> around = new HashSet<>();
 
-    /** What fails only if a result has a value there, which a correct program may avoid. */
+    /**
+     * These problems occur only if a result has a value in a certain field. A correct program may avoid that, so they
+     * only warn.
+     */
     private final List<String> doubts = new ArrayList<>();
 
     private int objects;
@@ -105,25 +110,25 @@ public final class ResultTypes {
         this.use = use;
     }
 
-    /** What becomes of the results of an operation. */
+    /** How the results of an operation are stored. */
     public enum Use {
-        /** No duplicate gets one. */
+        /** No result is stored, because no duplicate gets one. */
         NONE,
-        /** They are HTTP responses: the runtime writes them, and what it has written is stored. */
+        /** The results are HTTP responses, which are stored as the runtime writes them. */
         RESPONSE,
-        /** They are stored by the application's codec. */
+        /** The application's codec stores the results. */
         OTHER,
-        /** They are stored as JSON. */
+        /** The library's codec stores the results as JSON. */
         JSON
     }
 
     /**
-     * Why a declared type cannot be a result.
+     * Returns why a declared type cannot be a result.
      *
      * @param declared a method's generic return type
-     * @param use what becomes of it
+     * @param use how its values are stored
      * @param json the codec of {@link Use#JSON}
-     * @param warning takes what is wrong with some or all values of a type that deploys
+     * @param warning receives a problem that does not fail the deployment
      * @return what is wrong and what to do, as the rest of a sentence that begins with "the result type"; empty when
      *     nothing is
      */
@@ -164,7 +169,7 @@ public final class ResultTypes {
         }
     }
 
-    /** A large model gets one warning at most, and JSON-B would take seconds to find a second. */
+    /** Returns whether a large model already has its one warning. JSON-B would take seconds to find a second one. */
     private boolean isSettled() {
         return objects > MAX_OBJECTS && !doubts.isEmpty();
     }
@@ -173,7 +178,10 @@ public final class ResultTypes {
         return declared.getTypeName() + " could not be replayed: " + why + "; " + RoundTripCheck.REMEDY;
     }
 
-    /** What a class of the application throws, it may throw because of the sample. */
+    /**
+     * Reports only the failures of JSON-B itself. If a class of the application throws, the sample's values may be the
+     * cause.
+     */
     private static Optional<String> reportedByJsonb(Type declared, Throwable failure) {
         Throwable root = Problem.rootCause(failure);
         if (root instanceof IllegalAccessException) {
@@ -305,7 +313,10 @@ public final class ResultTypes {
                 || Map.class.isAssignableFrom(type);
     }
 
-    /** Checks a generic or annotated class, whose sample may be unlike its real values, for a warning. */
+    /**
+     * Checks a generic or annotated class. Its sample may be unlike its real values, so a problem only causes a
+     * warning.
+     */
     private void probe(Class<?> type) {
         if (!ResultClasses.isMappedByJsonb(type)) {
             doubting(() -> verify(bean(type), type));
@@ -400,12 +411,15 @@ public final class ResultTypes {
         }
     }
 
-    /** A sample of a class whose constructors all have parameters; null if they reject samples. */
+    /**
+     * Builds a sample of a class whose constructors all have parameters. It returns null if they reject the sample
+     * values.
+     */
     private @Nullable Object constructed(Class<?> type) {
         Map<Field, @Nullable Object> values = new LinkedHashMap<>();
         for (Field field : Comparison.stateOf(type)) {
             Object value = Modifier.isTransient(field.getModifiers()) ? null : of(field);
-            // What callers cannot see, the constructor may derive; then it is no obstacle.
+            // A field that callers cannot see gets no sample value, because the constructor may derive it.
             if (value != null && (ResultClasses.isShown(field, type) || isParameter(field, type))) {
                 values.put(field, value);
             }
@@ -423,7 +437,7 @@ public final class ResultTypes {
                 .anyMatch(parameter -> parameter.getName().equals(field.getName()));
     }
 
-    /** Checks a sample by itself, not as a part of what holds it: a field of such a type may be null in all results. */
+    /** Checks a sample apart from the object that holds it, because a field of this type may be null in all results. */
     private void verify(@Nullable Object sample, Class<?> declared) {
         if (sample == null || isSettled()) {
             return;
@@ -439,7 +453,7 @@ public final class ResultTypes {
         }
     }
 
-    /** Null if the class rejects the samples. */
+    /** Calls the constructor, and returns null if it rejects the sample values. */
     private static @Nullable Object made(Constructor<?> constructor, @Nullable Object... values) {
         try {
             constructor.setAccessible(true);
@@ -453,7 +467,7 @@ public final class ResultTypes {
         boolean isFilled = false;
         Set<String> seen = new HashSet<>();
         for (Field field : Comparison.state(bean)) {
-            // What a subclass hides, its setters leave alone.
+            // A field that a subclass shadows is skipped, because the setters never reach it.
             boolean isOpen =
                     seen.add(field.getName()) && (field.getModifiers() & (Modifier.FINAL | Modifier.TRANSIENT)) == 0;
             Object value = isOpen ? of(field) : null;
@@ -462,10 +476,13 @@ public final class ResultTypes {
         return isFilled;
     }
 
-    /** What no result can be made of may still be null in all results. */
+    /**
+     * Builds a sample for a field. An unstorable type only causes a warning, because the field may be null in all
+     * results.
+     */
     private @Nullable Object of(Field field) {
         return member(field.getDeclaringClass(), field.getName(), () -> {
-            // A tree has no sample that would show this.
+            // A JSON tree has no sample, so the round-trip check would not notice its missing accessor.
             if (JsonTree.of(field.getType()).isPresent() && !ResultClasses.hasAccessorOfItsType(field)) {
                 doubts.add(notReplayable(field.getDeclaringClass(), "no accessor returns '" + field.getName() + "'"));
             }
@@ -478,7 +495,10 @@ public final class ResultTypes {
         });
     }
 
-    /** An annotation may give a member an adapter, or hide one that results leave empty. */
+    /**
+     * Builds a sample for a member. It drops the warnings about that member if the class has an adapter or hides the
+     * member.
+     */
     private @Nullable Object member(Class<?> owner, String name, Supplier<@Nullable Object> sampling) {
         int knownDoubts = doubts.size();
         int knownTrees = trees;

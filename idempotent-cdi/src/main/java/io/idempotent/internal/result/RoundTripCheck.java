@@ -50,7 +50,7 @@ final class RoundTripCheck {
             "return a record with what duplicates should get, set whenSucceeded = REJECT if they need no result, or"
                     + " provide a ResultCodec, which can also encrypt what must not be stored in clear text";
 
-    /** Types of single values, with one of each. */
+    /** These are the types of single values, each with a sample value. */
     static final Map<Class<?>, Object> SINGLE_VALUES = Map.ofEntries(
             Map.entry(String.class, "a"),
             Map.entry(Object.class, "a"),
@@ -104,7 +104,7 @@ final class RoundTripCheck {
         this(codec, type, Integer.MAX_VALUE);
     }
 
-    /** @param limit the size in bytes at which writing stops */
+    /** Takes the size in bytes at which writing stops. */
     RoundTripCheck(ResultCodec codec, Type type, int limit) {
         this.limit = limit;
         this.codec = codec;
@@ -121,13 +121,13 @@ final class RoundTripCheck {
     @SuppressWarnings("ArrayRecordComponent") // never compared
     record Written(byte[] content, Optional<String> deviation) {}
 
-    /** The best serialization of a result, for callers that do not store it themselves. Throws like {@link #check}. */
+    /** Returns the bytes of {@link #check}, and ignores a deviation. It throws like that method. */
     byte[] write(Object result) {
         return check(result).content();
     }
 
     /**
-     * Writes a result.
+     * Writes a result, and checks that it can be replayed.
      *
      * @param result the result
      * @return what the codec wrote
@@ -148,7 +148,10 @@ final class RoundTripCheck {
         }
     }
 
-    /** What is too large is not read again: the caller rejects it. */
+    /**
+     * Reads the content back, and compares it with the result. Content above the limit is not read, since the caller
+     * rejects it.
+     */
     private Written verified(Object result, byte[] content, Supplier<Optional<Written>> exact) {
         boolean isAccepted = hasPassed && isUnchangedByConstructor(result);
         if (content.length > limit || (isAccepted && (isTrusted(type) || isOrdinary(result)))) {
@@ -182,7 +185,7 @@ final class RoundTripCheck {
         }
     }
 
-    /** The typed format, if it preserves what plain JSON alters. */
+    /** Returns the typed format if that preserves the result exactly, and fits the limit. */
     private Optional<Written> exact(Object result, JsonbResultCodec json) {
         try {
             return Optional.of(typed(result, json))
@@ -192,7 +195,7 @@ final class RoundTripCheck {
         }
     }
 
-    /** Whether JSON is known to preserve a value of a closed type. */
+    /** Returns whether JSON is known to preserve this value, whose type has no subclasses. */
     private static boolean isOrdinary(@Nullable Object value) {
         if (value instanceof Record) {
             return hasOrdinaryComponents(value);
@@ -234,7 +237,10 @@ final class RoundTripCheck {
         return new Written(content, compared(result, content).deviation());
     }
 
-    /** Only after plain JSON has failed, so that earlier releases can read every result that they could store. */
+    /**
+     * Writes the typed format after plain JSON has failed. Plain JSON comes first, so that earlier releases can read
+     * every result that they could store.
+     */
     private Written typed(Object result, JsonbResultCodec json, RuntimeException plainFailure) {
         try {
             return typed(result, json);
@@ -256,7 +262,7 @@ final class RoundTripCheck {
                 || JsonTree.of(result.getClass()).isPresent();
     }
 
-    /** Whether JSON-B itself has failed, and not code of the application that it called. */
+    /** Returns whether JSON-B itself has failed, and not code of the application that it called. */
     static boolean isOfJsonb(Throwable failure) {
         Throwable root = Problem.rootCause(failure);
         return root instanceof JsonbException || root instanceof ReflectiveOperationException;
@@ -272,7 +278,10 @@ final class RoundTripCheck {
         return comparison;
     }
 
-    /** Whether a record's constructor changes nothing of it: one that escapes a string would escape it again for duplicates. */
+    /**
+     * Returns whether a record's constructor leaves its values unchanged. A constructor that escapes a string would
+     * escape it again in a replay.
+     */
     private static boolean isUnchangedByConstructor(@Nullable Object value) {
         if (!(value instanceof Record)) {
             return true;
@@ -307,7 +316,7 @@ final class RoundTripCheck {
         }
     }
 
-    /** Whether a result has held an entity of JPA. */
+    /** Returns whether any result so far has held a JPA entity. */
     boolean metEntities() {
         return metEntities;
     }
@@ -329,7 +338,10 @@ final class RoundTripCheck {
                                         && isClosed(component.getGenericType(), seen)));
     }
 
-    /** Of whatever library. One that formats may lose of the next value what it preserved of the first. */
+    /**
+     * Returns whether the element has a JSON annotation of any library. Such an annotation may set a format, which can
+     * preserve one value and alter the next.
+     */
     static boolean hasJsonAnnotation(AnnotatedElement element) {
         return Arrays.stream(element.getAnnotations())
                 .anyMatch(annotation ->

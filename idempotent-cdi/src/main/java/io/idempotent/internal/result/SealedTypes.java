@@ -14,18 +14,18 @@ import java.util.stream.Stream;
 import io.idempotent.internal.types.DeclaredTypes;
 import io.idempotent.internal.types.JdkClasses;
 
-/** The variants of a sealed type. The declared type lists them, so stored data only chooses among them. */
+/** Finds the variants of a sealed type. The declared type lists them, so stored data only chooses among them. */
 final class SealedTypes {
     private SealedTypes() {}
 
-    /** An enum whose constants have bodies is sealed, too, and so are some types of the platform. */
+    /** Excludes enums and JDK types, although an enum whose constants have bodies is sealed, as are some JDK types. */
     static boolean hasVariants(Class<?> type) {
         return type.isSealed() && !type.isEnum() && !JdkClasses.contains(type);
     }
 
     /**
-     * The concrete types that a value can have, subclasses first. Each goes by its simple name, so that it can move to another
-     * package; if two share one, by their full names.
+     * Returns the concrete types that a value can have, subclasses first. Each is stored by its simple name, so that it
+     * can move to another package. Two types with the same simple name are stored by their full names.
      */
     static Map<String, Type> variants(Type sealed) {
         List<Class<?>> classes = concrete(Shape.raw(sealed)).distinct().toList();

@@ -20,7 +20,10 @@ import io.idempotent.internal.types.DeclaredTypes;
 import io.idempotent.internal.types.JsonTree;
 import org.jspecify.annotations.Nullable;
 
-/** How {@link TypedJson} stores the values of a declared type. It follows from that type alone, never from stored data. */
+/**
+ * Describes how {@link TypedJson} stores the values of a declared type. It follows from that type, never from stored
+ * data.
+ */
 sealed interface Shape {
 
     /** A value that JSON-B writes and reads. */
@@ -28,7 +31,10 @@ sealed interface Shape {
 
     /** One of the named types: the variants of a sealed type, or what an open type such as {@code Object} may hold. */
     record Choice(Map<String, Type> types) implements Shape {
-        /** The name of the first type that a value has. A subclass of that type fails the round-trip check. */
+        /**
+         * Returns the name of the first type that the value is an instance of. A subclass fails the round-trip check
+         * later.
+         */
         Optional<String> nameOf(Object value) {
             return types.entrySet().stream()
                     .filter(each -> raw(each.getValue()).isInstance(value))
@@ -40,22 +46,21 @@ sealed interface Shape {
     /** An {@code Optional}. */
     record Maybe(Type content) implements Shape {}
 
-    /** An array. */
     record Array(Type element) implements Shape {}
 
-    /** A collection. */
+    /** A collection, which is read into the one that {@code empty} creates. */
     record Elements(Type element, Supplier<Collection<@Nullable Object>> empty) implements Shape {}
 
-    /** A map. */
+    /** A map, which is read into the one that {@code empty} creates. */
     record Entries(Type key, Type value, Supplier<Map<@Nullable Object, @Nullable Object>> empty) implements Shape {}
 
     /** A node of Jackson or Gson. */
     record Tree(JsonTree library, Class<?> type) implements Shape {}
 
-    /** A record or class of the application, by its fields. */
+    /** A record or class of the application, which is stored field by field. */
     record Fields(Class<?> type) implements Shape {}
 
-    /** The shape of a type that may have variants. */
+    /** Returns the shape of a declared type, which is a {@link Choice} if the type is open or sealed. */
     static Shape of(Type type) {
         Class<?> raw = raw(type);
         if (OpenTypes.isOpen(raw)) {
@@ -66,7 +71,7 @@ sealed interface Shape {
                 : ofExactly(type);
     }
 
-    /** The shape of the values of exactly this type. */
+    /** Returns the shape of the values of exactly this type, without its subtypes. */
     static Shape ofExactly(Type type) {
         Class<?> raw = raw(type);
         Optional<JsonTree> tree = JsonTree.of(raw);
@@ -103,7 +108,7 @@ sealed interface Shape {
                 : DeclaredTypes.resolved(generic.getTypeParameters()[index], type);
     }
 
-    /** Unlike {@link DeclaredTypes#raw}, it does not look into an {@code Optional}. */
+    /** Returns the class of a type. Unlike {@link DeclaredTypes#raw}, it does not look into an {@code Optional}. */
     static Class<?> raw(Type type) {
         Type outer = type instanceof ParameterizedType generic ? generic.getRawType() : type;
         return outer instanceof Class<?> known ? known : DeclaredTypes.raw(type);

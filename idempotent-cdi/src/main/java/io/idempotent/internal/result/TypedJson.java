@@ -54,7 +54,10 @@ final class TypedJson {
         this.plain = plain;
     }
 
-    /** A method that declares {@code Object} would deploy, and then fail for every class of the application. */
+    /**
+     * Returns false if the result type itself is open. Otherwise a method that returns {@code Object} would deploy, and
+     * then fail for every class of the application.
+     */
     static boolean isFor(Type declared) {
         return !OpenTypes.isOpen(Shape.raw(declared));
     }
@@ -165,7 +168,7 @@ final class TypedJson {
                         + ", and no class is built that only stored data names: declare that subclass, or a sealed type");
     }
 
-    /** Reads what {@link #write} wrote, with the mark. */
+    /** Reads a text that {@link #write} has written, including its {@link #MARK}. */
     @Nullable
     Object read(String stored, Type declared) {
         return read(plain.parse(stored.substring(MARK.length())), DeclaredTypes.resolved(declared, Object.class));
@@ -234,7 +237,10 @@ final class TypedJson {
                 : plain.readPlain(json.toString(), type);
     }
 
-    /** A class may have gained fields since, but not lost any. A new final primitive would show a 0 that the method never returned. */
+    /**
+     * Builds an object from its stored fields. Its class may have gained fields, but must not have lost any. A new
+     * final primitive field is rejected, because it would show a 0 that the method never returned.
+     */
     private Object readFields(JsonObject json, Type type, Class<?> raw) {
         Map<Field, @Nullable Object> values = new LinkedHashMap<>();
         for (Field field : Comparison.stateOf(raw)) {

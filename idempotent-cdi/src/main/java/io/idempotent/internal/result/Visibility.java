@@ -23,13 +23,13 @@ import io.idempotent.internal.platform.Weaving;
 import io.idempotent.internal.types.DeclaredTypes;
 import io.idempotent.internal.types.JdkClasses;
 
-/** Which members of an object take part in its JSON. */
+/** Tells JSON-B which members of an object to write and read. */
 enum Visibility implements PropertyVisibilityStrategy {
 
     /**
-     * What callers see: public fields, and what public methods return, named {@code getTotal} or {@code total}. What is
-     * computed only is not written, since it can fail; nor is what the application keeps out of its own JSON, by the
-     * annotations of whatever library.
+     * Selects the members to write: public fields, and the values of public methods such as {@code getTotal} or
+     * {@code total}. It skips computed properties, which can fail, and members that an annotation of any library hides
+     * from JSON.
      */
     SHOWN {
         @Override
@@ -47,7 +47,7 @@ enum Visibility implements PropertyVisibilityStrategy {
         }
     },
 
-    /** What can be set; of classes of the platform, as callers do. */
+    /** Selects the members to read: all fields of the application, and only the public members of JDK classes. */
     ALL {
         @Override
         public boolean isVisible(Field field) {
@@ -65,7 +65,7 @@ enum Visibility implements PropertyVisibilityStrategy {
     private static final Pattern PREFIX = Pattern.compile("^(get|set|is)(?=\\p{Lu})");
     private static final Pattern TWO_CAPITALS = Pattern.compile("get\\p{Lu}{2}");
 
-    /** The names of annotations, by which nothing but the annotated class depends on their libraries. */
+    /** These annotations hide a member. They are matched by name, so that their libraries stay optional. */
     private static final Set<String> HIDING = Set.of("JsonbTransient", "JsonIgnore", "JsonIgnoreType", XML);
 
     private static boolean isOfApplication(Field field) {
@@ -73,8 +73,8 @@ enum Visibility implements PropertyVisibilityStrategy {
     }
 
     /**
-     * Whether a method returns a field that JSON-B does not take for its getter: {@code total()}, or {@code getXId()}, whose
-     * property is {@code XId} while the field is {@code xId}.
+     * Returns whether a field has an accessor that JSON-B does not recognize: {@code total()}, or {@code getXId()},
+     * whose property is {@code XId} while the field is {@code xId}.
      */
     private static boolean hasOtherAccessor(Field field) {
         return Arrays.stream(field.getDeclaringClass().getMethods())
@@ -84,7 +84,7 @@ enum Visibility implements PropertyVisibilityStrategy {
                         || (TWO_CAPITALS.matcher(name).lookingAt() && name.equalsIgnoreCase("get" + field.getName())));
     }
 
-    /** Whether an object has a field or a setter for what a method returns, or declares its own JSON mapping. */
+    /** Returns whether a getter's property has a field or a setter, or its class declares its own JSON mapping. */
     private static boolean canBeSet(Method method) {
         String property = property(method);
         Class<?> type = method.getDeclaringClass();
@@ -115,7 +115,7 @@ enum Visibility implements PropertyVisibilityStrategy {
         return rest.equals(name) ? name : rest.substring(0, 1).toLowerCase(Locale.ROOT) + rest.substring(1);
     }
 
-    /** The properties that a class or one of its parents names as no part of its JSON, whichever class has them. */
+    /** Returns the properties that {@code @JsonIgnoreProperties} lists on a class or on one of its supertypes. */
     static Set<String> ignored(Class<?> type) {
         return DeclaredTypes.hierarchy(type).stream()
                 .flatMap(each -> Arrays.stream(each.getAnnotations()))
@@ -126,7 +126,10 @@ enum Visibility implements PropertyVisibilityStrategy {
                 .collect(Collectors.toSet());
     }
 
-    /** What a getter is annotated with counts for those that override or implement it, too. */
+    /**
+     * Returns whether a property is hidden from JSON. An annotation on a getter also applies to the methods that
+     * override it.
+     */
     static boolean isHidden(Class<?> type, String property) {
         return ignored(type).contains(property)
                 || DeclaredTypes.hierarchy(type).stream().anyMatch(each -> isHiddenBy(each, property));
@@ -144,7 +147,7 @@ enum Visibility implements PropertyVisibilityStrategy {
                 .anyMatch(annotation -> isHiding(annotation) && !(isForJson && isNamed(annotation, XML)));
     }
 
-    /** Those of a member, those that they carry, and those of the class of what it holds. */
+    /** Returns a member's annotations, their meta-annotations, and a {@code @JsonIgnoreType} on the member's type. */
     private static Stream<Annotation> annotations(AnnotatedElement member) {
         Class<?> type = member instanceof Method method ? method.getReturnType() : ((Field) member).getType();
         return Stream.concat(
@@ -155,7 +158,10 @@ enum Visibility implements PropertyVisibilityStrategy {
                 Arrays.stream(type.getAnnotations()).filter(annotation -> isNamed(annotation, "JsonIgnoreType")));
     }
 
-    /** Panache makes one for each public field of an entity, and hides the field from XML. */
+    /**
+     * Recognizes a getter with {@code @JsonProperty}. Panache generates one for each public field of an entity, and
+     * hides that field only from XML.
+     */
     private static boolean isGetterForJson(AnnotatedElement member) {
         return member instanceof Method method
                 && method.getParameterCount() == 0
@@ -173,7 +179,7 @@ enum Visibility implements PropertyVisibilityStrategy {
         return annotation.annotationType().getSimpleName().equals(name);
     }
 
-    /** An attribute's value, or the annotation itself if it has no such attribute. */
+    /** Returns an attribute's value, or the annotation itself if it has no such attribute. */
     private static Object attribute(Annotation annotation, String name) {
         try {
             return annotation.annotationType().getMethod(name).invoke(annotation);

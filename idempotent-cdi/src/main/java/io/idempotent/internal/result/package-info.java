@@ -2,7 +2,19 @@
 // Copyright the Idempotent for Jakarta EE authors
 
 /**
- * From outcomes to bytes and back, and what can be stored.
+ * Turns the outcome of a call into the bytes that a store holds, and back.
+ *
+ * <p>Each operation has an {@link OutcomeFormat}. It puts a result, an exception ({@link RejectionFormat}) or an HTTP
+ * response into the envelope of its {@link OutcomeKind}, which {@link OutcomeCipher} may then encrypt. A
+ * {@link FilteredOutcome} holds an outcome together with the response that was sent for it.
+ *
+ * <p>Before a result is stored, {@link RoundTripCheck} reads it back, and {@link Comparison} compares the copy with the
+ * original. {@link JsonbResultCodec} writes plain JSON if that passes the check. Otherwise {@link TypedJson} writes the
+ * result by the {@link Shape} of its declared type. Stored data never chooses a class that the declared type does not
+ * allow.
+ *
+ * <p>At deployment, {@link ResultTypes} runs the same check on a sample, and {@link EntityRelations} warns of JPA
+ * relations.
  *
  * <p>Internal: may change any day.
  */

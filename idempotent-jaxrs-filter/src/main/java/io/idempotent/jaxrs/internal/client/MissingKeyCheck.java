@@ -23,7 +23,7 @@ import io.idempotent.jaxrs.internal.platform.Quarkus;
  * warns of the others. Thread-safe.
  */
 public final class MissingKeyCheck {
-    /** Set by every MicroProfile Rest Client. */
+    /** Every MicroProfile Rest Client sets this request property to the interface method that was called. */
     private static final String INVOKED_METHOD = "org.eclipse.microprofile.rest.client.invokedMethod";
 
     private static final String RETRY = "org.eclipse.microprofile.faulttolerance.Retry";
@@ -31,7 +31,7 @@ public final class MissingKeyCheck {
     /** HTTP defines PUT and DELETE as idempotent. */
     private static final Set<String> NEED_A_KEY = Set.of("POST", "PATCH");
 
-    /** Static, because some applications build a client for each call. */
+    /** This set of logged warnings is static, because some applications build a client for each call. */
     private static final Set<String> LOGGED = ConcurrentHashMap.newKeySet();
 
     private final Set<Method> sentKeys = ConcurrentHashMap.newKeySet();
@@ -41,13 +41,13 @@ public final class MissingKeyCheck {
         this.header = header;
     }
 
-    /** The request gets the current key. */
+    /** Remembers that the Rest Client method of this request has sent a key. */
     public void keySent(ClientRequestContext request) {
         invokedMethod(request).ifPresent(sentKeys::add);
     }
 
     /**
-     * The request has no key.
+     * Warns of a request without a key, or fails it if it may be a retry that has lost its key.
      *
      * @throws IllegalStateException if it must not be sent
      */

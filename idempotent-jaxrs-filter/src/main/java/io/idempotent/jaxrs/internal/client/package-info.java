@@ -2,7 +2,12 @@
 // Copyright the Idempotent for Jakarta EE authors
 
 /**
- * The idempotency key of outgoing requests.
+ * Gives outgoing requests the key of an {@code OutgoingKey}.
+ *
+ * <p>Each call of {@code during} opens a {@link KeyScope}, and puts it into the thread's {@link CurrentKey}.
+ * {@code OutgoingKey.executor} and {@link KeyContextProvider} carry it to other threads, and {@link StageBoundary}
+ * keeps it from the stages that follow the call. {@code OutgoingKeyFilter} asks {@link CurrentKey} for each request's
+ * key, and {@link MissingKeyCheck} reports a request that has none.
  *
  * <p>Internal: may change any day.
  */
