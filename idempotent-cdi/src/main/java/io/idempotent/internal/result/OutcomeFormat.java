@@ -31,9 +31,9 @@ import io.idempotent.spi.ResultCodec;
 import io.idempotent.spi.ServedRequest;
 import org.jspecify.annotations.Nullable;
 
-/** How the outcomes of one operation are written and replayed. Each is stored in the envelope of its {@link OutcomeKind}. */
+/** Writes and replays the outcomes of one operation. Each is stored in the envelope of its {@link OutcomeKind}. */
 public final class OutcomeFormat {
-    /** Of a failure of a codec that are reported: causes can go in a circle. */
+    /** At most this many causes of a codec's failure are reported, because causes can form a cycle. */
     private static final int MAX_CAUSES = 10;
 
     private static final byte[] EMPTY = new byte[0];
@@ -53,17 +53,20 @@ public final class OutcomeFormat {
     private final BiConsumer<Message, String> warnings;
     private final Optional<ServedRequest> request;
 
-    /** Each request has its own format. An outcome that is serialized again before the commit must stay equal. */
+    /**
+     * This is when the method ended. It is set once, so serializing twice gives equal bytes. Each request has its own
+     * format.
+     */
     private final AtomicLong endedAt = new AtomicLong();
 
     /**
-     * The format of one operation.
+     * Creates the format of one operation.
      *
      * @param operation its name
      * @param codec writes and reads results
      * @param type the method's declared result type
      * @param maxResult the size of the largest result that is stored, in bytes
-     * @param replayOn the exceptions that are results
+     * @param replayOn the exceptions that are replayed
      */
     public OutcomeFormat(
             String operation, ResultCodec codec, Type type, int maxResult, List<Class<? extends Exception>> replayOn) {
@@ -107,8 +110,8 @@ public final class OutcomeFormat {
     }
 
     /**
-     * This format for an operation whose duplicates never get an outcome: only how a call ended is stored, nothing of what
-     * it returned or threw.
+     * Returns a format for an operation whose duplicates never get an outcome. It stores only how a call ended, and
+     * neither its result nor its exception.
      *
      * @return the format
      */
@@ -117,10 +120,11 @@ public final class OutcomeFormat {
     }
 
     /**
-     * This format for an operation whose duplicates get responses: what is too large to be stored is gone.
+     * Returns a format for an operation whose duplicates get HTTP responses. A response that is too large is not
+     * stored, and its duplicates get {@code ANSWER_GONE}.
      *
-     * @param format serializes them
-     * @param statuses the failures that are results
+     * @param format serializes the responses
+     * @param statuses the error statuses that are replayed
      * @return the format
      */
     public OutcomeFormat withResponses(AnswerFormat format, Set<Integer> statuses) {
@@ -129,7 +133,7 @@ public final class OutcomeFormat {
     }
 
     /**
-     * This format for an application whose calls are traced.
+     * Returns a format that stores the trace of each call with its outcome.
      *
      * @param present the ids of the present trace and span, 16 and 8 bytes; nothing if there is none
      * @return the format
@@ -138,17 +142,17 @@ public final class OutcomeFormat {
         return new OutcomeFormat(this, isReplayed, responses, replayStatuses, statusReader, present, warnings, request);
     }
 
-    /** This format for results that have an HTTP status, even if they are not stored as responses. */
+    /** Returns a format that reads the HTTP status of results, even if they are not stored as responses. */
     public OutcomeFormat withStatuses(Optional<AnswerFormat> reader) {
         return new OutcomeFormat(this, isReplayed, responses, replayStatuses, reader, trace, warnings, request);
     }
 
-    /** This format with a consumer for the warnings about results that commit but cannot be replayed. */
+    /** Returns a format that reports the results that commit but cannot be replayed to this consumer. */
     public OutcomeFormat warningTo(BiConsumer<Message, String> consumer) {
         return new OutcomeFormat(this, isReplayed, responses, replayStatuses, statusReader, trace, consumer, request);
     }
 
-    /** This format for the call that serves a request, and ends before its response is sent. */
+    /** Returns a format for the call that serves a request, and ends before its response is sent. */
     public OutcomeFormat serving(ServedRequest served) {
         return new OutcomeFormat(
                 this,
@@ -166,13 +170,13 @@ public final class OutcomeFormat {
         return request.map(ServedRequest::format).or(() -> responses);
     }
 
-    /** What {@link #serving} was given. */
+    /** Returns the request that the call serves, if this format comes from {@link #serving}. */
     public Optional<ServedRequest> request() {
         return request;
     }
 
     /**
-     * The outcome of a normal return.
+     * Serializes the result of a normal return.
      *
      * @param result what the method returned
      * @return its outcome
@@ -274,14 +278,15 @@ public final class OutcomeFormat {
         }
     }
 
-    /** Whether results have held entities of JPA, which change once more when their transaction commits. */
+    /** Returns whether results have held JPA entities, which can change again when their transaction commits. */
     public boolean holdEntities() {
         return roundTrip.metEntities();
     }
 
     /**
-     * The outcome of a result that a reconciler or an operator gives afterwards, so that the compiler did not check its type.
-     * A missing result does not mean that the method would have returned null.
+     * Serializes a result that a reconciler or an operator supplies afterwards. Its type is checked here, since the
+     * compiler could not do that. Null is rejected unless the method is void, because it may only mean that the result
+     * is unknown.
      */
     public Bytes found(@Nullable Object result) {
         if (isReplayed && (result == null ? !returnsNothing() : !isOfDeclaredType(result))) {
@@ -295,7 +300,7 @@ public final class OutcomeFormat {
         return returned(result);
     }
 
-    /** The result that an operator entered as JSON; nothing for a method that returns nothing. */
+    /** Parses the result that an operator has entered as JSON. For a void method it returns null. */
     public @Nullable Object ofJson(String json) {
         if (returnsNothing() && json.strip().equals("null")) {
             return null;
@@ -305,17 +310,15 @@ public final class OutcomeFormat {
                 : writable(() -> ResultCodec.json().read(json.getBytes(StandardCharsets.UTF_8), type));
     }
 
-    /** Whether the method is void. */
     public boolean returnsNothing() {
         return type == void.class || type == Void.class;
     }
 
-    /** Whether a result type is {@code Optional}. */
     public static boolean isOptional(Type type) {
         return (type instanceof ParameterizedType generic ? generic.getRawType() : type) == Optional.class;
     }
 
-    /** What a skipped call returns. */
+    /** Returns the result of a skipped call: an empty {@code Optional}, or null. */
     public @Nullable Object skipped() {
         return isOptional(type) ? Optional.empty() : null;
     }
@@ -326,7 +329,9 @@ public final class OutcomeFormat {
                 || MethodType.methodType(declared).wrap().returnType().isInstance(result);
     }
 
-    /** A result that cannot be replayed does no harm: the response that is made of it takes its place. */
+    /**
+     * Stores the result if that is possible. A failure does no harm, because the sent response will replace the result.
+     */
     private Bytes replaceable(Object result) {
         try {
             return stored(result);
@@ -335,7 +340,10 @@ public final class OutcomeFormat {
         }
     }
 
-    /** The outcome of a call of which the response is stored; the effect is there, whether the codec can write it or not. */
+    /**
+     * Serializes a response. If the codec cannot write it, the outcome is {@link OutcomeKind#GONE}, because the call
+     * has had its effect anyway.
+     */
     public Bytes answered(Bytes content) {
         try {
             return isReplayed && content.length() > 0
@@ -353,7 +361,7 @@ public final class OutcomeFormat {
                 : envelope(coded, writable(() -> codec.write(content, byte[].class)));
     }
 
-    /** Classifies a normal return. */
+    /** Returns what a result means for the key, by its HTTP status if it has one. */
     public PendingAnswer.Kind kind(@Nullable Object result) {
         if (result == null) {
             return PendingAnswer.Kind.SUCCESS;
@@ -369,17 +377,17 @@ public final class OutcomeFormat {
                 : kind;
     }
 
-    /** Whether what the method returns is an HTTP response. */
+    /** Returns whether the method returns an HTTP response. */
     private boolean isResponse() {
         return responses.isPresent() && responses.get().covers(type);
     }
 
-    /** Classifies a failure: a call that was not done can be retried, even if it commits. */
+    /** Returns what an exception means for the key. A call that was not done can be retried, even if it commits. */
     public PendingAnswer.Kind kindOfFailure(Throwable failure) {
         return isRejection(failure) ? PendingAnswer.Kind.LISTED : kind(failure);
     }
 
-    /** Whether duplicates get the response as it is sent, for want of one that could be made before. */
+    /** Returns whether the stored outcome is still to be replaced or completed by the response that is sent. */
     public boolean awaitsResponse(Completion completion) {
         return isReplayed
                 && responses.isPresent()
@@ -390,7 +398,7 @@ public final class OutcomeFormat {
                         .isPresent();
     }
 
-    /** How responses are made of results; empty if results are stored as they are. */
+    /** Returns the format that renders results as responses, or empty if results are stored as they are. */
     public Optional<AnswerFormat> responseFormat() {
         return responses;
     }
@@ -435,7 +443,7 @@ public final class OutcomeFormat {
         return content;
     }
 
-    /** The outcome of a failure that committed, or of a rejection that is a result. */
+    /** Serializes an exception that has committed, or that {@code replayOn} lists. */
     public Bytes thrown(Throwable failure) {
         if (!isRejection(failure)) {
             return envelope(OutcomeKind.FAILURE, EMPTY);
@@ -448,29 +456,32 @@ public final class OutcomeFormat {
                 : rejected();
     }
 
-    /** The outcome of a final rejection that is not replayed. */
+    /** Returns the outcome of a final rejection whose content is not stored. */
     public Bytes rejected() {
         return envelope(OutcomeKind.REJECTION, EMPTY);
     }
 
-    /** How a call ended that is recorded like this. */
+    /** Returns the event for a call that was recorded with this completion. */
     public Outcome ending(Completion completion) {
         return completion.outcome().isPresent()
                 ? OutcomeKind.of(completion.outcome().get()).event()
                 : Outcome.EXECUTED;
     }
 
-    /** The outcome of a success whose result cannot be replayed. */
+    /** Returns the outcome of a success whose result cannot be replayed. */
     public Bytes gone() {
         return envelope(OutcomeKind.GONE, EMPTY);
     }
 
-    /** Whether the response to a failed call can make it a result. */
+    /** Returns whether {@code replayStatuses} can turn the response to a failed call into a result that is replayed. */
     public boolean mayListResponses() {
         return responses.isPresent() && !replayStatuses.isEmpty();
     }
 
-    /** Whether an exception is a result. Never one of this library: it describes one call, not a business decision. */
+    /**
+     * Returns whether {@code replayOn} lists an exception. The library's own exceptions never count, because they
+     * describe one call, and not a business decision.
+     */
     public boolean isRejection(Throwable failure) {
         return !(failure instanceof IdempotencyException) && rejections.lists(failure);
     }
@@ -580,7 +591,9 @@ public final class OutcomeFormat {
         return rejections.read(content).orElseThrow(() -> IdempotencyException.of(Refusal.ANSWER_GONE, operation));
     }
 
-    /** A method that returned nothing when it was called may return something now, for which null is no result. */
+    /**
+     * Replays a null. It is rejected if the method was void and now has a result, or if its result is now primitive.
+     */
     private @Nullable Object nothing(boolean hadNoResult) {
         boolean isPrimitive = type instanceof Class<?> simple && simple.isPrimitive();
         if (!returnsNothing() && (hadNoResult || isPrimitive)) {
@@ -602,8 +615,8 @@ public final class OutcomeFormat {
     }
 
     /**
-     * Stands in for a failure of a codec and for what caused it, whose messages can quote the result. Their types and stacks
-     * are retained, and the JVM's message for a missing class.
+     * Copies a codec's failure and its causes without their messages, which can quote the result. The copy retains
+     * their types and stack traces, and the JVM's message for a missing class.
      */
     private static Throwable redacted(Throwable failure, int most) {
         Throwable cause = failure.getCause();
@@ -616,14 +629,14 @@ public final class OutcomeFormat {
         return redacted;
     }
 
-    /** How a log reports a result that cannot be stored though its effect is there. */
+    /** Returns the log message for a call that has had its effect, but whose result cannot be stored. */
     public static String describe(ResultNotStorableException unstorable) {
         Throwable cause = unstorable.getCause();
         return "Operation '" + unstorable.operation() + "': the result cannot be stored: " + unstorable.reason()
                 + (cause == null ? "" : " (" + cause.getMessage() + ")");
     }
 
-    /** The name of a failure's type, for operators. */
+    /** Returns the note that operators see for a failure: the name of its class. */
     public static Optional<String> note(Throwable failure) {
         return Optional.of(failure.getClass().getName());
     }

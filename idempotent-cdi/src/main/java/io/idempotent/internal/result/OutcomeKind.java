@@ -19,19 +19,19 @@ import io.idempotent.spi.Bytes;
  * cannot be read, is {@link #GONE}: it proves that the operation is done, so it is never run again.
  */
 public enum OutcomeKind {
-    /** Void or null; the content is a zero if the method returns nothing. */
+    /** The result was null. For a void method, the content is one zero byte. */
     NOTHING(0, Outcome.EXECUTED),
-    /** What the codec wrote. */
+    /** A result, as the codec wrote it. */
     RESULT(1, Outcome.EXECUTED),
     /** A listed exception, as {@link RejectionFormat} writes it. */
     REJECTION(2, Outcome.REJECTED),
-    /** Another failure that committed. */
+    /** An exception that is not listed, and whose transaction committed. */
     FAILURE(3, Outcome.FAILED_BUT_COMMITTED),
     /** A success whose result cannot be replayed. */
     GONE(4, Outcome.EXECUTED),
     /** An HTTP response, as the HTTP module wrote it. */
     RESPONSE(5, Outcome.EXECUTED),
-    /** The same, written by the application's codec. */
+    /** An HTTP response that has also passed the application's codec. */
     CODED_RESPONSE(6, Outcome.EXECUTED),
     /** A listed exception, written by the application's codec. */
     CODED_REJECTION(7, Outcome.REJECTED),
@@ -47,7 +47,7 @@ public enum OutcomeKind {
     private static final int TRACE = 24;
     private static final int HEADER = 2;
 
-    /** Every call is looked at here, more than once. */
+    /** This array is cached, because each call looks its kind up several times. */
     private static final OutcomeKind[] ALL = values();
 
     private final byte code;
@@ -58,7 +58,7 @@ public enum OutcomeKind {
         this.event = event;
     }
 
-    /** The event for a call that ended so. */
+    /** Returns the event for a call that ended with this kind of outcome. */
     Outcome event() {
         return event;
     }
@@ -76,7 +76,7 @@ public enum OutcomeKind {
                 : Bytes.joined(new byte[] {VERSION, code}, content);
     }
 
-    /** The envelope that says only how a call ended. */
+    /** Returns an envelope that records only how a call ended. */
     public Bytes withoutContent() {
         return envelope(new byte[0], Bytes.empty());
     }
@@ -92,12 +92,15 @@ public enum OutcomeKind {
         return GONE;
     }
 
-    /** Whether a call with this outcome is known not to have succeeded. */
+    /** Returns whether a call with this outcome is known not to have succeeded. */
     public static boolean isFailure(Bytes envelope) {
         return of(envelope).event != Outcome.EXECUTED;
     }
 
-    /** Whether the first release could have stored this outcome for an HTTP request. Its responses begin with version 1. */
+    /**
+     * Returns whether the first release could have stored this outcome for an HTTP request. The responses of that
+     * release begin with version 1.
+     */
     public static boolean mayBeFormat1(Bytes envelope) {
         boolean hasContent = envelope.length() > HEADER;
         return !isTraced(envelope)
@@ -110,7 +113,7 @@ public enum OutcomeKind {
                 };
     }
 
-    /** Whether a plain envelope holds a result, a response or the message of an exception. */
+    /** Returns whether an unencrypted envelope holds a result, a response or the message of an exception. */
     static boolean hasData(Bytes envelope) {
         OutcomeKind kind = of(envelope);
         return kind != NOTHING
@@ -134,7 +137,7 @@ public enum OutcomeKind {
         return envelope.toArray(HEADER, envelope.length() - (isTraced(envelope) ? TRACE : 0));
     }
 
-    /** The ids of trace and span in which the call ran; nothing if it was not traced. */
+    /** Returns the ids of the trace and span in which the call ran, or zero bytes if it was not traced. */
     public static Bytes trace(Bytes envelope) {
         int length = envelope.length();
         return isTraced(envelope) ? Bytes.of(envelope.toArray(length - TRACE, length)) : Bytes.empty();
