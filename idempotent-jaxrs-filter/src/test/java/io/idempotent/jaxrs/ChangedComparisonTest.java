@@ -80,10 +80,7 @@ class ChangedComparisonTest {
     @BeforeAll
     static void start() throws Exception {
         redis = RedisProcess.started();
-        server = RunningServer.with(
-                RunningServer.tieredSettings(redis),
-                Versions.class,
-                TestLogin.class);
+        server = RunningServer.with(RunningServer.tieredSettings(redis), Versions.class, TestLogin.class);
     }
 
     @AfterAll

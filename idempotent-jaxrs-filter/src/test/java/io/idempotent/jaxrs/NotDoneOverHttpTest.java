@@ -120,8 +120,7 @@ public class NotDoneOverHttpTest {
     static void start() throws Exception {
         redis = RedisProcess.started();
         server = RunningServer.with(
-                RunningServer.tieredSettings(redis, Map.of("idempotent.http.allow-anonymous", "true")),
-                Hooks.class);
+                RunningServer.tieredSettings(redis, Map.of("idempotent.http.allow-anonymous", "true")), Hooks.class);
     }
 
     @AfterAll

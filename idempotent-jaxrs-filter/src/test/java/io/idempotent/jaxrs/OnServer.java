@@ -51,7 +51,15 @@ public abstract class OnServer {
     private static void start() throws Exception {
         redis = RedisProcess.started();
         server = RunningServer.started(
-                RunningServer.tieredSettings(redis, Map.of("idempotent.http.operators-role", "operator", "idempotent.reconcile.interval", "PT0.1S", "io.idempotent.jaxrs.Deliveries/claimed/Idempotent/durability", "CLAIMED")),
+                RunningServer.tieredSettings(
+                        redis,
+                        Map.of(
+                                "idempotent.http.operators-role",
+                                "operator",
+                                "idempotent.reconcile.interval",
+                                "PT0.1S",
+                                "io.idempotent.jaxrs.Deliveries/claimed/Idempotent/durability",
+                                "CLAIMED")),
                 Desk.class,
                 Deliveries.class,
                 Deliveries.Signatures.class,

@@ -112,7 +112,8 @@ class OtherRequestsTest {
         redis = RedisProcess.started();
         try (LogOf log = new LogOf()) {
             server = RunningServer.with(
-                    RunningServer.tieredSettings(redis, Map.of("idempotent.suppress-checks", Suppressed.class.getName() + ":175")),
+                    RunningServer.tieredSettings(
+                            redis, Map.of("idempotent.suppress-checks", Suppressed.class.getName() + ":175")),
                     Payouts.class,
                     Suppressed.class,
                     TestLogin.class,

@@ -147,8 +147,7 @@ class StagedCallsTest {
             CompletableFuture<Receipt> outcome = new CompletableFuture<>();
             CompletionStage<Receipt> first = desk.bookOnAShortLease(order, outcome);
             outcome.completeExceptionally(givenUp);
-            assertThatThrownBy(() -> get(first))
-                    .isInstanceOfAny(CancellationException.class, ExecutionException.class);
+            assertThatThrownBy(() -> get(first)).isInstanceOfAny(CancellationException.class, ExecutionException.class);
 
             assertFails(
                     desk.bookOnAShortLease(order, CompletableFuture.completedFuture(receipt(order))),

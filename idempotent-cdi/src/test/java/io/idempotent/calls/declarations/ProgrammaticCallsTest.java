@@ -352,9 +352,8 @@ class ProgrammaticCallsTest {
         one.key(order).call(() -> "first");
 
         assertThat(two.key(order).call(() -> "second")).isEqualTo("first");
-        assertThatThrownBy(() -> named("programmatic.twice")
-                        .lease(Duration.ofSeconds(9))
-                        .build())
+        assertThatThrownBy(() ->
+                        named("programmatic.twice").lease(Duration.ofSeconds(9)).build())
                 .hasFieldOrPropertyWithValue("refusal", Refusal.INVALID_OPERATION)
                 .hasMessageContaining("IDEMPOTENT-109");
     }

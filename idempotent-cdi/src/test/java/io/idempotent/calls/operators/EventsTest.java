@@ -132,8 +132,7 @@ class EventsTest {
         try (OtherThread other = new OtherThread()) {
             var first = other.begins(() -> desk.book(key, BigDecimal.ONE));
             assertThat(inside.await(240, TimeUnit.SECONDS)).isTrue();
-            assertThatThrownBy(() -> desk.book(key, BigDecimal.ONE))
-                    .isInstanceOf(OperationInProgressException.class);
+            assertThatThrownBy(() -> desk.book(key, BigDecimal.ONE)).isInstanceOf(OperationInProgressException.class);
             leave.countDown();
             first.get(240, TimeUnit.SECONDS);
         }
