@@ -14,7 +14,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 
 import jakarta.json.JsonArray;
 import jakarta.json.JsonObject;
@@ -45,8 +44,6 @@ final class TypedJson {
     static final String MARK = "@1";
 
     private static final int MAX_DEPTH = 200;
-
-    private static final Pattern FIELD_NAME = Pattern.compile("[a-z][a-zA-Z_]{0,29}");
 
     private final JsonbResultCodec plain;
 
@@ -93,9 +90,8 @@ final class TypedJson {
         } else if (shape instanceof Shape.Entries entries) {
             writeAll(((Map<?, ?>) value).entrySet(), out, entry -> {
                 at(() -> "a key of a map", () -> write(entry.getKey(), entries.key(), out.add("["), depth));
-                at(
-                        () -> nameOfEntry(entry.getKey(), entries),
-                        () -> write(entry.getValue(), entries.value(), out.add(","), depth));
+                // The keys of a map can be data, so the message names only the class of the value.
+                at(() -> "an entry of a map", () -> write(entry.getValue(), entries.value(), out.add(","), depth));
                 out.add("]");
             });
         } else if (shape instanceof Shape.Tree tree) {
@@ -151,15 +147,6 @@ final class TypedJson {
             String why = String.valueOf(unusable.getMessage());
             throw why.startsWith(" ") ? new UnusableValueException(place.get() + why) : unusable;
         }
-    }
-
-    /** The keys of a map can be data. So a key is quoted only if the map stands in for a record, and the key for a field. */
-    private static String nameOfEntry(@Nullable Object key, Shape.Entries map) {
-        return OpenTypes.isOpen(Shape.raw(map.value()))
-                        && key instanceof String name
-                        && FIELD_NAME.matcher(name).matches()
-                ? "the entry '" + name + "'"
-                : "an entry of a map";
     }
 
     private static UnusableValueException undeclared(Object value, Type type) {

@@ -103,7 +103,10 @@ class ResponseInPlaceOfResultTest {
         assertThat(FilteredOutcome.isFiltered(committed)).isTrue();
         assertThat(forRequest.returned(WITH_ENUM)).isEqualTo(committed);
         assertThat(forRequest.beginning(sent).content()).contains(RESPONSE);
-        assertThat(warnings).singleElement().asString().contains("only the sent response", "the entry 'due'");
+        assertThat(warnings)
+                .singleElement()
+                .asString()
+                .contains("only the sent response", "an entry of a map holds a java.time.DayOfWeek");
         for (Bytes outcome : List.of(committed, sent)) {
             assertThatExceptionOfType(IdempotencyException.class)
                     .isThrownBy(() -> forJava.replay(outcome))
@@ -131,6 +134,6 @@ class ResponseInPlaceOfResultTest {
     void callFromJava_fails_andNamesTheEntry() {
         assertThatExceptionOfType(ResultNotStorableException.class)
                 .isThrownBy(() -> forJava.returned(WITH_ENUM))
-                .withMessageContaining("the entry 'due' holds a java.time.DayOfWeek");
+                .withMessageContaining("an entry of a map holds a java.time.DayOfWeek");
     }
 }

@@ -274,10 +274,10 @@ class TypedJsonTest {
 
     static List<Arguments> unstorableEntries() {
         return List.of(
-                arguments("status", Skipped.TEST, "the entry 'status' holds a " + Skipped.class.getName()),
+                arguments("status", Skipped.TEST, "an entry of a map holds a " + Skipped.class.getName()),
                 arguments(
-                        "paid", List.of(new Paid("TOPSECRET", 5)), "the entry 'paid' holds a " + Paid.class.getName()),
-                arguments("outer", Map.of("inner", Skipped.TEST), "the entry 'inner' holds a "),
+                        "paid", List.of(new Paid("TOPSECRET", 5)), "an entry of a map holds a " + Paid.class.getName()),
+                arguments("outer", Map.of("inner", Skipped.TEST), "an entry of a map holds a "),
                 arguments("counts", Map.of(Skipped.TEST, 1), "a key of a map holds a "),
                 arguments("ann@TOPSECRET", Skipped.TEST, "an entry of a map holds a "));
     }
