@@ -317,7 +317,7 @@
       </resource>
     </resources>
     <plugins>
-      <!-- The generated test of the guarantee runs on Weld, and in real servers. -->
+      <!-- The generated tests of the guarantee and of hidden fields run on Weld, and in real servers. -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
@@ -330,6 +330,7 @@
             <configuration>
               <sources>
                 <source>${maven.multiModuleProjectDirectory}/src-it/guarantee/java</source>
+                <source>${maven.multiModuleProjectDirectory}/src-it/hidden-fields/java</source>
               </sources>
             </configuration>
           </execution>

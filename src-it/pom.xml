@@ -258,7 +258,7 @@
 
   <build>
     <plugins>
-      <!-- The generated test of the guarantee runs on Weld, and in real servers. -->
+      <!-- The generated tests of the guarantee and of hidden fields run on Weld, and in real servers. -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
@@ -271,6 +271,7 @@
             <configuration>
               <sources>
                 <source>${maven.multiModuleProjectDirectory}/src-it/guarantee/java</source>
+                <source>${maven.multiModuleProjectDirectory}/src-it/hidden-fields/java</source>
               </sources>
             </configuration>
           </execution>
@@ -285,6 +286,7 @@
             <includes combine.children="append">
               <include>runtimes/quarkus*/src/main/java/**/*.java</include>
               <include>guarantee/java/**/*.java</include>
+              <include>hidden-fields/java/**/*.java</include>
               <include>runtimes/helidon/src/main/java/**/*.java</include>
             </includes>
           </java>

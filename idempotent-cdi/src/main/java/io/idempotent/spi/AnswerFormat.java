@@ -109,6 +109,27 @@ public interface AnswerFormat {
     }
 
     /**
+     * Returns whether duplicates must wait for the sent response for as long as this node runs. The library asks this
+     * after it has serialized the outcome.
+     *
+     * @return true if {@code idempotent.http.exact-replay} needs the sent response of this request
+     * @since 1.2.0
+     */
+    default boolean awaitsExactResponse() {
+        return false;
+    }
+
+    /**
+     * Returns whether the stored outcome may only be used to rebuild a response that is compared with the sent one.
+     *
+     * @return true if a provider may hide a part of the outcome only when the method has run
+     * @since 1.2.0
+     */
+    default boolean restrictsOutcome() {
+        return false;
+    }
+
+    /**
      * Whether an asynchronous response can depend on the thread that sends it.
      *
      * @param outcome what the method has completed with

@@ -115,6 +115,16 @@ public interface Attempts {
     }
 
     /**
+     * Returns {@code idempotent.http.exact-replay}.
+     *
+     * @return whether a retry gets the bytes that were sent
+     * @since 1.2.0
+     */
+    default boolean isReplayExact() {
+        return false;
+    }
+
+    /**
      * Returns {@code idempotent.http.strict-replay}.
      *
      * @return whether only sent responses are replayed behind an opaque provider

@@ -57,8 +57,8 @@ final class ArgumentKeyFilter implements ContainerRequestFilter {
         Beans known = beans();
         known.ofResults()
                 .or(known::operation)
-                .ifPresent(operation -> operation.offer(
-                        pipeline.open(request, operation, STATUSES, pending -> begun(pending, known), () -> {})));
+                .ifPresent(operation -> operation.offer(pipeline.open(
+                        request, operation, STATUSES, false, pending -> begun(pending, known), () -> {})));
     }
 
     private void begun(PendingAnswer pending, Beans known) {

@@ -108,7 +108,12 @@ final class IdempotentRequestFilter implements ContainerRequestFilter {
         boolean begun = false;
         try {
             Exchange exchange = pipeline.open(
-                    request, operation, statuses, pending -> remember(known.present(), body), body::close);
+                    request,
+                    operation,
+                    statuses,
+                    read.request().principal().isEmpty(),
+                    pending -> remember(known.present(), body),
+                    body::close);
             Beginning beginning = operation.begin(read.request(), exchange.format());
             if (beginning.pending().isPresent()) {
                 body.giveTo(request);

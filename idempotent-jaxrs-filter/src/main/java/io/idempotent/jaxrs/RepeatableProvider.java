@@ -13,9 +13,12 @@ import java.lang.annotation.Target;
  * resource method has run in the request. That holds for one that only logs, or that decides by the caller's roles. It
  * does not hold for one that follows a flag which the method sets: declaring that one lets retries reveal what it hides.
  *
- * <p>Without the declaration, a provider that can change the body and reads more than request, response and constants
- * is <em>opaque</em>, and can cost a duplicate its replay. The annotation also applies to an entity whose getters read
- * such state. Subclasses do not inherit it. For a class of a library, set {@code idempotent.http.repeatable-providers}.
+ * <p>If all providers of a method are declared, a duplicate from another caller gets the response as they filter it for
+ * that caller, and the library need not store the response that was sent. Without the declaration, such a duplicate gets
+ * a response only if it equals the one that was sent. Both statements assume {@code idempotent.defaults=1.2}. Below that
+ * level, another caller can get a {@code Response} as it was filtered for the first caller.
+ *
+ * <p>On the class of an entity, the annotation declares the same of its getters. Subclasses do not inherit it. For a class of a library, set {@code idempotent.http.repeatable-providers}.
  *
  * @since 1.1.0
  */

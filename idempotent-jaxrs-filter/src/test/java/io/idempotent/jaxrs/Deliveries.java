@@ -5,7 +5,12 @@ package io.idempotent.jaxrs;
 import java.io.ByteArrayInputStream;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.LocalDate;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -103,6 +108,45 @@ public class Deliveries {
     @Idempotent(name = "delivery-claimed", key = "#{id}")
     public Response claimed(@HeaderParam(ID) String id, String status) {
         return book(id, status);
+    }
+
+    public enum State {
+        PAID
+    }
+
+    private Map<String, Object> loose(String id, String shape) {
+        Receipt receipt = (Receipt) book(id, "200").getEntity();
+        Object value = switch (shape) {
+            case "enum" -> State.PAID;
+            case "record" -> receipt;
+            case "list" -> List.of(State.PAID, receipt, Instant.EPOCH);
+            case "nested" -> Map.of("inner", Map.of(State.PAID, receipt));
+            case "optional" -> Optional.of(State.PAID);
+            default -> throw new IllegalArgumentException(shape);
+        };
+        return Map.of("day", LocalDate.EPOCH, "id", receipt.id(), "value", value);
+    }
+
+    @POST
+    @Path("map/{shape}")
+    @Transactional(rollbackOn = Exception.class)
+    @Idempotent(name = "delivery-map", key = "#{id}")
+    public Map<String, Object> map(@HeaderParam(ID) String id, @PathParam("shape") String shape) {
+        return loose(id, shape);
+    }
+
+    @POST
+    @Path("volatile-map/{shape}")
+    @Idempotent(name = "delivery-volatile-map", key = "#{id}", durability = Durability.VOLATILE)
+    public Map<String, Object> volatileMap(@HeaderParam(ID) String id, @PathParam("shape") String shape) {
+        return loose(id, shape);
+    }
+
+    @POST
+    @Path("list-later/{shape}")
+    @Idempotent(name = "delivery-list", key = "#{id}", recovery = Recovery.RETRY)
+    public CompletionStage<List<Object>> listLater(@HeaderParam(ID) String id, @PathParam("shape") String shape) {
+        return CompletableFuture.supplyAsync(() -> List.of(loose(id, shape)));
     }
 
     @POST

@@ -10,6 +10,8 @@ import java.util.concurrent.TimeUnit;
 
 import jakarta.ws.rs.core.Response;
 
+import io.idempotent.IdempotencyException;
+import io.idempotent.Refusal;
 import io.idempotent.ResultNotStorableException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -64,6 +66,38 @@ class DeliveriesTest extends OnServer {
             assertThat(isReplay(response)).isFalse();
         }
         assertThat(isReplay(deliver(path, 200))).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "map/enum",
+                "map/record",
+                "map/list",
+                "map/nested",
+                "map/optional",
+                "volatile-map/enum",
+                "list-later/record"
+            })
+    void resultThatCannotBeRestored_isReplayedAsItWasSent(String path) throws Exception {
+        HttpResponse<byte[]> first = deliver(path, 200);
+        HttpResponse<byte[]> second = afterwards(() -> deliver(path, 200));
+
+        assertThat(first.statusCode()).isEqualTo(200);
+        assertThat(text(first)).contains("1970-01-01");
+        assertSame(first, second);
+        assertThat(isReplay(second)).isTrue();
+        assertThat(effects(id)).isOne();
+    }
+
+    @Test
+    void resultThatCannotBeRestored_isGoneForJavaCallers() throws Exception {
+        assertThat(deliver("map/enum", 200).statusCode()).isEqualTo(200);
+
+        assertThatExceptionOfType(IdempotencyException.class)
+                .isThrownBy(() -> server.bean(Deliveries.class).map(id, "enum"))
+                .matches(rejection -> rejection.refusal() == Refusal.ANSWER_GONE);
+        assertThat(effects(id)).isOne();
     }
 
     @Test

@@ -90,9 +90,13 @@ abstract class OpaqueProvidersContract {
     @ValueSource(strings = {"harmless", "wrapped", "declared"})
     void repeatableProviders_costNoReplay(String method) {
         for (String keyType : KEY_TYPES) {
-            assertThat(afterUnsent(keyType + "/" + method)).as(keyType).isEqualTo(plain(method));
+            assertRetryOfUnsentResponse(method, afterUnsent(keyType + "/" + method));
         }
         assertThat(forAnotherUser(method)).isEqualTo(plain(method));
+    }
+
+    void assertRetryOfUnsentResponse(String method, String retry) {
+        assertThat(retry).isEqualTo(plain(method));
     }
 
     @Test

@@ -45,6 +45,7 @@ public final class Attempt {
     private final CompletionPolicy policy;
     private final ChildKeys childKeys;
     private final InnerCalls innerCalls = new InnerCalls();
+    private final AwaitedResponse awaitedResponse;
 
     /** Replaced under this object's lock. */
     private volatile AttemptState state = AttemptState.RESERVED;
@@ -58,6 +59,7 @@ public final class Attempt {
         this.lease = new Lease(ticker, call.definition().lease(), askedAt);
         this.steps = CompletionSteps.of(call.operation());
         this.childKeys = new ChildKeys(call, hold);
+        this.awaitedResponse = new AwaitedResponse(call, hold, ticker, askedAt);
         this.policy = new CompletionPolicy(
                 call.definition().recovery(),
                 steps instanceof CompletionSteps.Transactional,
@@ -94,6 +96,10 @@ public final class Attempt {
 
     public InnerCalls innerCalls() {
         return innerCalls;
+    }
+
+    AwaitedResponse awaitedResponse() {
+        return awaitedResponse;
     }
 
     public OutcomeFormat outcomes() {

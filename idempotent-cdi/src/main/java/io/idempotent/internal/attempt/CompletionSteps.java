@@ -54,7 +54,7 @@ public sealed interface CompletionSteps {
         public Transition confirm(Attempt attempt, Completion written, Completion latest) {
             attempt.committed(latest);
             if (!latest.equals(written)) {
-                latest.outcome().ifPresent(response -> attempt.store().amendApart(attempt.hold(), response));
+                latest.outcome().ifPresent(attempt.awaitedResponse()::store);
             }
             return Transition.APPLIED;
         }

@@ -5,6 +5,7 @@ package io.idempotent.internal.attempt;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 
+import io.idempotent.internal.platform.CallersLoop;
 import io.idempotent.internal.result.FilteredOutcome;
 import io.idempotent.internal.result.OutcomeKind;
 import io.idempotent.internal.settings.Message;
@@ -36,18 +37,39 @@ public final class LateResponse implements PendingAnswer {
 
     @Override
     public void answered(PendingAnswer.Kind kind, Optional<Bytes> content) {
-        amend(content);
+        end(content);
     }
 
     @Override
     public void endedWithoutResponse() {
-        amend(Optional.empty());
+        end(Optional.empty());
     }
 
-    private void amend(Optional<Bytes> response) {
-        Optional<Bytes> stored = attempt.completion().flatMap(Completion::outcome);
+    /** Stores how the request has ended. An event loop must not wait for a store, so it hands that to a worker. */
+    private void end(Optional<Bytes> response) {
+        CallersLoop.current().map(CallersLoop::workers).orElse(Runnable::run).execute(() -> {
+            boolean isLost = attempt.awaitedResponse().end(() -> !amend(response));
+            if (isLost
+                    && response.isPresent()
+                    && stored().filter(FilteredOutcome::isFiltered).isPresent()) {
+                attempt.warnings()
+                        .once(
+                                Message.RESPONSE_NOT_STORED,
+                                "a response could not be stored, and counts as never sent. Check that the store is available"
+                                        + " and implements amendApart, and that no transaction stays open around the response");
+            }
+        });
+    }
+
+    private Optional<Bytes> stored() {
+        return attempt.completion().flatMap(Completion::outcome);
+    }
+
+    /** Adds the response to the stored outcome. Returns false if the record needs that change and has not got it. */
+    private boolean amend(Optional<Bytes> response) {
+        Optional<Bytes> stored = stored();
         if (isReported.getAndSet(true) || stored.isEmpty()) {
-            return;
+            return true;
         }
         Bytes before = stored.get();
         Bytes latest = attempt.call()
@@ -56,18 +78,11 @@ public final class LateResponse implements PendingAnswer {
                         plain -> response.map(sent -> attempt.outcomes().sent(plain, sent))
                                 .orElseGet(() -> FilteredOutcome.unsent(plain)));
         if (latest.equals(before)) {
-            return;
+            return true;
         }
         // An open transaction still locks the record.
-        boolean isLost = attempt.state().transaction() instanceof TransactionState.Active
-                || (describes(before) && attempt.store().amendApart(attempt.hold(), latest) != Transition.APPLIED);
-        if (isLost && response.isPresent() && FilteredOutcome.isFiltered(before)) {
-            attempt.warnings()
-                    .once(
-                            Message.RESPONSE_NOT_STORED,
-                            "a response could not be stored, and counts as never sent. Check that the store is available"
-                                    + " and implements amendApart, and that no transaction stays open around the response");
-        }
+        return !(attempt.state().transaction() instanceof TransactionState.Active)
+                && (!describes(before) || attempt.awaitedResponse().store(latest) == Transition.APPLIED);
     }
 
     /** Whether the response was made from the stored outcome, and does not report a failed commit. */

@@ -26,6 +26,7 @@ import io.idempotent.internal.state.StoreState;
 import io.idempotent.internal.state.Transaction;
 import io.idempotent.internal.state.Transaction.End;
 import io.idempotent.internal.state.TransactionState.Scope;
+import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Completion;
 import io.idempotent.spi.Doubt;
 import io.idempotent.spi.Hold;
@@ -45,6 +46,7 @@ public final class OutcomeRecorder {
     private final Ticks ticks;
     private final RunningCalls running = new RunningCalls();
     private final StageGuard stages;
+    private final ResponseRenewals responses;
 
     public OutcomeRecorder(Renewals renewals, Executor background, EventPublisher events, UnreleasedKeys unreleased) {
         this.renewals = renewals;
@@ -53,6 +55,8 @@ public final class OutcomeRecorder {
         this.events = events;
         this.unreleased = unreleased;
         this.ticks = new Ticks(renewals.ticker());
+        this.responses = new ResponseRenewals(background, renewals.ticker());
+        renewals.afterEachRound(responses::renewWhatIsDue);
     }
 
     public Ticks ticks() {
@@ -74,6 +78,16 @@ public final class OutcomeRecorder {
      */
     public CompletionDecision report(Attempt attempt, UnaryOperator<AttemptState> event) {
         return carryOut(attempt, attempt.decide(event));
+    }
+
+    /** Reports how a request has ended, and carries out what follows from that. */
+    public CompletionDecision responded(Attempt attempt, ResponseState.Response response) {
+        UnaryOperator<AttemptState> event = state -> state.responded(response);
+        // The scope of an asynchronous request can end before its response comes.
+        if (response.status().isEmpty() && attempt.state().response() instanceof ResponseState.Deferred) {
+            return report(attempt, event);
+        }
+        return attempt.awaitedResponse().end(() -> report(attempt, event));
     }
 
     /** The method runs in a transaction, whose end is an event from now on. */
@@ -150,9 +164,11 @@ public final class OutcomeRecorder {
             Action action = decision.action();
             switch (action) {
                 case WAIT -> {
+                    responses.follow(attempt);
                     return decision;
                 }
                 case FINISH -> {
+                    responses.follow(attempt);
                     finish(attempt, decision.event().orElseThrow());
                     return decision;
                 }
@@ -262,7 +278,7 @@ public final class OutcomeRecorder {
             attempt.committed(latest);
         }
         if (!latest.equals(stored)) {
-            attempt.store().amendApart(attempt.hold(), latest.outcome().orElseThrow());
+            attempt.awaitedResponse().store(latest.outcome().orElseThrow());
         }
     }
 
@@ -285,8 +301,18 @@ public final class OutcomeRecorder {
                         .response()
                         .response()
                         .content()
-                        .map(attempt.call()::answered)
+                        .map(content -> withContent(attempt, completion, content))
                         .orElseGet(() -> withoutResponse(attempt, completion));
+    }
+
+    /** Under exact replay, a listed exception stays beside the response, so that it can be mapped again for another caller. */
+    private static Completion withContent(Attempt attempt, Completion completion, Bytes content) {
+        return completion
+                .outcome()
+                .filter(FilteredOutcome::isExact)
+                .map(outcome ->
+                        amended(attempt, completion, plain -> attempt.outcomes().sent(plain, content)))
+                .orElseGet(() -> attempt.call().answered(content));
     }
 
     /** Once its request has ended, duplicates need not wait for a response any more. */
@@ -294,10 +320,16 @@ public final class OutcomeRecorder {
         return completion
                 .outcome()
                 .filter(FilteredOutcome::isFiltered)
-                .filter(any -> attempt.state().response() instanceof ResponseState.Sent)
-                .map(outcome -> attempt.call().amended(outcome, FilteredOutcome::unsent))
-                .map(outcome -> Completion.keep(outcome, completion.retention(), completion.failure()))
+                .filter(outcome -> attempt.state().response() instanceof ResponseState.Sent
+                        || (FilteredOutcome.isExact(outcome)
+                                && attempt.awaitedResponse().hasEnded()))
+                .map(outcome -> amended(attempt, completion, FilteredOutcome::unsent))
                 .orElse(completion);
+    }
+
+    private static Completion amended(Attempt attempt, Completion completion, UnaryOperator<Bytes> change) {
+        Bytes outcome = attempt.call().amended(completion.outcome().orElseThrow(), change);
+        return Completion.keep(outcome, completion.retention(), completion.failure());
     }
 
     private static Transition doubt(Attempt attempt, Doubt reason, Duration askAfter) {

@@ -326,7 +326,7 @@ final class Gate {
         }
         return reply instanceof Acquisition.Succeeded done
                 ? awaited(call, done.outcome())
-                        .filter(outcome -> !outcome.isWithheld())
+                        .filter(FilteredOutcome::isReplayableWithoutResponse)
                         .map(any -> FilteredOutcome.RESPONSE_TIMEOUT)
                 : Optional.empty();
     }
@@ -338,7 +338,7 @@ final class Gate {
                 : reply;
     }
 
-    /** Behind an opaque provider, a request is in progress until its response is stored. */
+    /** Returns the outcome if its sent response has yet to be stored. Until then, the request counts as in progress. */
     private Optional<FilteredOutcome> awaited(Call call, Bytes outcome) {
         return call.operation()
                 .outcomes()
@@ -346,7 +346,8 @@ final class Gate {
                 .filter(any -> FilteredOutcome.isFiltered(outcome))
                 .flatMap(any -> call.operation().cipher().tryDecrypt(call.digest(), outcome))
                 .flatMap(FilteredOutcome::read)
-                .filter(filtered -> filtered.isAwaited(clock.instant()));
+                .filter(filtered ->
+                        filtered.isAwaited(clock.instant(), call.definition().lease()));
     }
 
     /** Every try is a new attempt, whose lease counts from then: a waiter must not be taken for its own earlier try. */

@@ -108,7 +108,7 @@ public final class RequestAttempt implements PendingAnswer {
     }
 
     private void record(Response response) {
-        CompletionDecision decision = recorder.report(attempt, state -> state.responded(response));
+        CompletionDecision decision = recorder.responded(attempt, response);
         if (decision.action() == Action.FINISH && decision.caller() == CallerResult.LEASE_LOST) {
             CallDriver.require(attempt, decision.caller());
         }

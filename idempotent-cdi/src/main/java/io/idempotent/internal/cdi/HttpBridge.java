@@ -89,6 +89,11 @@ public class HttpBridge implements Attempts {
     }
 
     @Override
+    public boolean isReplayExact() {
+        return runtime.application().settings().replays().isExact();
+    }
+
+    @Override
     public boolean isReplayStrict() {
         return runtime.application().settings().replays().isStrict();
     }

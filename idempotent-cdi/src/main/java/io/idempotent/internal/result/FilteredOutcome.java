@@ -11,21 +11,35 @@ import java.util.Optional;
 import io.idempotent.spi.Bytes;
 
 /**
- * The outcome of a request behind an opaque provider, whose retry must get the response as it was sent. It is the
- * content of {@link OutcomeKind#FILTERED} and {@link OutcomeKind#FILTERED_REJECTION}:
+ * The outcome of a request whose retry must get the response as it was sent. The commit stores the outcome without a
+ * response, and one more statement adds the response. Meanwhile the response is <em>awaited</em>, and duplicates treat
+ * the request as in progress.
+ *
+ * <p>This is the content of {@link OutcomeKind#FILTERED}, {@link OutcomeKind#EXACT} and their kinds for rejections:
  *
  * <pre>
- *   long   when the method ended, in epoch milliseconds; 0 if the response is no longer awaited
+ *   byte   only in the exact kinds: 0 for {@link Rule#EXACT}, 1 for {@link Rule#EXACT_RESTRICTED}
+ *   long   when the method ended or the wait was renewed, in epoch milliseconds; 0 if the response is not awaited
  *   int    the length of the next part
  *   then   the envelope of what the method returned or threw; {@link OutcomeKind#GONE} if that is withheld
  *   last   the envelope of the sent response; nothing if none was sent
  * </pre>
  */
-public record FilteredOutcome(long endedAt, Bytes unfiltered, Bytes response) {
-    /** A response that takes longer counts as never sent, until it is stored. */
+public record FilteredOutcome(Rule rule, long awaitedAt, Bytes unfiltered, Bytes response) {
+    /** How long a response is awaited under {@link Rule#TIMED}, and how long a duplicate blocks for a response. */
     public static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(5);
 
     private static final int HEAD = Long.BYTES + Integer.BYTES;
+
+    /** Says how long the response is awaited, and who may have the unfiltered outcome if no response comes. */
+    public enum Rule {
+        /** A response that takes longer than {@link #RESPONSE_TIMEOUT} counts as never sent, until it is stored. */
+        TIMED,
+        /** The node renews the wait until it has stored the response. If the node dies, the outcome is replayed. */
+        EXACT,
+        /** The node renews the wait likewise, but the outcome only serves to compare a rebuilt response with the sent one. */
+        EXACT_RESTRICTED
+    }
 
     /** Returns nothing for an envelope of another kind, and for a damaged one. */
     public static Optional<FilteredOutcome> read(Bytes envelope) {
@@ -33,52 +47,96 @@ public record FilteredOutcome(long endedAt, Bytes unfiltered, Bytes response) {
             return Optional.empty();
         }
         byte[] content = OutcomeKind.content(envelope);
-        int length = content.length < HEAD ? -1 : ByteBuffer.wrap(content).getInt(Long.BYTES);
-        if (length < 0 || length > content.length - HEAD) {
+        int start = isExact(envelope) ? 1 : 0;
+        int body = start + HEAD;
+        int length = content.length < body ? -1 : ByteBuffer.wrap(content).getInt(start + Long.BYTES);
+        if (length < 0 || length > content.length - body) {
             return Optional.empty();
         }
+        Rule exact = content[0] == 0 ? Rule.EXACT : Rule.EXACT_RESTRICTED;
         return Optional.of(new FilteredOutcome(
-                        ByteBuffer.wrap(content).getLong(),
-                        Bytes.of(Arrays.copyOfRange(content, HEAD, HEAD + length)),
-                        Bytes.of(Arrays.copyOfRange(content, HEAD + length, content.length))))
+                        isExact(envelope) ? exact : Rule.TIMED,
+                        ByteBuffer.wrap(content).getLong(start),
+                        Bytes.of(Arrays.copyOfRange(content, body, body + length)),
+                        Bytes.of(Arrays.copyOfRange(content, body + length, content.length))))
                 .filter(read -> !isFiltered(read.unfiltered) && !isFiltered(read.response));
     }
 
+    /** Returns whether an envelope, which may be encrypted, holds a {@code FilteredOutcome}. */
     public static boolean isFiltered(Bytes envelope) {
         OutcomeKind kind = OutcomeKind.of(envelope);
-        return kind == OutcomeKind.FILTERED || kind == OutcomeKind.FILTERED_REJECTION;
+        return kind == OutcomeKind.FILTERED || kind == OutcomeKind.FILTERED_REJECTION || isExact(envelope);
     }
 
-    /** Returns what remains of any outcome if its request has ended without a response. */
+    /** Returns whether an envelope, which may be encrypted, holds a {@code FilteredOutcome} with one of the exact rules. */
+    public static boolean isExact(Bytes envelope) {
+        OutcomeKind kind = OutcomeKind.of(envelope);
+        return kind == OutcomeKind.EXACT || kind == OutcomeKind.EXACT_REJECTION;
+    }
+
+    /**
+     * Returns what remains of any outcome if its request has ended without a response. Under the exact rules no
+     * response is ever rebuilt from it, since a filter may have thrown in order to hold the response back.
+     */
     public static Bytes unsent(Bytes envelope) {
+        return read(envelope).map(FilteredOutcome::unsent).orElse(envelope);
+    }
+
+    private Bytes unsent() {
+        if (rule != Rule.TIMED) {
+            return with(OutcomeKind.GONE.withoutContent());
+        }
+        return isWithheld() ? with(Bytes.empty()) : unfiltered;
+    }
+
+    /** Returns the envelope with a wait that begins again now. */
+    public static Bytes renewed(Bytes envelope, Instant now) {
         return read(envelope)
-                .map(read -> read.isWithheld() ? read.with(Bytes.empty()) : read.unfiltered)
+                .map(read -> new FilteredOutcome(read.rule, now.toEpochMilli(), read.unfiltered, read.response).write())
                 .orElse(envelope);
     }
 
-    /** Whether the response may still be on its way. The clock of its node can be ahead. */
-    public boolean isAwaited(Instant now) {
-        return Duration.between(Instant.ofEpochMilli(endedAt), now).abs().compareTo(RESPONSE_TIMEOUT) < 0;
+    /** Returns how long an exact wait lasts without a renewal. After that time, its node counts as dead. */
+    public static Duration exactTimeout(Duration lease) {
+        return lease.compareTo(RESPONSE_TIMEOUT) > 0 ? lease : RESPONSE_TIMEOUT;
     }
 
-    /** Whether only the sent response can be replayed. */
-    public boolean isWithheld() {
+    /** Returns whether the response may still be on its way. The clock of the node that sends it can be ahead. */
+    public boolean isAwaited(Instant now, Duration lease) {
+        Duration timeout = rule == Rule.TIMED ? RESPONSE_TIMEOUT : exactTimeout(lease);
+        return Duration.between(Instant.ofEpochMilli(awaitedAt), now).abs().compareTo(timeout) < 0;
+    }
+
+    /** Returns whether the unfiltered outcome was left out of the record. */
+    boolean isWithheld() {
         return OutcomeKind.of(unfiltered) == OutcomeKind.GONE;
     }
 
+    /** Returns whether a duplicate can be served from the unfiltered outcome if no response is ever stored. */
+    public boolean isReplayableWithoutResponse() {
+        return !isWithheld() && rule != Rule.EXACT_RESTRICTED;
+    }
+
     Bytes with(Bytes sent) {
-        return new FilteredOutcome(0, unfiltered, sent).write();
+        return new FilteredOutcome(rule, 0, unfiltered, sent).write();
     }
 
     Bytes write() {
-        OutcomeKind kind = OutcomeKind.isFailure(unfiltered) ? OutcomeKind.FILTERED_REJECTION : OutcomeKind.FILTERED;
-        return kind.envelope(
-                ByteBuffer.allocate(HEAD + unfiltered.length() + response.length())
-                        .putLong(endedAt)
-                        .putInt(unfiltered.length())
-                        .put(unfiltered.toArray())
-                        .put(response.toArray())
-                        .array(),
-                OutcomeKind.trace(unfiltered));
+        boolean isFailure = OutcomeKind.isFailure(unfiltered);
+        int length = HEAD + unfiltered.length() + response.length();
+        OutcomeKind kind;
+        ByteBuffer content;
+        if (rule == Rule.TIMED) {
+            kind = isFailure ? OutcomeKind.FILTERED_REJECTION : OutcomeKind.FILTERED;
+            content = ByteBuffer.allocate(length);
+        } else {
+            kind = isFailure ? OutcomeKind.EXACT_REJECTION : OutcomeKind.EXACT;
+            content = ByteBuffer.allocate(1 + length).put((byte) (rule == Rule.EXACT ? 0 : 1));
+        }
+        content.putLong(awaitedAt)
+                .putInt(unfiltered.length())
+                .put(unfiltered.toArray())
+                .put(response.toArray());
+        return kind.envelope(content.array(), OutcomeKind.trace(unfiltered));
     }
 }

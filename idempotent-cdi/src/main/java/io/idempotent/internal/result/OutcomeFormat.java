@@ -20,6 +20,7 @@ import io.idempotent.IdempotencyEvent.Outcome;
 import io.idempotent.IdempotencyException;
 import io.idempotent.Refusal;
 import io.idempotent.ResultNotStorableException;
+import io.idempotent.internal.result.FilteredOutcome.Rule;
 import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.types.UnusableValueException;
 import io.idempotent.spi.AnswerFormat;
@@ -183,23 +184,34 @@ public final class OutcomeFormat {
      * @throws ResultNotStorableException if a duplicate would get another result, or none
      */
     public Bytes returned(@Nullable Object result) {
-        Bytes outcome = untilSent(result, () -> unfiltered(result));
-        // Serializing the result may have shown that only its response can be stored.
-        return isWithheld(result) && !FilteredOutcome.isFiltered(outcome) ? untilSent(result, this::gone) : outcome;
+        return untilSent(result, () -> unfiltered(result));
     }
 
     private Bytes untilSent(@Nullable Object outcome, Supplier<Bytes> unfiltered) {
-        if (!isReplayed
-                || outcome == null
-                || http().filter(format -> format.awaitsResponse(outcome)).isEmpty()) {
+        Optional<AnswerFormat> http = http();
+        if (!isReplayed || outcome == null || http.isEmpty()) {
             return unfiltered.get();
         }
+        boolean isAwaited = http.get().awaitsResponse(outcome);
+        Bytes serialized = unfiltered.get();
+        // Serializing the result may have shown that only its response can be stored.
+        Rule rule;
+        if (http.get().awaitsExactResponse()) {
+            rule = http.get().restrictsOutcome() ? Rule.EXACT_RESTRICTED : Rule.EXACT;
+        } else if (isAwaited || isWithheld(outcome)) {
+            rule = Rule.TIMED;
+        } else {
+            return serialized;
+        }
         endedAt.compareAndSet(0, Clock.systemUTC().millis());
-        return new FilteredOutcome(endedAt.get(), unfiltered.get(), Bytes.empty()).write();
+        return new FilteredOutcome(rule, endedAt.get(), serialized, Bytes.empty()).write();
     }
 
     /** Returns the outcome of a sent response. A result or exception stays beside it for other callers. */
     public Bytes sent(Bytes before, Bytes response) {
+        if (response.length() == 0 && FilteredOutcome.isExact(before)) {
+            return FilteredOutcome.unsent(before);
+        }
         return FilteredOutcome.read(before)
                 .filter(filtered -> !filtered.isWithheld() && (!isResponse() || OutcomeKind.isFailure(before)))
                 .map(filtered -> filtered.with(answered(response)))
@@ -523,8 +535,13 @@ public final class OutcomeFormat {
             case GONE -> throw IdempotencyException.of(Refusal.ANSWER_GONE, operation);
             case RESPONSE -> response(OutcomeKind.content(outcome));
             case CODED_RESPONSE -> response(decoded(outcome));
-            case FILTERED, FILTERED_REJECTION ->
+            case FILTERED, FILTERED_REJECTION, EXACT_REJECTION ->
                 withoutRequest(filtered(outcome).unfiltered());
+            case EXACT ->
+                withoutRequest(
+                        filtered(outcome).isReplayableWithoutResponse()
+                                ? filtered(outcome).unfiltered()
+                                : gone());
         };
     }
 
@@ -545,24 +562,32 @@ public final class OutcomeFormat {
             case GONE -> throw IdempotencyException.of(Refusal.ANSWER_GONE, operation);
             case RESPONSE -> Beginning.answered(Bytes.of(OutcomeKind.content(outcome)));
             case CODED_RESPONSE -> Beginning.answered(Bytes.of(decoded(outcome)));
-            case FILTERED, FILTERED_REJECTION -> beginning(filtered(outcome));
+            case FILTERED, FILTERED_REJECTION, EXACT, EXACT_REJECTION -> beginning(filtered(outcome));
         };
     }
 
     private Beginning beginning(FilteredOutcome outcome) {
         if (outcome.response().length() > 0) {
+            if (outcome.rule() != Rule.TIMED && OutcomeKind.of(outcome.response()) == OutcomeKind.GONE) {
+                warnings.accept(
+                        Message.RESULT_WITHHELD,
+                        "a retry gets answer-gone, because the first response was never sent, or was too large. If a filter"
+                                + " or writer has thrown, the server's log has its exception. For a large response, raise"
+                                + " idempotent.max-result");
+            }
             return new Beginning(
                     Optional.empty(),
                     beginning(outcome.response()).content(),
                     () -> withoutRequest(outcome.unfiltered()));
         }
-        if (outcome.isWithheld()) {
+        if (!outcome.isReplayableWithoutResponse()) {
             warnings.accept(
                     Message.RESULT_WITHHELD,
                     "a retry gets answer-gone, because the first response was never sent, or was too large. It is a"
                             + " stream, or an opaque provider could have hidden a part of it."
                             + " Declare the providers that warning 480 names repeatable,"
                             + " if they do not depend on the method");
+            throw IdempotencyException.of(Refusal.ANSWER_GONE, operation);
         }
         return beginning(outcome.unfiltered());
     }

@@ -37,8 +37,12 @@ public enum OutcomeKind {
     CODED_REJECTION(7, Outcome.REJECTED),
     /** A {@link FilteredOutcome} of a method that returned. Release 1.0.0 reads it as {@link #GONE}. */
     FILTERED(8, Outcome.EXECUTED),
-    /** The same for a listed exception. */
-    FILTERED_REJECTION(9, Outcome.REJECTED);
+    /** A {@link FilteredOutcome} of a listed exception. */
+    FILTERED_REJECTION(9, Outcome.REJECTED),
+    /** A {@link FilteredOutcome} of a method that returned under exact replay. Release 1.1.0 reads it as {@link #GONE}. */
+    EXACT(10, Outcome.EXECUTED),
+    /** A {@link FilteredOutcome} of a listed exception under exact replay. */
+    EXACT_REJECTION(11, Outcome.REJECTED);
 
     static final byte ENCRYPTED = 3;
 
@@ -109,7 +113,7 @@ public enum OutcomeKind {
                     case RESULT, REJECTION, FAILURE, GONE -> true;
                     case NOTHING -> !hasContent;
                     case RESPONSE -> hasContent && envelope.byteAt(HEADER) == 1;
-                    case CODED_RESPONSE, CODED_REJECTION, FILTERED, FILTERED_REJECTION -> false;
+                    case CODED_RESPONSE, CODED_REJECTION, FILTERED, FILTERED_REJECTION, EXACT, EXACT_REJECTION -> false;
                 };
     }
 

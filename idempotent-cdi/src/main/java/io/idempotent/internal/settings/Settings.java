@@ -76,8 +76,14 @@ public record Settings(
      */
     public record Records(boolean storesKeys, boolean showsKeys) {}
 
-    /** What is replayed behind the application's providers. */
-    public record Replays(boolean isStrict, Set<String> repeatableProviders) {}
+    /**
+     * The settings for replays of responses that the application's JAX-RS providers can change.
+     *
+     * @param isExact whether a retry gets the bytes that were sent, whatever the analysis of the providers has found
+     * @param isStrict whether an unfiltered outcome is withheld if the analysis has found an opaque provider
+     * @param repeatableProviders the names of the classes that are declared repeatable
+     */
+    public record Replays(boolean isExact, boolean isStrict, Set<String> repeatableProviders) {}
 
     /**
      * Which checked exceptions roll back a method's own transaction.

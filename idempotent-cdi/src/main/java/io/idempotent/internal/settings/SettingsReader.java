@@ -58,16 +58,23 @@ public final class SettingsReader {
             .map(member -> "/Idempotent/" + member)
             .toList();
 
+    /** The values of {@code idempotent.defaults}. Each level includes those before it. */
+    private static final List<String> LEVELS = List.of("1.0", "1.1", "1.2");
+
     private final Function<String, Optional<String>> source;
     private final List<Problem> problems = new ArrayList<>();
 
-    /** Whether {@code idempotent.defaults} selects the safer defaults of 1.1. Only this class knows the level. */
-    private final boolean hasSaferDefaults;
+    /** The value of {@code idempotent.defaults}. Only this class knows the level. */
+    private final String level;
 
     private SettingsReader(Function<String, Optional<String>> source) {
         this.source = source;
-        this.hasSaferDefaults =
-                choice("idempotent.defaults", List.of("1.0", "1.1")).equals("1.1");
+        this.level = choice("idempotent.defaults", LEVELS);
+    }
+
+    /** Returns whether the application has chosen the safer defaults of a release, or those of a later one. */
+    private boolean hasDefaultsOf(String release) {
+        return LEVELS.indexOf(level) >= LEVELS.indexOf(release);
     }
 
     /** Reads from MicroProfile Config. An empty value counts as none: some servers reject it when it is injected. */
@@ -130,16 +137,16 @@ public final class SettingsReader {
                 duration("idempotent.shutdown-timeout", "PT20S", Duration.ZERO, Duration.ofDays(1)),
                 maxResult,
                 new Settings.Rollback(
-                        flag("idempotent.rollback-on-any-exception", hasSaferDefaults),
+                        flag("idempotent.rollback-on-any-exception", hasDefaultsOf("1.1")),
                         flag("idempotent.rollback-on-infrastructure-failure", true)),
-                flag("idempotent.rollback-on-error-status", hasSaferDefaults),
-                flag("idempotent.reject-reused-child-keys", hasSaferDefaults),
+                flag("idempotent.rollback-on-error-status", hasDefaultsOf("1.1")),
+                flag("idempotent.reject-reused-child-keys", hasDefaultsOf("1.1")),
                 waiting(deprecated),
                 redis(),
                 duration("idempotent.sql.retention", "P7D", SHORTEST_LEASE, LONGEST),
                 number("idempotent.sql.max-nested", 8, 1, 10_000),
                 flag("idempotent.sql.auto-commit-reservation"),
-                flag("idempotent.sql.deferred-batch-completion", hasSaferDefaults),
+                flag("idempotent.sql.deferred-batch-completion", hasDefaultsOf("1.1")),
                 number("idempotent.sql.number-block", 1, 1, 1_000_000),
                 reconcile(deprecated),
                 new Settings.Records(flag("idempotent.records.store-keys", true), flag("idempotent.records.show-keys")),
@@ -147,7 +154,8 @@ public final class SettingsReader {
                 flag("idempotent.micrometer.enabled", true),
                 http(maxResult, deprecated),
                 new Settings.Replays(
-                        flag("idempotent.http.strict-replay", hasSaferDefaults),
+                        flag("idempotent.http.exact-replay", hasDefaultsOf("1.2")),
+                        flag("idempotent.http.strict-replay", hasDefaultsOf("1.1")),
                         classNames("idempotent.http.repeatable-providers")),
                 suppressions("idempotent.suppress-checks"),
                 deprecated,
@@ -169,14 +177,14 @@ public final class SettingsReader {
         return new Settings.Waiting(
                 duration(
                         "idempotent.http.wait-limit",
-                        hasSaferDefaults ? "PT10S" : "PT0S",
+                        hasDefaultsOf("1.1") ? "PT10S" : "PT0S",
                         Duration.ZERO,
                         LONGEST_LEASE),
                 maxWaiting("idempotent.max-waiting-calls", deprecated.maxWaiting()));
     }
 
     private Optional<Integer> maxWaiting(String name, Optional<Integer> deprecated) {
-        boolean isAuto = text(name).map("auto"::equalsIgnoreCase).orElse(hasSaferDefaults && deprecated.isEmpty());
+        boolean isAuto = text(name).map("auto"::equalsIgnoreCase).orElse(hasDefaultsOf("1.1") && deprecated.isEmpty());
         return isAuto ? Optional.empty() : Optional.of(number(name, deprecated.orElse(256), 0, 100_000));
     }
 

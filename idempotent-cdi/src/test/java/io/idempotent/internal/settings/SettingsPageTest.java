@@ -26,6 +26,8 @@ import io.smallrye.config.PropertiesConfigSource;
 import io.smallrye.config.SmallRyeConfigBuilder;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -134,19 +136,20 @@ class SettingsPageTest {
                 (name, value) -> assertThat(read(Map.of(name, value))).as(name).isEqualTo(defaults));
     }
 
-    @Test
-    void saferDefaults_changeExactlyTheDocumentedSettings() {
+    @ParameterizedTest
+    @ValueSource(strings = {"1.1", "1.2"})
+    void saferDefaults_changeExactlyTheDocumentedSettings(String level) {
         Map<String, String> safer = new HashMap<>();
-        Map<String, String> undone = new HashMap<>(Map.of("idempotent.defaults", "1.1"));
+        Map<String, String> undone = new HashMap<>(Map.of("idempotent.defaults", level));
         SETTINGS.forEach((name, row) -> {
-            String[] values = row.byDefault().split(", or | with defaults 1\\.1", -1);
-            if (values.length == 3) {
+            String[] values = row.byDefault().split(", or | with defaults ", -1);
+            if (values.length == 3 && values[2].compareTo(level) <= 0) {
                 undone.put(name, values[0]);
                 safer.put(name, values[1]);
             }
         });
 
-        assertThat(read(Map.of("idempotent.defaults", "1.1"))).isEqualTo(read(safer));
+        assertThat(read(Map.of("idempotent.defaults", level))).isEqualTo(read(safer));
         assertThat(read(undone)).isEqualTo(read(Map.of()));
     }
 

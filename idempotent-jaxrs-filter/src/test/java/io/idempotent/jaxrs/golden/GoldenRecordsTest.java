@@ -4,6 +4,7 @@ package io.idempotent.jaxrs.golden;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 import jakarta.enterprise.inject.spi.CDI;
@@ -15,6 +16,7 @@ import io.idempotent.jaxrs.GoldenServer;
 import io.idempotent.testing.RedisProcess;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -53,6 +55,16 @@ class GoldenRecordsTest {
             if (store != Store.REDIS) {
                 assertRecordInDoubtCanBeSettled(server);
             }
+        }
+    }
+
+    @Tag("slow")
+    @Test
+    void recordsOfDefaults11_areReplayedUnderDefaults12() throws Exception {
+        String release = "8082cc0e-encrypted";
+        try (RedisProcess redis = RedisProcess.started();
+                GoldenServer server = Store.H2.startOnRecords(release, redis, Map.of("idempotent.defaults", "1.2"))) {
+            assertSameResponses(GoldenFiles.read(Store.H2.directory(release).resolve("later-requests.jsonl")), server);
         }
     }
 

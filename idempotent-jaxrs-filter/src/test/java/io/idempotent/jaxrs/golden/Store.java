@@ -42,6 +42,11 @@ enum Store {
 
     /** Restores the golden records of a release into a new database and into Redis, and starts on them. */
     GoldenServer startOnRecords(String release, RedisProcess redis) throws Exception {
+        return startOnRecords(release, redis, Map.of());
+    }
+
+    /** Starts with settings that replace those with which the release has written its records. */
+    GoldenServer startOnRecords(String release, RedisProcess redis, Map<String, String> changed) throws Exception {
         Path directory = directory(release);
         Optional<String> database = newDatabase();
         if (database.isPresent()) {
@@ -49,11 +54,18 @@ enum Store {
             Rows.restore(database.get(), GoldenFiles.read(directory.resolve("rows.jsonl")));
         }
         RedisValues.restore(redis, GoldenFiles.read(directory.resolve("redis.jsonl")));
-        return start(release, database, redis);
+        return start(release, database, redis, changed);
     }
 
     GoldenServer start(String release, Optional<String> database, RedisProcess redis) throws Exception {
+        return start(release, database, redis, Map.of());
+    }
+
+    private GoldenServer start(
+            String release, Optional<String> database, RedisProcess redis, Map<String, String> changed)
+            throws Exception {
         Map<String, String> settings = GoldenFiles.settings(release);
+        settings.putAll(changed);
         settings.put("idempotent.store", "auto");
         settings.put("idempotent.redis.address", redis.address());
         settings.put("idempotent.redis.timeout", "PT30S");

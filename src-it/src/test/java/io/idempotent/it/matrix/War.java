@@ -36,10 +36,17 @@ final class War {
             """;
 
     private final List<Path> jars = new ArrayList<>();
+    private final Map<String, byte[]> classes = new LinkedHashMap<>();
     private List<Path> libraries = List.of();
 
     War with(String jar) {
         jars.add(Installed.file(jar));
+        return this;
+    }
+
+    /** Adds classes of the tests, with the classes that are nested in them. */
+    War with(Class<?>... outer) {
+        Stream.of(outer).forEach(type -> classes.putAll(Ear.classes("WEB-INF/classes/", type.getNestMembers())));
         return this;
     }
 
@@ -51,6 +58,7 @@ final class War {
 
     Path write(String name) {
         Map<String, byte[]> files = libraries.isEmpty() ? Ear.libraries(LIBRARIES) : new LinkedHashMap<>();
+        files.putAll(classes);
         files.put("WEB-INF/web.xml", WEB_XML.getBytes(StandardCharsets.UTF_8));
         files.put("WEB-INF/beans.xml", new byte[0]);
         files.put("WEB-INF/classes/META-INF/microprofile-config.properties", SETTINGS.getBytes(StandardCharsets.UTF_8));

@@ -55,6 +55,9 @@ public interface DirectWriters {
     /** Removes a stream that no provider can wrap any more, because it would rule out {@code writeResponse}. */
     boolean removeIfUnwrapped(OutputStream stream);
 
+    /** Removes any stream that has been set for this response, so that Quarkus opens its own. */
+    void resetStream();
+
     /** Returns a content type as Quarkus sends it if it has chosen it: text gets a charset. */
     MediaType label(MediaType chosen);
 

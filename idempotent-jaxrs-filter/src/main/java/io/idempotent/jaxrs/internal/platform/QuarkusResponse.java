@@ -105,9 +105,14 @@ record QuarkusResponse(ResteasyReactiveRequestContext context, ThreadSetupAction
         boolean isUnwrapped = context.getOutputStream() == stream
                 && (interceptors().isEmpty() || context.getResponseEntity() == null);
         if (isUnwrapped) {
-            context.setOutputStream(null);
+            resetStream();
         }
         return isUnwrapped;
+    }
+
+    @Override
+    public void resetStream() {
+        context.setOutputStream(null);
     }
 
     @Override

@@ -9,10 +9,12 @@ import java.util.Set;
 /**
  * A provider, serializer or entity class of the application, with what it can do to a response.
  *
+ * @param isDeclared whether the application has declared the class repeatable; the traits come from the analysis
  * @param threadLocals the static fields with thread-locals that it reaches
  * @param called the names of the application's methods that it calls, which an entity's class can override
  */
-public record ClassifiedProvider(Class<?> type, Set<Trait> traits, List<Field> threadLocals, Set<String> called) {
+public record ClassifiedProvider(
+        Class<?> type, boolean isDeclared, Set<Trait> traits, List<Field> threadLocals, Set<String> called) {
     /** What a provider can do. */
     public enum Trait {
         /** It can hide something, may depend on the resource method for that, and is not declared repeatable. */
@@ -23,6 +25,11 @@ public record ClassifiedProvider(Class<?> type, Set<Trait> traits, List<Field> t
         INSPECTS_ENTITY,
         REPLACES_ENTITY,
         WRAPS_STREAM
+    }
+
+    /** Returns the name under which {@code idempotent.http.repeatable-providers} lists the class. */
+    public String name() {
+        return Classifier.name(type);
     }
 
     public boolean has(Trait trait) {

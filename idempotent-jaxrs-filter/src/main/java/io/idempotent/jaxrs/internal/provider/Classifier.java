@@ -56,14 +56,14 @@ public final class Classifier {
     }
 
     private ClassifiedProvider read(Key key) {
-        boolean isDeclared = key.type().isAnnotationPresent(RepeatableProvider.class)
-                || declared.contains(name(key.type()).replace('$', '.'));
+        boolean isDeclared = isDeclared(key.type());
         try {
             Map<Class<?>, Map<Member, Set<Member>>> files = new HashMap<>();
             CallGraph graph = new CallGraph(
                     key.type(), method -> isEntry(key, method), type -> files.computeIfAbsent(type, attempts::codeOf));
             return new ClassifiedProvider(
                     key.type(),
+                    isDeclared,
                     traits(new ProviderCode(graph), key.role(), isDeclared),
                     graph.fields.stream()
                             .filter(field -> Modifier.isStatic(field.getModifiers())
@@ -76,14 +76,20 @@ public final class Classifier {
         } catch (LinkageError | TypeNotPresentException unreadable) {
             return new ClassifiedProvider(
                     key.type(),
+                    isDeclared,
                     isDeclared ? EnumSet.complementOf(EnumSet.of(Trait.OPAQUE)) : EnumSet.allOf(Trait.class),
                     List.of(),
                     Set.of());
         }
     }
 
+    boolean isDeclared(Class<?> type) {
+        return type.isAnnotationPresent(RepeatableProvider.class)
+                || declared.contains(name(type).replace('$', '.'));
+    }
+
     /** A lambda has the name of the class in which it is written. */
-    private static String name(Class<?> type) {
+    static String name(Class<?> type) {
         return type.getName().replaceFirst("\\$\\$Lambda.*", "");
     }
 
@@ -156,7 +162,10 @@ public final class Classifier {
                     "IDEMPOTENT-480",
                     name(provider),
                     "is opaque: it can change a response, and may depend on what the resource method did. After a"
-                            + " crash, and for another caller under a shared key, a duplicate "
+                            + (attempts.isReplayExact()
+                                    ? " crash,"
+                                    : " crash, and for another caller under a shared key,")
+                            + " a duplicate "
                             + (attempts.isReplayStrict()
                                     ? "gets answer-gone"
                                     : "can reveal what it hides, unless idempotent.http.strict-replay is true")

@@ -13,6 +13,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.Iterator;
 import java.util.List;
@@ -35,11 +36,17 @@ import org.jspecify.annotations.Nullable;
 public final class EntityGraph {
     private static final Map<Class<?>, List<Field>> FIELDS = new ConcurrentHashMap<>();
 
+    private static final Map<Class<?>, Boolean> HAS_BEHAVIOUR = new ConcurrentHashMap<>();
+
     private EntityGraph() {}
 
-    /** Returns the application's classes among an entity and the parts that a serializer can write. */
+    /**
+     * Returns the application's classes among an entity and the parts that a serializer can write. The result also has the
+     * classes of collections that cannot be looked into, such as those of JPA.
+     */
     static Set<Class<?>> classes(Object entity) {
         Map<Class<?>, Boolean> isOfApplication = new HashMap<>();
+        Set<Class<?>> found = new HashSet<>();
         Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
         Deque<Object> open = new ArrayDeque<>(List.of(entity));
         while (!open.isEmpty()) {
@@ -53,11 +60,24 @@ public final class EntityGraph {
                 parts = fields(type)
                         .filter(field -> !Modifier.isTransient(field.getModifiers()))
                         .map(field -> read(field, value));
+                found.add(type);
+            } else if ((value instanceof Collection<?> || value instanceof Map<?, ?>)
+                    && !(value instanceof JsonValue)) {
+                found.add(type);
             }
             parts.filter(Objects::nonNull).forEach(open::add);
         }
-        isOfApplication.values().removeIf(Boolean.FALSE::equals);
-        return isOfApplication.keySet();
+        return found;
+    }
+
+    /** Returns whether a class has a method or an annotated field, by which a serializer could write it differently next time. */
+    static boolean hasBehaviour(Class<?> type) {
+        return HAS_BEHAVIOUR.computeIfAbsent(
+                type,
+                any -> fields(type).anyMatch(field -> field.getAnnotations().length > 0)
+                        || CallGraph.methods(type)
+                                .anyMatch(method -> !isOfJdk(method.getDeclaringClass())
+                                        && !Modifier.isStatic(method.getModifiers())));
     }
 
     /** Whether a write would use up the entity or a part of it. */

@@ -19,6 +19,7 @@ import jakarta.ws.rs.core.StreamingOutput;
 import jakarta.ws.rs.ext.MessageBodyWriter;
 
 import io.idempotent.jaxrs.internal.platform.RegisteredProviders;
+import io.idempotent.jaxrs.internal.platform.Runtimes;
 import io.idempotent.jaxrs.internal.provider.ClassifiedProvider.Trait;
 import io.idempotent.jaxrs.internal.provider.Classifier.Role;
 
@@ -75,17 +76,61 @@ public final class ProviderChain {
     public List<ClassifiedProvider> writing(Object entity, List<MediaType> types) {
         boolean isReplaced = hasFilter(Trait.REPLACES_ENTITY);
         try {
-            Set<Class<?>> classes = entity instanceof StreamingOutput || entity instanceof InputStream
-                    ? Set.of()
-                    : EntityGraph.classes(entity);
             return Stream.concat(
                             writers().filter(writer -> isReplaced || takes(writer.type(), entity, types)),
-                            classes.stream().flatMap(type -> byEntity.computeIfAbsent(type, this::ofEntity).stream()))
+                            classesOf(entity).flatMap(this::codeOf))
                     .toList();
         } catch (RuntimeException | LinkageError unreadable) {
-            return List.of(new ClassifiedProvider(
-                    entity.getClass(), Set.of(Trait.OPAQUE, Trait.READS_STATE), List.of(), Set.of()));
+            return List.of(unreadable(entity));
         }
+    }
+
+    /**
+     * Returns the filters, interceptors and writers that can take part in writing an entity. No analysis narrows the list: any
+     * filter could replace the entity with an object of another class.
+     *
+     * @param types the media types that the entity can get; empty for any
+     */
+    public List<ClassifiedProvider> providersFor(Object entity, List<MediaType> types) {
+        return Stream.concat(
+                        filters(),
+                        writers()
+                                .filter(writer -> filters.isEmpty()
+                                        ? takes(writer.type(), entity, types)
+                                        : produces(writer.type(), types)))
+                .toList();
+    }
+
+    /**
+     * Returns the classes of an entity and its parts that have methods or annotated fields, and the serializers that their annotations name. A
+     * collection whose elements cannot be seen stands for those elements.
+     */
+    public List<ClassifiedProvider> codeIn(Object entity) {
+        try {
+            return classesOf(entity)
+                    .flatMap(type -> Runtimes.isOfPlatform(type.getName())
+                            ? Stream.of(new ClassifiedProvider(
+                                    type, classifier.isDeclared(type), Set.of(), List.of(), Set.of()))
+                            : codeOf(type).filter(code -> code.type() != type || EntityGraph.hasBehaviour(type)))
+                    .toList();
+        } catch (RuntimeException | LinkageError unreadable) {
+            return List.of(unreadable(entity));
+        }
+    }
+
+    private static Stream<Class<?>> classesOf(Object entity) {
+        return entity instanceof StreamingOutput || entity instanceof InputStream
+                ? Stream.empty()
+                : EntityGraph.classes(entity).stream();
+    }
+
+    private Stream<ClassifiedProvider> codeOf(Class<?> entityClass) {
+        return byEntity.computeIfAbsent(entityClass, this::ofEntity).stream();
+    }
+
+    private static ClassifiedProvider unreadable(Object entity) {
+        return new ClassifiedProvider(
+                entity.getClass(), false, Set.of(Trait.OPAQUE, Trait.READS_STATE), List.of(), Set.of());
     }
 
     /** Returns what can take part in writing the response of an exception mapper. */
@@ -104,6 +149,9 @@ public final class ProviderChain {
     }
 
     private List<ClassifiedProvider> ofEntity(Class<?> type) {
+        if (Runtimes.isOfPlatform(type.getName())) {
+            return List.of();
+        }
         Set<String> called =
                 all().flatMap(provider -> provider.called().stream()).collect(Collectors.toSet());
         Stream<Annotation> annotations = Stream.<Stream<? extends AnnotatedElement>>of(
@@ -121,18 +169,21 @@ public final class ProviderChain {
             // It configures a serializer, which strings and bytes do not pass.
             return !(entity instanceof String || entity instanceof byte[]);
         }
-        Produces produces = writer.getAnnotation(Produces.class);
-        boolean takesType = produces == null
-                || types.isEmpty()
-                || Stream.of(produces.value())
-                        .flatMap(value -> Stream.of(value.split(",")))
-                        .anyMatch(value -> types.stream().anyMatch(MediaType.valueOf(value.strip())::isCompatible));
-        return takesType
+        return produces(writer, types)
                 && Stream.of(writer.getGenericInterfaces())
                         .noneMatch(contract -> contract instanceof ParameterizedType generic
                                 && generic.getRawType() == MessageBodyWriter.class
                                 && generic.getActualTypeArguments()[0] instanceof Class<?> written
                                 && !written.isInstance(entity));
+    }
+
+    private static boolean produces(Class<?> writer, List<MediaType> types) {
+        Produces produces = writer.getAnnotation(Produces.class);
+        return produces == null
+                || types.isEmpty()
+                || Stream.of(produces.value())
+                        .flatMap(value -> Stream.of(value.split(",")))
+                        .anyMatch(value -> types.stream().anyMatch(MediaType.valueOf(value.strip())::isCompatible));
     }
 
     /** Returns the static thread-locals that the providers and the serializers so far are known to reach. */

@@ -77,10 +77,17 @@ final class EntityRestorer {
 
     /** A response that filters have yet to see, tagged with its entity's type; empty if a replay could not show them an equal one. */
     Optional<StoredResponse> restorable(StoredResponse stored, Object entity, Type declared, EntityWriter runtime) {
+        String tag = remember(entity, declared);
+        return readAs(stored, type(entity, declared), runtime, read -> EntityGraph.areEqual(entity, read))
+                .map(any -> stored.tagged(tag));
+    }
+
+    /** Remembers the type of an entity that the method has returned, and returns the tag of that type. */
+    String remember(Object entity, Type declared) {
         Type type = type(entity, declared);
-        types.put(tag(type), type);
-        return readAs(stored, type, runtime, read -> EntityGraph.areEqual(entity, read))
-                .map(any -> stored.tagged(tag(type)));
+        String tag = tag(type);
+        types.put(tag, type);
+        return tag;
     }
 
     private static Type type(Object entity, Type declared) {
@@ -96,7 +103,7 @@ final class EntityRestorer {
         return entity instanceof Map<?, ?> ? Map.class : entity.getClass();
     }
 
-    private static String tag(Type type) {
+    static String tag(Type type) {
         return StoredResponse.tagOf("type " + type.getTypeName());
     }
 

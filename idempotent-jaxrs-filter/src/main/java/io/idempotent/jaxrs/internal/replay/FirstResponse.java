@@ -14,7 +14,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 
 import jakarta.ws.rs.container.ContainerResponseContext;
 import jakarta.ws.rs.core.HttpHeaders;
@@ -41,6 +40,7 @@ final class FirstResponse implements ResponseHooks {
     private final AtomicInteger responses = new AtomicInteger();
     private final AtomicReference<@Nullable StoredResponse> unwritten = new AtomicReference<>();
     private volatile Set<String> ownHeaders = Set.of();
+    private volatile int ownStatus;
 
     /**
      * What is known before the method runs.
@@ -49,10 +49,16 @@ final class FirstResponse implements ResponseHooks {
      * @param acceptable the content types that the client accepts
      * @param maxBody how many bytes are stored at most
      * @param copiesWire whether the body is also copied behind the application's stream wrappers
-     * @param notesHeaders whether the names of all headers are stored, since a replay shows filters the whole result
+     * @param replaysResult whether a replay shows the filters the unfiltered result, from which they could make headers
+     * @param isExact whether the filters' headers are stored, too, and the listener learns at once that a filter has thrown
      */
     record Expected(
-            Resource resource, List<MediaType> acceptable, int maxBody, boolean copiesWire, boolean notesHeaders) {}
+            Resource resource,
+            List<MediaType> acceptable,
+            int maxBody,
+            boolean copiesWire,
+            boolean replaysResult,
+            boolean isExact) {}
 
     /** What became of the response. */
     sealed interface Sent {
@@ -86,15 +92,16 @@ final class FirstResponse implements ResponseHooks {
     @Override
     public void beforeFilters(ContainerResponseContext response) {
         if (responses.incrementAndGet() == 1) {
-            ownHeaders = response.getHeaders().keySet().stream()
-                    .map(name -> name.toLowerCase(Locale.ROOT))
-                    .collect(Collectors.toUnmodifiableSet());
+            ownHeaders = ResponseHeaders.nameSet(response.getHeaders());
+            ownStatus = response.getStatus();
             if (expected.copiesWire() && response.hasEntity() && !Jersey.isChunkedOutput(response.getEntity())) {
                 WireCopy copy = new WireCopy(
                         direct.map(DirectWriters::connection).orElseGet(response::getEntityStream), expected.maxBody());
                 response.setEntityStream(copy.stream());
                 wire = copy;
             }
+        } else if (expected.isExact()) {
+            report(ownStatus, new Sent.Failed());
         }
     }
 
@@ -102,13 +109,7 @@ final class FirstResponse implements ResponseHooks {
     @Override
     public void afterFilters(ContainerResponseContext response) {
 
-        StoredResponse stored = StoredResponse.withoutBody(
-                response.getStatus(),
-                response.hasEntity() ? null : response.getMediaType(),
-                ResponseHeaders.storable(own(ResponseHeaders.texts(response.getHeaders()))));
-        if (expected.notesHeaders()) {
-            stored = stored.noting(StoredResponse.SENT_HEADERS, ResponseHeaders.names(response.getHeaders()));
-        }
+        StoredResponse stored = head(response);
         WireCopy copy = wire;
         if (copy != null && direct.isPresent() && direct.get().removeIfUnwrapped(copy.stream())) {
             wire = null;
@@ -123,11 +124,27 @@ final class FirstResponse implements ResponseHooks {
         }
     }
 
-    private Map<String, List<String>> own(Map<String, List<String>> all) {
-        return all.entrySet().stream()
-                .filter(header -> ownHeaders.contains(header.getKey().toLowerCase(Locale.ROOT))
-                        || ResponseHeaders.isOfBody(header.getKey()))
-                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    /** Returns the status and the headers that are stored. */
+    private StoredResponse head(ContainerResponseContext response) {
+        Map<String, List<String>> headers = ResponseHeaders.texts(response.getHeaders());
+        headers.keySet()
+                .removeIf(name -> isOfFilter(name) && (!expected.isExact() || ResponseHeaders.isOfTransfer(name)));
+        StoredResponse head = StoredResponse.withoutBody(
+                response.getStatus(),
+                response.hasEntity() ? null : response.getMediaType(),
+                ResponseHeaders.storable(headers));
+        if (expected.replaysResult()) {
+            return head.noting(StoredResponse.SENT_HEADERS, ResponseHeaders.names(response.getHeaders()));
+        }
+        List<String> ofFilters = headers.keySet().stream()
+                .filter(name -> isOfFilter(name) && ResponseHeaders.isStored(name))
+                .toList();
+        return ofFilters.isEmpty() ? head : head.noting(StoredResponse.FILTER_HEADERS, String.join(",", ofFilters));
+    }
+
+    /** Returns whether a filter has added a header that does not describe the body. */
+    private boolean isOfFilter(String name) {
+        return !ownHeaders.contains(name.toLowerCase(Locale.ROOT)) && !ResponseHeaders.isOfBody(name);
     }
 
     @Override

@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.jaxrs.internal.replay;
 
+import java.net.URI;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,10 +20,11 @@ import io.idempotent.spi.Attempts;
  * The caller of a request, as the tags of stored responses name it.
  *
  * @param principal the tag of its name
- * @param client the same, or for an anonymous caller the tag of its query and headers
+ * @param client the tag of its name, or for an anonymous caller that of its query and most of its headers
+ * @param exact the tag of its name, or for an anonymous caller that of its path, its query and all its headers
  */
-record Recipient(String principal, String client) {
-    /** These headers change between the attempts of one client, or only negotiate the format. */
+record Recipient(String principal, String client, String exact) {
+    /** Without exact replay, these headers do not tell callers apart: they change between retries, or negotiate the format. */
     private static final Pattern PER_ATTEMPT = Pattern.compile(
             "host|date|via|te|expect|connection|keep-alive|upgrade|http2-settings|transfer-encoding|user-agent|b3"
                     + "|baggage|forwarded|x-real-ip|x-forwarded-(for|host|port|proto|server)|cf-(ray|connecting-ip)"
@@ -34,14 +36,15 @@ record Recipient(String principal, String client) {
         Optional<String> name = name(request, operation, attempts);
         String principal = StoredResponse.tagOf("caller " + name.orElse(""));
         if (!name.orElse("").isEmpty()) {
-            return new Recipient(principal, principal);
+            return new Recipient(principal, principal, principal);
         }
         // Any other header can be what the application tells its callers apart by.
         Map<String, List<String>> lasting = new TreeMap<>(headers);
+        URI url = request.getUriInfo().getRequestUri();
+        String exact = StoredResponse.tagOf("request " + url.getRawPath() + "?" + url.getRawQuery() + " " + lasting);
         lasting.keySet().removeIf(PER_ATTEMPT.asMatchPredicate());
-        String client = StoredResponse.tagOf(
-                "client " + request.getUriInfo().getRequestUri().getRawQuery() + " " + lasting);
-        return new Recipient(name.isPresent() ? principal : client, client);
+        String client = StoredResponse.tagOf("client " + url.getRawQuery() + " " + lasting);
+        return new Recipient(name.isPresent() ? principal : client, client, exact);
     }
 
     /** Returns "" for an anonymous caller, and nothing for a user without a name, who is not one of those. */
@@ -58,7 +61,11 @@ record Recipient(String principal, String client) {
     }
 
     String tag(Audience audience) {
-        return audience == Audience.PRINCIPAL ? principal : client;
+        return switch (audience) {
+            case PRINCIPAL -> principal;
+            case CALLER -> exact;
+            case CLIENT, EVERYONE -> client;
+        };
     }
 
     boolean has(String tag) {

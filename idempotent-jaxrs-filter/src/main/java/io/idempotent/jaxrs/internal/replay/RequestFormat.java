@@ -17,15 +17,25 @@ import io.idempotent.spi.PendingAnswer;
 import org.jspecify.annotations.Nullable;
 
 /** Shows the core how the response to one request is stored. */
-record RequestFormat(Exchange exchange, ResultRenderer renderer, ResponsePath path) implements AnswerFormat {
+record RequestFormat(FirstRequest first, ResultRenderer renderer, ResponsePath path) implements AnswerFormat {
     @Override
     public boolean awaitsResponse(Object outcome) {
-        return exchange.ended(outcome) != ReplayPolicy.Storage.OUTCOME || path.isStreamed(outcome);
+        return first.ended(outcome) != ReplayPolicy.Storage.OUTCOME || path.isStreamed(outcome);
+    }
+
+    @Override
+    public boolean awaitsExactResponse() {
+        return first.awaitsExactResponse();
+    }
+
+    @Override
+    public boolean restrictsOutcome() {
+        return first.restrictsOutcome();
     }
 
     @Override
     public Optional<Bytes> write(@Nullable Object result) {
-        return exchange.render(result);
+        return first.render(result);
     }
 
     @Override

@@ -10,7 +10,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import jakarta.ws.rs.ext.RuntimeDelegate;
 
@@ -78,6 +80,8 @@ final class ResponseHeaders {
             "location",
             "repr-digest",
             "x-total-count");
+
+    private static final Pattern OF_TRANSFER = Pattern.compile("(?i)vary|content-encoding|.*(replay|idempoten).*");
 
     private ResponseHeaders() {}
 
@@ -148,11 +152,47 @@ final class ResponseHeaders {
         List<String> sent = List.of(names.split(","));
         for (String name : List.copyOf(headers.keySet())) {
             String lower = name.toLowerCase(Locale.ROOT);
-            if (isStored(name)
-                    && !sent.contains(lower)
-                    && !lower.matches("vary|content-encoding|.*(replay|idempoten).*")) {
+            if (isStored(name) && !sent.contains(lower) && !isOfTransfer(name)) {
                 headers.remove(name);
             }
         }
+    }
+
+    /** Returns whether a header describes how one response travels, or marks a replay. A filter sets it anew each time. */
+    static boolean isOfTransfer(String name) {
+        return OF_TRANSFER.matcher(name).matches();
+    }
+
+    /** Returns the names of the headers in lower case. */
+    static Set<String> nameSet(Map<String, List<Object>> headers) {
+        return headers.keySet().stream()
+                .map(name -> name.toLowerCase(Locale.ROOT))
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
+    /**
+     * Compares the headers of a rebuilt response with those that were sent. A header that a filter has added with another
+     * value is removed: it may be a request id, but it may also repeat a hidden field.
+     *
+     * @param own the names of the headers that the method has set, in lower case
+     * @return false if one of the method's headers differs, or one that describes the body
+     */
+    static boolean reduceTo(Map<String, List<Object>> headers, StoredResponse sent, Set<String> own) {
+        List<StoredResponse.Header> rebuilt = storable(texts(headers));
+        List<String> different = Stream.concat(own.stream(), nameSet(headers).stream())
+                .filter(name -> isStored(name) && !isOfTransfer(name))
+                .filter(name -> !values(rebuilt, name).equals(values(sent.headers(), name)))
+                .toList();
+        List.copyOf(headers.keySet()).stream()
+                .filter(name -> different.contains(name.toLowerCase(Locale.ROOT)))
+                .forEach(headers::remove);
+        return different.stream().noneMatch(name -> own.contains(name) || isOfBody(name));
+    }
+
+    private static List<String> values(List<StoredResponse.Header> headers, String name) {
+        return headers.stream()
+                .filter(header -> header.name().equalsIgnoreCase(name))
+                .map(StoredResponse.Header::value)
+                .toList();
     }
 }

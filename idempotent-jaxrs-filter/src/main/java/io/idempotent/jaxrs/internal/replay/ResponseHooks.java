@@ -8,7 +8,7 @@ import jakarta.ws.rs.container.ContainerResponseContext;
 import jakarta.ws.rs.ext.WriterInterceptorContext;
 
 /** Follows one response through the application's providers. Its methods are called in the order in which they stand. */
-sealed interface ResponseHooks permits FirstResponse, Replay {
+sealed interface ResponseHooks permits ComparedReplay, FirstResponse, Replay {
     /** Runs before all response filters. */
     void beforeFilters(ContainerResponseContext response);
 

@@ -9,8 +9,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -26,7 +28,9 @@ import io.idempotent.jaxrs.internal.platform.Quarkus;
 import io.idempotent.jaxrs.internal.provider.ClassifiedProvider;
 import io.idempotent.jaxrs.internal.provider.ClassifiedProvider.Trait;
 import io.idempotent.jaxrs.internal.provider.ProviderChain;
+import io.idempotent.jaxrs.internal.replay.ReplayPolicy.Code;
 import io.idempotent.jaxrs.internal.replay.ReplayPolicy.Filtering;
+import io.idempotent.jaxrs.internal.replay.ReplayPolicy.Route;
 import org.jspecify.annotations.Nullable;
 
 /** Finds out what lies between the outcome of one request and its client. It is created before the method runs. */
@@ -34,15 +38,21 @@ final class ResponsePath {
     private final ContainerRequestContext request;
     private final ResponsePipeline pipeline;
     private final ResponsePipeline.Endpoint endpoint;
+    private final ReplayPolicy policy;
     private final ProviderChain chain;
     private final Map<String, List<String>> headers;
     private final Map<Class<?>, Object> viewsOfFilters;
     private final BooleanSupplier dependsOnMethod;
 
-    ResponsePath(ContainerRequestContext request, ResponsePipeline pipeline, ResponsePipeline.Endpoint endpoint) {
+    ResponsePath(
+            ContainerRequestContext request,
+            ResponsePipeline pipeline,
+            ResponsePipeline.Endpoint endpoint,
+            ReplayPolicy policy) {
         this.request = request;
         this.pipeline = pipeline;
         this.endpoint = endpoint;
+        this.policy = policy;
         this.chain = endpoint.chain();
         this.headers = headersOf(request);
         this.viewsOfFilters = pipeline.views().current();
@@ -61,17 +71,71 @@ final class ResponsePath {
         return headers;
     }
 
-    /** Classifies the way of what the method has just returned or thrown. */
-    Filtering of(Object outcome) {
+    /** Returns the route of what the method has just returned or thrown. */
+    Route of(Object outcome) {
         if (isEmpty(outcome)) {
-            return Filtering.REPEATABLE;
+            return ofNothing();
         }
+        if (!policy.isExact()) {
+            return new Route(filtering(outcome), Code.NONE, Code.NONE);
+        }
+        Code providers = code(providers(outcome));
+        Object entity = outcome instanceof Throwable ? null : entity(outcome);
+        // Looking through the entity takes time, and the policy asks for its code only in these cases.
+        boolean isAsked = policy.sharesKeys() || providers == Code.DECLARED;
+        return new Route(
+                filtering(outcome), providers, entity != null && isAsked ? code(chain.codeIn(entity)) : Code.NONE);
+    }
+
+    /** Returns the route of a null result, or of a bare status. */
+    Route ofNothing() {
+        return new Route(Filtering.NOTHING_TO_HIDE, code(chain.filters().toList()), Code.NONE);
+    }
+
+    /**
+     * Returns the route of a response that the runtime has made of an outcome which the library has not seen.
+     *
+     * @param response supplies a copy of that response
+     */
+    Route ofUnseen(@Nullable Object entity, Supplier<Response> response) {
+        return policy.isExact()
+                ? of(response.get())
+                : new Route(isOpaqueFor(entity) ? Filtering.OPAQUE : Filtering.REPEATABLE, Code.NONE, Code.NONE);
+    }
+
+    private static Code code(List<ClassifiedProvider> classes) {
+        if (classes.isEmpty()) {
+            return Code.NONE;
+        }
+        return classes.stream().allMatch(ClassifiedProvider::isDeclared) ? Code.DECLARED : Code.UNDECLARED;
+    }
+
+    private List<ClassifiedProvider> providers(Object outcome) {
+        if (outcome instanceof Throwable) {
+            return Stream.concat(chain.filters(), writing(outcome).stream()).toList();
+        }
+        Object entity = entity(outcome);
+        return entity == null ? chain.filters().toList() : chain.providersFor(entity, types(outcome));
+    }
+
+    /** Returns the names of the classes that must be declared repeatable before every caller gets a rebuilt response. */
+    List<String> undeclared(Optional<Object> outcome) {
+        Stream<ClassifiedProvider> ofOutcome = outcome.stream()
+                .flatMap(value -> (value instanceof Throwable ? writing(value) : chain.codeIn(value)).stream());
+        return Stream.concat(chain.all(), ofOutcome)
+                .filter(provider -> !provider.isDeclared())
+                .map(ClassifiedProvider::name)
+                .distinct()
+                .toList();
+    }
+
+    private Filtering filtering(Object outcome) {
         boolean hasBody = !(outcome instanceof Throwable)
                 && entity(outcome) != null
-                && !(endpoint.policy().storesResults()
+                && !(policy.storesResults()
                         && pipeline.resource().method().getReturnType().isPrimitive());
         if (hasBody
-                && endpoint.policy().storesResults()
+                && policy.storesResults()
                 && !viewsOfFilters
                         .entrySet()
                         .containsAll(pipeline.views().current().entrySet())) {
@@ -102,12 +166,12 @@ final class ResponsePath {
     boolean isStreamed(Object outcome) {
         Object entity = entity(outcome);
         return (entity instanceof StreamingOutput || entity instanceof InputStream)
-                && !endpoint.policy().storesResults()
+                && !policy.storesResults()
                 && !pipeline.resource().isAsynchronous();
     }
 
     boolean mayWrapStream() {
-        return chain.hasFilter(Trait.WRAPS_STREAM);
+        return policy.isExact() ? chain.filters().findAny().isPresent() : chain.hasFilter(Trait.WRAPS_STREAM);
     }
 
     boolean needsThread(@Nullable Object outcome) {
@@ -134,11 +198,13 @@ final class ResponsePath {
                     .orElseGet(() -> chain.writers().toList());
         }
         Object entity = entity(outcome);
+        return entity == null ? List.of() : chain.writing(entity, types(outcome));
+    }
+
+    private List<MediaType> types(Object outcome) {
         MediaType named =
                 Quarkus.standardResponse(outcome) instanceof Response response ? response.getMediaType() : null;
-        return entity == null
-                ? List.of()
-                : chain.writing(entity, named == null ? pipeline.resource().producedTypes() : List.of(named));
+        return named == null ? pipeline.resource().producedTypes() : List.of(named);
     }
 
     /** Returns a task for another thread, which runs with this thread's views and known thread-locals. */

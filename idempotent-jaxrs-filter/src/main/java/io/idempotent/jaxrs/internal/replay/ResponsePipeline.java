@@ -8,12 +8,14 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 import jakarta.annotation.Priority;
+import jakarta.ws.rs.WebApplicationException;
 import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.container.ContainerResponseContext;
 import jakarta.ws.rs.container.ContainerResponseFilter;
 import jakarta.ws.rs.core.Configuration;
 import jakarta.ws.rs.core.FeatureContext;
 import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.ext.Providers;
 import jakarta.ws.rs.ext.WriterInterceptor;
 import jakarta.ws.rs.ext.WriterInterceptorContext;
@@ -60,11 +62,14 @@ public final class ResponsePipeline {
 
     /** What the method's first request finds, when all providers are registered. */
     record Endpoint(
-            ReplayPolicy policy,
+            boolean isExact,
+            boolean isStrict,
+            boolean storesResults,
             ProviderChain chain,
             Optional<MethodAnalysis> analysis,
             ReplayAccessCheck rights,
-            SharedResponseCheck sharing) {}
+            SharedResponseCheck sharing,
+            CookieCheck cookies) {}
 
     /**
      * Prepares the responses of a method.
@@ -125,6 +130,7 @@ public final class ResponsePipeline {
      * Opens the exchange of a request. It must be called in a request filter.
      *
      * @param statuses what statuses mean for its key
+     * @param isAnonymous whether the key is in a header, and the caller has no name
      * @param onBegin receives the attempt before the method runs
      * @param onEnd runs when nothing reads the request any more
      */
@@ -132,32 +138,34 @@ public final class ResponsePipeline {
             ContainerRequestContext request,
             KeyedOperation operation,
             ResponseStatus statuses,
+            boolean isAnonymous,
             Consumer<PendingAnswer> onBegin,
             Runnable onEnd) {
         EventLoopRequest.outliveClient(request);
-        Exchange exchange = new Exchange(request, operation, this, statuses, onBegin, onEnd);
+        Exchange exchange =
+                new Exchange(new RequestFacts(request, operation, this, statuses, isAnonymous), onBegin, onEnd);
         request.setProperty(PROPERTY, exchange);
         return exchange;
     }
 
-    Endpoint endpoint(ContainerRequestContext request, KeyedOperation operation) {
+    Endpoint endpoint(ContainerRequestContext request) {
         Endpoint known = endpoint;
         if (known == null) {
-            ReplayPolicy policy = new ReplayPolicy(
-                    attempts.isReplayStrict(),
-                    attempts.findStoringResults(resource.method(), resource.type())
-                            .isPresent(),
-                    operation.type().isFromArguments());
+            boolean isStrict = attempts.isReplayStrict();
             ProviderChain chain = new ProviderChain(
                     classifier,
                     RegisteredProviders.of(request, configuration, resource.bindings()),
                     resource.bindings());
             known = new Endpoint(
-                    policy,
+                    attempts.isReplayExact(),
+                    isStrict,
+                    attempts.findStoringResults(resource.method(), resource.type())
+                            .isPresent(),
                     chain,
-                    policy.isStrict() ? Optional.empty() : Optional.of(analysis(chain)),
+                    isStrict ? Optional.empty() : Optional.of(analysis(chain)),
                     ReplayAccessCheck.ofApplication(),
-                    new SharedResponseCheck(resource, attempts));
+                    new SharedResponseCheck(resource, attempts),
+                    new CookieCheck(resource, attempts));
             endpoint = known;
         }
         return known;
@@ -189,11 +197,28 @@ public final class ResponsePipeline {
                 providers.map(known -> new ResultRenderer.Writing(
                         new EntityWriter(known, direct, resource, views, maxBody),
                         direct.map(DirectWriters::declaredType).orElseGet(operation::resultType),
-                        endpoint(request, operation).chain(),
+                        endpoint(request).chain(),
                         restorer)),
                 maxBody,
                 statuses,
                 !resource.isAsynchronous() || !Jersey.hasUncertainEmptyStatus(request));
+    }
+
+    /** Returns the response that the runtime would make of an exception, or nothing if no mapper can be asked here. */
+    @SuppressWarnings("unchecked") // The mapper is looked up by the exception's own class.
+    Optional<Response> mapped(Throwable thrown) {
+        Optional<Response> own = thrown instanceof WebApplicationException web
+                ? Optional.ofNullable(web.getResponse())
+                : Optional.empty();
+        try {
+            return own.filter(Response::hasEntity)
+                    .or(() -> providers
+                            .map(known -> known.getExceptionMapper((Class<Throwable>) thrown.getClass()))
+                            .map(mapper -> mapper.toResponse(thrown)))
+                    .or(() -> own);
+        } catch (RuntimeException needsItsRuntime) {
+            return Optional.empty();
+        }
     }
 
     Optional<Class<?>> mapper(Throwable thrown) {

@@ -26,6 +26,15 @@ public enum ResponseStatus {
      */
     private static final Set<Integer> NOT_DONE = Set.of(401, 403, 408, 421, 425, 429);
 
+    /**
+     * Returns whether duplicates get a response of this kind.
+     *
+     * @param isOutcome whether the method has returned the response, or has thrown a listed exception
+     */
+    static boolean isStored(Kind kind, boolean isOutcome) {
+        return kind == Kind.SUCCESS || kind == Kind.LISTED || (kind == Kind.REFUSAL && isOutcome);
+    }
+
     /** After an error of the server, an operation that reconciles is in doubt, also under a token. */
     Kind kind(int status, Set<Integer> replayStatuses) {
         if (this == OF_TOKEN && status >= 400) {

@@ -19,6 +19,7 @@ import io.idempotent.jaxrs.internal.platform.Quarkus;
 import io.idempotent.jaxrs.internal.platform.Runtimes;
 import io.idempotent.jaxrs.internal.provider.ClassifiedProvider.Trait;
 import io.idempotent.jaxrs.internal.provider.ProviderChain;
+import io.idempotent.jaxrs.internal.replay.ReplayPolicy.Draft;
 import io.idempotent.spi.AnswerFormat;
 import io.idempotent.spi.Bytes;
 import io.idempotent.spi.PendingAnswer;
@@ -86,7 +87,7 @@ record ResultRenderer(
         return result == null
                 ? Optional.of(head(204)).filter(empty -> isEmptyCertain)
                 : Quarkus.standardResponse(result) instanceof Response response
-                        ? render(response, result instanceof Response)
+                        ? render(response, source(result))
                         : render(result);
     }
 
@@ -103,9 +104,61 @@ record ResultRenderer(
 
     @Override
     public Optional<Object> read(Bytes content) {
-        return StoredResponse.read(content)
-                .filter(stored -> stored.tag().isEmpty())
+        return BoundResponse.read(content)
+                .flatMap(BoundResponse::forJavaCaller)
+                .or(() -> StoredResponse.read(content)
+                        .filter(stored -> stored.tag().isEmpty()))
                 .map(Replay::withoutRequest);
+    }
+
+    /** Returns whether every node can build a replay from a draft. */
+    Draft quality(StoredResponse draft) {
+        return draft.tag().isEmpty()
+                        || draft.tag().equals(writing.map(runtime -> EntityRestorer.tag(runtime.declared())))
+                ? Draft.COMPLETE
+                : Draft.NEEDS_CLASS;
+    }
+
+    /** Returns the tag by which {@link #restored} finds the type of a result's entity, or "" if there is no entity. */
+    String typeTag(Object result) {
+        return source(result)
+                .flatMap(source -> writing.map(runtime -> runtime.restorer().remember(source.entity(), source.type())))
+                .orElse("");
+    }
+
+    /** Returns the entity of a tagged draft as an object, or nothing if it cannot be read. */
+    Optional<GenericEntity<Object>> restored(StoredResponse draft) {
+        return writing.flatMap(runtime -> runtime.restorer().read(draft, runtime.declared(), runtime.writer()));
+    }
+
+    /** Returns whether the runtime writes a restored entity for this request as it has written the draft. */
+    boolean isWrittenAs(GenericEntity<Object> entity, StoredResponse draft) {
+        return draft.type()
+                .flatMap(type -> body(
+                        Source.of(entity, entity.getType()),
+                        MediaType.valueOf(type.text()),
+                        new MultivaluedHashMap<>()))
+                .equals(Optional.of(draft.body()));
+    }
+
+    /** Returns the digest of a result as the runtime writes it for this request, or nothing if only a provider can write it. */
+    Optional<String> digest(Object result) {
+        return source(result)
+                .flatMap(source -> types.apply(StoredResponse.Entity.of(source.entity())).stream()
+                        .filter(type -> isWritable(source, type))
+                        .findFirst()
+                        .flatMap(type -> body(source, type, new MultivaluedHashMap<>())))
+                .map(body -> StoredResponse.digestOf(body.toArray()));
+    }
+
+    private Optional<Source> source(Object result) {
+        if (!(Quarkus.standardResponse(result) instanceof Response response)) {
+            return Optional.of(Source.of(result, writing.map(Writing::declared).orElse(result.getClass())));
+        }
+        Optional<Type> type =
+                result instanceof Response ? Runtimes.entityType(response) : writing.map(Writing::declared);
+        return Optional.ofNullable(response.getEntity())
+                .map(entity -> Source.of(entity, type.orElse(entity.getClass())));
     }
 
     @Override
@@ -114,25 +167,19 @@ record ResultRenderer(
     }
 
     private Optional<StoredResponse> render(Object result) {
-        return render(
-                head(200),
-                Source.of(result, writing.map(Writing::declared).orElse(result.getClass())),
-                Optional.empty());
+        return source(result).flatMap(source -> render(head(200), source, Optional.empty()));
     }
 
-    private Optional<StoredResponse> render(Response response, boolean isStandard) {
+    private Optional<StoredResponse> render(Response response, Optional<Source> source) {
         StoredResponse head = StoredResponse.withoutBody(
                 response.getStatus(), response.getMediaType(), ResponseHeaders.storable(response.getStringHeaders()));
-        Object entity = response.getEntity();
-        if (entity == null) {
+        if (source.isEmpty()) {
             return Optional.of(head);
         }
         if (writing.isPresent() && Runtimes.hasEntityAnnotations(response)) {
             return Optional.empty();
         }
-        Optional<Type> type = isStandard ? Runtimes.entityType(response) : writing.map(Writing::declared);
-        return render(
-                head, Source.of(entity, type.orElse(entity.getClass())), Optional.ofNullable(response.getMediaType()));
+        return render(head, source.get(), Optional.ofNullable(response.getMediaType()));
     }
 
     private Optional<StoredResponse> render(StoredResponse head, Source source, Optional<MediaType> named) {

@@ -50,8 +50,8 @@ import org.jspecify.annotations.Nullable;
  * makes no sense is no response.
  *
  * <p>A header {@code Idempotent-Replayed}, which no release replays, holds a tag: a digest of what a replay requires. That is the
- * entity's type if filters have yet to see the response, or else the only caller who may have it. Two more
- * notes have names that no release replays: {@link #VERBATIM} and {@link #SENT_HEADERS}.
+ * entity's type if filters have yet to see the response, or else the only caller who may have it. Three more
+ * notes have names that no release replays: {@link #VERBATIM}, {@link #SENT_HEADERS} and {@link #FILTER_HEADERS}.
  *
  * @param status the status
  * @param type the content type, if it is known
@@ -67,6 +67,9 @@ public record StoredResponse(
 
     /** Lists the names of all headers that the application's filters left in the response. */
     static final String SENT_HEADERS = "Proxy-Idempotent-Headers";
+
+    /** Lists the stored headers that the application's filters have added. A replay gets one only if no filter adds it again. */
+    static final String FILTER_HEADERS = "Proxy-Idempotent-Filter-Headers";
 
     private static final int VERSION = 2;
     private static final int FINISHED = 1;
@@ -213,12 +216,16 @@ public record StoredResponse(
     }
 
     static String tagOf(String requirement) {
+        return digestOf(requirement.getBytes(StandardCharsets.UTF_8));
+    }
+
+    String bodyDigest() {
+        return digestOf(body.toArray());
+    }
+
+    static String digestOf(byte[] content) {
         try {
-            return HexFormat.of()
-                    .formatHex(
-                            MessageDigest.getInstance("SHA-256").digest(requirement.getBytes(StandardCharsets.UTF_8)),
-                            0,
-                            16);
+            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(content), 0, 16);
         } catch (NoSuchAlgorithmException impossible) {
             throw new IllegalStateException(impossible);
         }
@@ -254,6 +261,13 @@ public record StoredResponse(
                 .filter(header -> header.name().equals(name))
                 .map(Header::value)
                 .findFirst();
+    }
+
+    /** Returns whether {@link #FILTER_HEADERS} lists a header. */
+    boolean isOfFilter(Header header) {
+        return note(FILTER_HEADERS)
+                .filter(names -> List.of(names.split(",")).contains(header.name()))
+                .isPresent();
     }
 
     StoredResponse finished() {

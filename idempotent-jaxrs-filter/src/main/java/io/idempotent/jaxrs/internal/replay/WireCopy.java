@@ -76,7 +76,7 @@ final class WireCopy {
     private StoredResponse asSent(
             StoredResponse inner, Bytes outer, Map<String, List<Object>> before, Map<String, List<Object>> headers) {
         List<String> encoding = ResponseHeaders.texts(headers).getOrDefault(HttpHeaders.CONTENT_ENCODING, List.of());
-        Optional<Bytes> decoded = decoded(outer, String.join(",", encoding));
+        Optional<Bytes> decoded = decoded(outer, headers, limit);
         if (outer.equals(inner.body()) || decoded.equals(Optional.of(inner.body()))) {
             return inner;
         }
@@ -88,7 +88,10 @@ final class WireCopy {
                 .noting(StoredResponse.VERBATIM, "true");
     }
 
-    private Optional<Bytes> decoded(Bytes body, String encoding) {
+    /** Returns a body without its gzip or deflate encoding, or nothing if it has none or is larger than the limit. */
+    static Optional<Bytes> decoded(Bytes body, Map<String, List<Object>> headers, int limit) {
+        String encoding =
+                String.join(",", ResponseHeaders.texts(headers).getOrDefault(HttpHeaders.CONTENT_ENCODING, List.of()));
         if (!encoding.matches("gzip|deflate")) {
             return Optional.empty();
         }

@@ -1,0 +1,124 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.internal.attempt;
+
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+import io.idempotent.internal.operation.Call;
+import io.idempotent.internal.result.FilteredOutcome;
+import io.idempotent.spi.Bytes;
+import io.idempotent.spi.Hold;
+import io.idempotent.spi.Transition;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes to the record of one request after its commit. While the application's filters run, the record says that its
+ * response is awaited. This class renews that wait, so that other nodes can tell slow filters from a dead node, and then
+ * stores the response. A lock keeps a renewal from overwriting the response. Thread-safe.
+ */
+final class AwaitedResponse {
+    private final Call call;
+    private final Hold hold;
+    private final LongSupplier ticker;
+    private final ReentrantLock writing = new ReentrantLock();
+    private final AtomicBoolean hasEnded = new AtomicBoolean();
+    private final AtomicLong writtenAt;
+
+    /** Holds the final outcome while the store is unavailable. */
+    private final AtomicReference<@Nullable Bytes> unstored = new AtomicReference<>();
+
+    AwaitedResponse(Call call, Hold hold, LongSupplier ticker, long startedAt) {
+        this.call = call;
+        this.hold = hold;
+        this.ticker = ticker;
+        this.writtenAt = new AtomicLong(startedAt);
+    }
+
+    /** Stops the renewals, and runs the task that stores the response or its absence. */
+    <T> T end(Supplier<T> storing) {
+        writing.lock();
+        try {
+            hasEnded.set(true);
+            return storing.get();
+        } finally {
+            writing.unlock();
+        }
+    }
+
+    /** Returns whether the request has reported its response, or has ended without one. */
+    boolean hasEnded() {
+        return hasEnded.get();
+    }
+
+    /** Returns whether nothing remains to be written. */
+    boolean isOver() {
+        return hasEnded.get() && !writing.isLocked() && unstored.get() == null;
+    }
+
+    /** Replaces the record's outcome with the final one. If the store is unavailable, {@link #renew} tries again. */
+    Transition store(Bytes outcome) {
+        writing.lock();
+        try {
+            hasEnded.set(true);
+            Transition reply = amend(outcome);
+            unstored.set(reply.isUnavailable() ? outcome : null);
+            return reply;
+        } finally {
+            writing.unlock();
+        }
+    }
+
+    /** Returns whether a third of the wait has passed since the last write, and no write is under way. */
+    boolean isRenewalDue() {
+        Duration timeout = FilteredOutcome.exactTimeout(call.definition().lease());
+        return !writing.isLocked() && ticker.getAsLong() - writtenAt.get() >= timeout.toNanos() / 3;
+    }
+
+    /**
+     * Renews the wait, or repeats a write of the final outcome that has failed.
+     *
+     * @param awaited the outcome that the commit has stored
+     */
+    void renew(Bytes awaited) {
+        if (!writing.tryLock()) {
+            return;
+        }
+        try {
+            if (hasEnded.get()) {
+                Optional.ofNullable(unstored.get()).ifPresent(this::store);
+            } else {
+                amend(call.amended(
+                        awaited,
+                        plain ->
+                                FilteredOutcome.renewed(plain, Clock.systemUTC().instant())));
+            }
+        } finally {
+            writing.unlock();
+        }
+    }
+
+    /** Records that no response was sent, unless the request has ended meanwhile. A response can still replace that. */
+    void giveUp(Bytes awaited) {
+        writing.lock();
+        try {
+            if (!hasEnded.get()) {
+                store(call.amended(awaited, FilteredOutcome::unsent));
+            }
+        } finally {
+            writing.unlock();
+        }
+    }
+
+    private Transition amend(Bytes outcome) {
+        writtenAt.set(ticker.getAsLong());
+        return call.operation().store().amendApart(hold, outcome);
+    }
+}

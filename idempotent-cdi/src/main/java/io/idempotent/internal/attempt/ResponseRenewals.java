@@ -1,0 +1,86 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.internal.attempt;
+
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.LongSupplier;
+
+import io.idempotent.internal.result.FilteredOutcome;
+import io.idempotent.internal.state.AttemptState;
+import io.idempotent.internal.state.StoreState;
+import io.idempotent.internal.state.Transaction.End;
+import io.idempotent.spi.Bytes;
+import io.idempotent.spi.Completion;
+
+/**
+ * Renews each {@link AwaitedResponse} of this node until its response is stored, or for {@code maximumHold} at most. Most
+ * responses are stored long before their first renewal is due. Thread-safe.
+ */
+final class ResponseRenewals {
+    private final Map<Attempt, Awaited> awaited = new ConcurrentHashMap<>();
+    private final Set<Attempt> underWay = ConcurrentHashMap.newKeySet();
+    private final Executor background;
+    private final LongSupplier ticker;
+
+    /** Holds the outcome that the commit has stored, and the time at which the node stops waiting for its response. */
+    private record Awaited(Bytes outcome, long deadline) {}
+
+    ResponseRenewals(Executor background, LongSupplier ticker) {
+        this.background = background;
+        this.ticker = ticker;
+    }
+
+    /** Begins to renew the wait of an attempt, if the store has its outcome and that outcome awaits an exact response. */
+    void follow(Attempt attempt) {
+        AttemptState state = attempt.state();
+        if (!state.transaction().endedAs(End.COMMITTED) && !(state.store() instanceof StoreState.Finished)) {
+            return;
+        }
+        attempt.completion()
+                .flatMap(Completion::outcome)
+                .filter(outcome -> FilteredOutcome.isExact(outcome)
+                        && !attempt.awaitedResponse().isOver())
+                .ifPresent(outcome -> awaited.putIfAbsent(
+                        attempt,
+                        new Awaited(
+                                outcome,
+                                ticker.getAsLong()
+                                        + attempt.call()
+                                                .definition()
+                                                .maximumHold()
+                                                .toNanos())));
+    }
+
+    /** Hands the renewals that are due to the background. It waits for no store. */
+    void renewWhatIsDue() {
+        awaited.forEach((attempt, known) -> {
+            AwaitedResponse response = attempt.awaitedResponse();
+            if (response.isOver()) {
+                awaited.remove(attempt);
+            } else if (ticker.getAsLong() - known.deadline() >= 0) {
+                awaited.remove(attempt);
+                handOff(attempt, () -> response.giveUp(known.outcome()));
+            } else if (response.isRenewalDue() && underWay.add(attempt)) {
+                handOff(attempt, () -> response.renew(known.outcome()));
+            }
+        });
+    }
+
+    private void handOff(Attempt attempt, Runnable write) {
+        try {
+            background.execute(() -> {
+                try {
+                    write.run();
+                } finally {
+                    underWay.remove(attempt);
+                }
+            });
+        } catch (RejectedExecutionException stopping) {
+            underWay.remove(attempt);
+        }
+    }
+}

@@ -1,0 +1,98 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.jaxrs.internal.replay;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.util.Optional;
+
+import io.idempotent.jaxrs.internal.replay.ReplayPolicy.Rebuild;
+import io.idempotent.spi.Bytes;
+
+/**
+ * A response that only its first caller gets as it is, with all that is needed to rebuild one for another caller. Exact replay
+ * stores it in place of a {@link StoredResponse}, whose versions it continues:
+ *
+ * <pre>
+ *   byte    format version, 3
+ *   text    the caller's tag
+ *   byte    the ordinal of {@link Rebuild}
+ *   text    the digest of the unfiltered body; empty if there is none
+ *   text    the tag of the entity's type; empty if there is none
+ *   int, then the sent response; 0 if there is none
+ *   int, then the draft; 0 if there is none
+ * </pre>
+ *
+ * @param caller the tag of the first caller, see {@link Recipient#exact}
+ * @param rebuild when another caller gets a rebuilt response
+ * @param entityDigest the digest of the entity as it was written before any filter, for {@link Rebuild#IF_ENTITY_IS_EQUAL}
+ * @param entityType the tag by which {@link EntityRestorer} finds the class of the draft's entity
+ * @param sent the response that the first caller got; empty while the draft stands in for it
+ * @param draft the method's response before any filter; empty if the record has the method's result instead
+ */
+record BoundResponse(
+        String caller,
+        Rebuild rebuild,
+        String entityDigest,
+        String entityType,
+        Optional<StoredResponse> sent,
+        Optional<StoredResponse> draft) {
+    private static final int VERSION = 3;
+
+    /** Returns the draft if a Java caller may have it: the filters are declared, or have left its body as it was. */
+    Optional<StoredResponse> forJavaCaller() {
+        return draft.filter(unfiltered -> rebuild != Rebuild.IF_RESPONSE_IS_EQUAL
+                || sent.map(StoredResponse::body).equals(Optional.of(unfiltered.body())));
+    }
+
+    /** Returns the bytes to store, or nothing if a header is too long. */
+    @SuppressWarnings("EnumOrdinal") // The format says so, and its test pins the ordinals.
+    Optional<Bytes> write() {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (DataOutputStream out = new DataOutputStream(bytes)) {
+            out.writeByte(VERSION);
+            out.writeUTF(caller);
+            out.writeByte(rebuild.ordinal());
+            out.writeUTF(entityDigest);
+            out.writeUTF(entityType);
+            write(sent, out);
+            write(draft, out);
+        } catch (IOException tooLong) {
+            return Optional.empty();
+        }
+        return Optional.of(Bytes.of(bytes.toByteArray()));
+    }
+
+    private static void write(Optional<StoredResponse> part, DataOutputStream out) throws IOException {
+        Bytes content = part.isEmpty() ? Bytes.empty() : part.get().write().orElseThrow(IOException::new);
+        out.writeInt(content.length());
+        out.write(content.toArray());
+    }
+
+    /** Returns nothing for content of another version, and for damaged content. */
+    static Optional<BoundResponse> read(Bytes content) {
+        if (content.length() == 0 || content.byteAt(0) != VERSION) {
+            return Optional.empty();
+        }
+        try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(content.toArray(1, content.length())))) {
+            return Optional.of(new BoundResponse(
+                    in.readUTF(), Rebuild.values()[in.readByte()], in.readUTF(), in.readUTF(), read(in), read(in)));
+        } catch (IOException | ArrayIndexOutOfBoundsException unreadable) {
+            return Optional.empty();
+        }
+    }
+
+    private static Optional<StoredResponse> read(DataInputStream in) throws IOException {
+        int length = in.readInt();
+        if (length < 0 || length > in.available()) {
+            throw new IOException("No response");
+        }
+        return length == 0
+                ? Optional.empty()
+                : Optional.of(
+                        StoredResponse.read(Bytes.of(in.readNBytes(length))).orElseThrow(IOException::new));
+    }
+}

@@ -1,0 +1,179 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.jaxrs.internal.replay;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+
+import jakarta.ws.rs.container.ContainerResponseContext;
+import jakarta.ws.rs.ext.WriterInterceptorContext;
+
+import io.idempotent.IdempotencyException;
+import io.idempotent.jaxrs.internal.platform.DirectWriters;
+import io.idempotent.jaxrs.internal.platform.Jersey;
+import io.idempotent.spi.Bytes;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Holds back a response that is rebuilt for another caller, until it is known to equal the response that was sent. The sent
+ * response could show that caller too much, because a provider hides data by role. The rebuilt one could, because a provider
+ * hides data only after the method has run. If the two are equal, neither has happened.
+ *
+ * <p>The body passes all filters, interceptors, writers and stream wrappers, and ends in a buffer.
+ */
+final class ComparedReplay implements ResponseHooks {
+    private final StoredResponse sent;
+    private final RequestFacts facts;
+    private final Optional<DirectWriters> direct;
+    private final Supplier<IdempotencyException> rejection;
+    private final ByteArrayOutputStream buffer = new ByteArrayOutputStream();
+    private volatile @Nullable Rebuilt rebuilt;
+    private volatile Stage stage = Stage.NEW;
+
+    /** The stream that the filters have left, which ends in the buffer. */
+    private volatile OutputStream wrapped = buffer;
+
+    /**
+     * Holds the response as it was before the filters.
+     *
+     * @param client the runtime's own stream
+     * @param ownHeaders the names of the headers that the method has set
+     */
+    private record Rebuilt(ContainerResponseContext response, OutputStream client, Set<String> ownHeaders) {}
+
+    private enum Stage {
+        NEW,
+        /** The runtime has the buffer in place of its own stream. */
+        DIVERTED,
+        /** The runtime has its own stream back, and the body is diverted when the interceptors begin. */
+        FILTERED,
+        /** No provider can wrap the stream, and the runtime's writer must find the runtime's own. */
+        UNWRAPPED,
+        /** The response has been sent or rejected. A further response reports an error, and is left alone. */
+        OVER
+    }
+
+    ComparedReplay(StoredResponse sent, RequestFacts facts, Supplier<IdempotencyException> rejection) {
+        this.sent = sent;
+        this.facts = facts;
+        this.direct = facts.direct();
+        this.rejection = rejection;
+    }
+
+    @Override
+    public void beforeFilters(ContainerResponseContext response) {
+        if (stage != Stage.NEW) {
+            end();
+            return;
+        }
+        rebuilt = new Rebuilt(
+                response,
+                direct.map(DirectWriters::connection).orElseGet(response::getEntityStream),
+                ResponseHeaders.nameSet(response.getHeaders()));
+        response.getHeaders().putSingle(Replay.HEADER, "true");
+        response.setEntityStream(buffer);
+        stage = Stage.DIVERTED;
+    }
+
+    @Override
+    public void afterFilters(ContainerResponseContext response) {
+        if (stage == Stage.OVER) {
+            return;
+        }
+        response.getHeaders().putSingle(Replay.HEADER, "true");
+        wrapped = response.getEntityStream();
+        if (!response.hasEntity()) {
+            requireEqual(Bytes.empty(), rejection::get);
+        } else if (direct.isEmpty()) {
+            response.setEntityStream(rebuilt().client());
+            stage = Stage.FILTERED;
+        } else if (direct.get().removeIfUnwrapped(buffer)) {
+            stage = Stage.UNWRAPPED;
+        }
+    }
+
+    @Override
+    public void aroundInterceptors(WriterInterceptorContext context) throws IOException {
+        if (stage == Stage.OVER || stage == Stage.UNWRAPPED) {
+            context.proceed();
+            return;
+        }
+        OutputStream client =
+                stage == Stage.FILTERED ? context.getOutputStream() : rebuilt().client();
+        context.setOutputStream(wrapped);
+        try {
+            context.proceed();
+            // A wrapper can hold bytes back until it is closed.
+            context.getOutputStream().close();
+        } finally {
+            if (direct.isEmpty()) {
+                context.setOutputStream(client);
+            }
+        }
+        requireEqual(
+                Bytes.of(buffer.toByteArray()),
+                () -> Jersey.mappable(context, rejection.get(), facts.pipeline()::mapped));
+        buffer.writeTo(client);
+        if (direct.isPresent()) {
+            client.close();
+        }
+    }
+
+    /** A direct writer ends the response as soon as it has closed its stream, so the comparison happens in {@code close}. */
+    @Override
+    public void aroundWriter(WriterInterceptorContext context) throws IOException {
+        if (stage != Stage.UNWRAPPED) {
+            context.proceed();
+            return;
+        }
+        OutputStream client = context.getOutputStream();
+        OutputStream held = new ByteArrayOutputStream() {
+            @Override
+            public void close() throws IOException {
+                if (stage != Stage.OVER) {
+                    requireEqual(Bytes.of(toByteArray()), rejection::get);
+                    writeTo(client);
+                    client.close();
+                }
+            }
+        };
+        context.setOutputStream(held);
+        context.proceed();
+        held.close();
+    }
+
+    private void requireEqual(Bytes body, Supplier<RuntimeException> failure) {
+        end();
+        ContainerResponseContext response = rebuilt().response();
+        boolean isEqual = response.getStatus() == sent.status()
+                && (body.equals(sent.body())
+                        || WireCopy.decoded(
+                                        body,
+                                        response.getHeaders(),
+                                        facts.pipeline().maxBody())
+                                .equals(Optional.of(sent.body())))
+                && ResponseHeaders.reduceTo(
+                        response.getHeaders(), sent, rebuilt().ownHeaders());
+        if (!isEqual) {
+            throw failure.get();
+        }
+    }
+
+    /** Gives the runtime its own stream back, in which it may have to send an error. */
+    private void end() {
+        if (stage == Stage.DIVERTED) {
+            direct.ifPresentOrElse(
+                    DirectWriters::resetStream,
+                    () -> rebuilt().response().setEntityStream(rebuilt().client()));
+        }
+        stage = Stage.OVER;
+    }
+
+    private Rebuilt rebuilt() {
+        return Optional.ofNullable(rebuilt).orElseThrow();
+    }
+}

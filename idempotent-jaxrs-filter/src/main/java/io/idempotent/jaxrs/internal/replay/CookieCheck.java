@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.jaxrs.internal.replay;
+
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+import jakarta.ws.rs.container.ContainerResponseContext;
+import jakarta.ws.rs.core.HttpHeaders;
+
+import io.idempotent.WhenSucceeded;
+import io.idempotent.spi.Attempts;
+import io.idempotent.spi.Binding;
+
+/** Warns with IDEMPOTENT-485, once for each resource method, that a replay lacks a cookie that the method has set. Thread-safe. */
+final class CookieCheck {
+    private final Resource resource;
+    private final Attempts attempts;
+    private final AtomicBoolean isChecked = new AtomicBoolean();
+
+    CookieCheck(Resource resource, Attempts attempts) {
+        this.resource = resource;
+        this.attempts = attempts;
+    }
+
+    /** Checks a response that is about to be stored, before any filter: a filter sets its own cookies again for a replay. */
+    void check(ContainerResponseContext response) {
+        if (!response.getHeaders().containsKey(HttpHeaders.SET_COOKIE) || isChecked.getAndSet(true) || !isReplayed()) {
+            return;
+        }
+        List<String> names =
+                ResponseHeaders.texts(response.getHeaders()).getOrDefault(HttpHeaders.SET_COOKIE, List.of()).stream()
+                        // A line without a name is all value, which must not be logged.
+                        .map(line -> "'"
+                                + line.substring(0, Math.max(0, line.split(";", -1)[0].indexOf('=')))
+                                        .strip() + "'")
+                        .distinct()
+                        .toList();
+        attempts.warn(
+                "485",
+                resource.method(),
+                "a replay lacks the method's cookie " + String.join(", ", names)
+                        + ", because cookies are not stored. A client that has lost the first response never gets it. Set the"
+                        + " cookie in a response filter, which also runs for a replay, or return its value in the body");
+    }
+
+    private boolean isReplayed() {
+        return Binding.find(resource.method(), resource.type())
+                .filter(binding -> binding.annotation().whenSucceeded() == WhenSucceeded.REPLAY)
+                .isPresent();
+    }
+}

@@ -1,0 +1,100 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.jaxrs.internal.replay;
+
+import java.util.List;
+import java.util.Optional;
+
+import jakarta.ws.rs.container.ContainerRequestContext;
+import jakarta.ws.rs.core.MediaType;
+
+import io.idempotent.jaxrs.internal.platform.DirectWriters;
+import io.idempotent.jaxrs.internal.replay.ReplayPolicy.Keys;
+import io.idempotent.spi.KeyedOperation;
+import org.jspecify.annotations.Nullable;
+
+/** Holds what is known of a request before its method runs. It is created in a request filter, and read on any thread. */
+final class RequestFacts {
+    private final ContainerRequestContext request;
+    private final KeyedOperation operation;
+    private final ResponsePipeline pipeline;
+    private final ResponsePipeline.Endpoint endpoint;
+    private final ReplayPolicy policy;
+    private final ResponsePath path;
+    private final Optional<DirectWriters> direct;
+    private final List<MediaType> acceptable;
+    private final ResultRenderer renderer;
+    private volatile @Nullable Recipient recipient;
+
+    /** Reads the request. The flag {@code isAnonymous} only counts for a key in a header. */
+    RequestFacts(
+            ContainerRequestContext request,
+            KeyedOperation operation,
+            ResponsePipeline pipeline,
+            ResponseStatus statuses,
+            boolean isAnonymous) {
+        this.request = request;
+        this.operation = operation;
+        this.pipeline = pipeline;
+        this.endpoint = pipeline.endpoint(request);
+        Keys ofHeader = isAnonymous ? Keys.OF_ANONYMOUS_CALLERS : Keys.OF_CALLER;
+        this.policy = new ReplayPolicy(
+                endpoint.isExact(),
+                endpoint.isStrict(),
+                endpoint.storesResults(),
+                operation.type().isFromArguments() ? Keys.SHARED : ofHeader);
+        this.path = new ResponsePath(request, pipeline, endpoint, policy);
+        this.direct = DirectWriters.of(request);
+        this.acceptable = request.getAcceptableMediaTypes();
+        this.renderer = pipeline.renderer(request, operation, statuses, direct);
+        if (policy.keys() != Keys.OF_CALLER && pipeline.resource().isAsynchronous() && direct.isEmpty()) {
+            // The thread that responds may not know the caller.
+            this.recipient = Recipient.of(request, path.headers(), operation.name(), pipeline.attempts());
+        }
+    }
+
+    Recipient recipient() {
+        Recipient known = recipient;
+        if (known == null) {
+            known = Recipient.of(request, path.headers(), operation.name(), pipeline.attempts());
+            recipient = known;
+        }
+        return known;
+    }
+
+    ContainerRequestContext request() {
+        return request;
+    }
+
+    KeyedOperation operation() {
+        return operation;
+    }
+
+    ResponsePipeline pipeline() {
+        return pipeline;
+    }
+
+    ResponsePipeline.Endpoint endpoint() {
+        return endpoint;
+    }
+
+    ReplayPolicy policy() {
+        return policy;
+    }
+
+    ResponsePath path() {
+        return path;
+    }
+
+    Optional<DirectWriters> direct() {
+        return direct;
+    }
+
+    List<MediaType> acceptable() {
+        return acceptable;
+    }
+
+    ResultRenderer renderer() {
+        return renderer;
+    }
+}

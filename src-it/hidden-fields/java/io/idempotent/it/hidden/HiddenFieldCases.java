@@ -1,0 +1,259 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.it.hidden;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.zip.GZIPInputStream;
+
+/**
+ * Sends a request and its duplicates in every combination, and compares what they get with the rule of exact replay. The
+ * application must have {@code idempotent.defaults=1.2}.
+ */
+public final class HiddenFieldCases {
+    /** The classes that the application must list in {@code idempotent.http.repeatable-providers}. */
+    public static final String REPEATABLE_PROVIDERS =
+            Hiders.OfficeOnly.class.getName() + "," + Disturbances.DisturbingFilter.class.getName();
+
+    private static final String GONE = "answer-gone";
+    private static final String IN_PROGRESS = "in-progress";
+
+    private final Client client;
+
+    /** Sends POST requests without a body. */
+    public interface Client {
+        CompletableFuture<HttpResponse<byte[]>> post(String path, Map<String, String> headers);
+
+        /** Returns the headers that authenticate a user, or those of an anonymous request if the name is empty. */
+        Map<String, String> login(String user);
+    }
+
+    /** Says who hides the salary, and names the method that it belongs to. */
+    enum Hider {
+        NOBODY("provided"),
+        FILTER("provided"),
+        ENVELOPE("provided"),
+        BEAN("provided"),
+        FILTER_STREAM("provided"),
+        INTERCEPTOR("provided"),
+        INTERCEPTOR_STREAM("provided"),
+        OPAQUE_FILTER("opaque"),
+        DECLARED_FILTER("declared"),
+        WRITER("written"),
+        GETTER("payslip"),
+        MAPPER("thrown");
+
+        private final String method;
+
+        Hider(String method) {
+            this.method = method;
+        }
+    }
+
+    /** Says why the salary is hidden: because the method has asked for that, or because the caller is outside the office. */
+    enum Reason {
+        METHOD,
+        CALLER
+    }
+
+    enum Key {
+        HEADER,
+        ARGUMENT,
+        CLAIM
+    }
+
+    /** Says when the duplicate arrives. */
+    enum Moment {
+        AFTER_RESPONSE,
+        DURING_FILTERS,
+        AFTER_FILTER_THREW
+    }
+
+    /** Says who sends the duplicate. The first request comes from the office. */
+    enum Asker {
+        SAME_CALLER,
+        COLLEAGUE,
+        OUTSIDER
+    }
+
+    /** Describes one first request. Each {@link Asker} then sends a duplicate. */
+    public record Case(Hider hider, Reason reason, Key key, String result, boolean isAnonymous, Moment moment) {
+        String path() {
+            return "hirings/" + key + "/" + hider.method + "/" + result + "/" + hider + "/" + reason;
+        }
+
+        boolean isPossible() {
+            return (moment == Moment.AFTER_RESPONSE || hider.method.matches("provided|opaque"))
+                    && !(hider == Hider.DECLARED_FILTER && reason == Reason.METHOD)
+                    && !(hider == Hider.MAPPER && key == Key.CLAIM);
+        }
+
+        /** A key in a header belongs to its user. Without providers, its response is fixed for whoever has the key. */
+        List<Asker> askers() {
+            return key == Key.HEADER && (!isAnonymous || hider == Hider.GETTER)
+                    ? List.of(Asker.SAME_CALLER)
+                    : List.of(Asker.values());
+        }
+
+        /** The application's own writer runs only for the response that is sent, so the record has no draft of a response. */
+        boolean canBeRebuilt() {
+            return hider != Hider.WRITER || (key != Key.HEADER && result.equals("entity"));
+        }
+    }
+
+    public HiddenFieldCases(Client client) {
+        this.client = client;
+    }
+
+    /** Returns every case for a step of 1, and a sample for a larger step. */
+    public static List<Case> cases(int step) {
+        List<Case> all = new ArrayList<>();
+        for (Moment moment : Moment.values()) {
+            for (Hider hider : Hider.values()) {
+                for (Reason reason : Reason.values()) {
+                    for (Key key : Key.values()) {
+                        for (String result : List.of("entity", "response")) {
+                            all.add(new Case(hider, reason, key, result, false, moment));
+                            all.add(new Case(hider, reason, key, result, true, moment));
+                        }
+                    }
+                }
+            }
+        }
+        all.removeIf(one -> !one.isPossible());
+        List<Case> sample = new ArrayList<>();
+        for (int i = 0; i < all.size(); i += step) {
+            sample.add(all.get(i));
+        }
+        return sample;
+    }
+
+    /** Runs one case, and returns a line for each duplicate that has got something else than the rule says. */
+    public List<String> breaches(Case one) {
+        String key = UUID.randomUUID().toString();
+        Map<Asker, CompletableFuture<String>> early = new HashMap<>();
+        String first = first(one, key, early);
+        List<String> breaches = new ArrayList<>();
+        boolean isHidden = one.reason() == Reason.METHOD && one.hider() != Hider.NOBODY;
+        boolean isExpected = one.moment() == Moment.AFTER_FILTER_THREW
+                ? first.startsWith("503")
+                : first.matches("(200|201|422) .*") && first.contains(Hirings.SALARY) != isHidden;
+        if (!isExpected) {
+            breaches.add(one + ": the first request got " + first);
+        }
+        for (Asker asker : one.askers()) {
+            Set<String> allowed = allowed(one, asker, first);
+            String during = early.containsKey(asker) ? early.get(asker).join() : IN_PROGRESS;
+            if (!during.equals(IN_PROGRESS) && !allowed.contains(during)) {
+                breaches.add(one + ": " + asker + " got " + during + " before the response, instead of " + allowed);
+            }
+            String after = retry(one, asker, key);
+            if (!allowed.contains(after)) {
+                breaches.add(one + ": " + asker + " got " + after + " instead of " + allowed);
+            }
+        }
+        return breaches;
+    }
+
+    private String first(Case one, String key, Map<Asker, CompletableFuture<String>> early) {
+        if (one.moment() != Moment.AFTER_RESPONSE) {
+            disturb(one.moment() == Moment.DURING_FILTERS ? "hold" : "fail", key);
+        }
+        CompletableFuture<String> first = send(one, Asker.SAME_CALLER, key);
+        if (one.moment() == Moment.DURING_FILTERS) {
+            disturb("await", key);
+            // Some servers have threads for only two waiting duplicates.
+            Asker asker = one.askers().get(one.hider().ordinal() % one.askers().size());
+            early.put(asker, send(one, asker, key));
+            // A duplicate that waits cannot be seen from here. One that is wrongly replayed comes back at once.
+            early.get(asker)
+                    .copy()
+                    .completeOnTimeout("", 30, TimeUnit.MILLISECONDS)
+                    .join();
+            disturb("release", key);
+        }
+        return first.join();
+    }
+
+    /** This is the oracle. */
+    private Set<String> allowed(Case one, Asker asker, String first) {
+        if (one.moment() == Moment.AFTER_FILTER_THREW) {
+            return Set.of(GONE);
+        }
+        if (asker == Asker.SAME_CALLER) {
+            return Set.of(first);
+        }
+        String own = send(one, asker, UUID.randomUUID().toString()).join();
+        if (one.hider() == Hider.DECLARED_FILTER) {
+            return Set.of(own);
+        }
+        if (!own.equals(first) || !one.canBeRebuilt()) {
+            return Set.of(GONE);
+        }
+        // What the method has hidden may or may not be hidden again without it.
+        return first.contains(Hirings.SALARY) ? Set.of(first) : Set.of(first, GONE);
+    }
+
+    /** The client can have its response before the record has it. */
+    private String retry(Case one, Asker asker, String key) {
+        Instant until = Instant.now().plus(Duration.ofSeconds(20));
+        String seen;
+        do {
+            seen = send(one, asker, key).join();
+        } while (seen.equals(IN_PROGRESS) && Instant.now().isBefore(until));
+        return seen;
+    }
+
+    private CompletableFuture<String> send(Case one, Asker asker, String key) {
+        String user = asker == Asker.SAME_CALLER ? "ann" : "bob";
+        Map<String, String> headers = new HashMap<>(client.login(one.isAnonymous() ? "" : user));
+        headers.put("Idempotency-Key", key);
+        headers.put(Hiders.ADDRESS, asker == Asker.OUTSIDER ? Hiders.OUTSIDE : "office");
+        if (asker == Asker.COLLEAGUE || !one.isAnonymous()) {
+            headers.put("X-Azure-Ref", UUID.randomUUID().toString());
+        }
+        return client.post(one.path(), headers).thenApply(HiddenFieldCases::seen);
+    }
+
+    private void disturb(String how, String key) {
+        int status =
+                client.post("disturbances/" + how + "/" + key, Map.of()).join().statusCode();
+        if (status != 204) {
+            throw new IllegalStateException("The request to " + how + " got " + status);
+        }
+    }
+
+    /** Returns the code of a conflict, or status, salary header and body. */
+    private static String seen(HttpResponse<byte[]> response) {
+        String body = new String(decoded(response), StandardCharsets.UTF_8);
+        List<String> salary = response.headers().allValues(Hiders.SALARY_HEADER);
+        if (response.statusCode() == 409 && salary.isEmpty() && !body.contains(Hirings.SALARY)) {
+            return body.replaceAll("(?s)\\{.*\"code\":\"([a-z-]+)\".*", "$1");
+        }
+        return response.statusCode() + " " + salary + " " + body;
+    }
+
+    private static byte[] decoded(HttpResponse<byte[]> response) {
+        if (response.headers().firstValue("Content-Encoding").isEmpty()) {
+            return response.body();
+        }
+        try (GZIPInputStream plain = new GZIPInputStream(new ByteArrayInputStream(response.body()))) {
+            return plain.readAllBytes();
+        } catch (IOException damaged) {
+            throw new UncheckedIOException(damaged);
+        }
+    }
+}

@@ -1,0 +1,169 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.it.hidden;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.transaction.Transactional;
+import jakarta.ws.rs.HeaderParam;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Response;
+
+import io.idempotent.AnonymousAccess;
+import io.idempotent.Durability;
+import io.idempotent.Idempotent;
+import io.idempotent.KeyType;
+
+/** Has the same methods for each type of key. If the reason in the path is {@code METHOD}, the method restricts the view. */
+@Produces("application/json")
+public abstract class Hirings {
+    static final String SALARY = "SECRET";
+    static final String OWN_TYPE = "application/x-hiring";
+
+    /** Has getters that only return their fields. */
+    public static class Employee {
+        private String salary = SALARY;
+
+        public String getSalary() {
+            return salary;
+        }
+
+        public void setSalary(String salary) {
+            this.salary = salary;
+        }
+    }
+
+    /** Hides its salary itself. */
+    public static class Payslip extends Employee {
+        @Override
+        public String getSalary() {
+            return SalaryView.hides() ? "" : super.getSalary();
+        }
+    }
+
+    /** Has the salary in its message. */
+    public static class Declined extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        public Declined(String message) {
+            super(message);
+        }
+    }
+
+    private static <T extends Employee> T hired(T employee, String reason) {
+        if (reason.equals("METHOD")) {
+            SalaryView.current().restrict();
+            SalaryView.current().hideAtTheEnd(employee);
+        }
+        return employee;
+    }
+
+    @POST
+    @Path("provided/entity/{hider}/{reason}")
+    @Hiders.Undeclared
+    @Disturbances.Disturbed
+    public Employee provided(@HeaderParam("Idempotency-Key") String id, @PathParam("reason") String reason) {
+        return hired(new Employee(), reason);
+    }
+
+    @POST
+    @Path("provided/response/{hider}/{reason}")
+    @Hiders.Undeclared
+    @Disturbances.Disturbed
+    public Response providedResponse(@HeaderParam("Idempotency-Key") String id, @PathParam("reason") String reason) {
+        return Response.status(201).entity(hired(new Employee(), reason)).build();
+    }
+
+    @POST
+    @Path("opaque/entity/{hider}/{reason}")
+    @Hiders.Undeclared
+    @Hiders.Opaque
+    @Disturbances.Disturbed
+    public Employee opaque(@HeaderParam("Idempotency-Key") String id, @PathParam("reason") String reason) {
+        return hired(new Employee(), reason);
+    }
+
+    @POST
+    @Path("opaque/response/{hider}/{reason}")
+    @Hiders.Undeclared
+    @Hiders.Opaque
+    @Disturbances.Disturbed
+    public Response opaqueResponse(@HeaderParam("Idempotency-Key") String id, @PathParam("reason") String reason) {
+        return Response.status(201).entity(hired(new Employee(), reason)).build();
+    }
+
+    @POST
+    @Path("declared/entity/{hider}/{reason}")
+    @Hiders.Declared
+    public Employee declared(@HeaderParam("Idempotency-Key") String id) {
+        return new Employee();
+    }
+
+    @POST
+    @Path("declared/response/{hider}/{reason}")
+    @Hiders.Declared
+    public Response declaredResponse(@HeaderParam("Idempotency-Key") String id) {
+        return Response.status(201).entity(new Employee()).build();
+    }
+
+    @POST
+    @Path("written/entity/{hider}/{reason}")
+    @Produces(OWN_TYPE)
+    public Employee written(@HeaderParam("Idempotency-Key") String id, @PathParam("reason") String reason) {
+        return hired(new Employee(), reason);
+    }
+
+    @POST
+    @Path("written/response/{hider}/{reason}")
+    @Produces(OWN_TYPE)
+    public Response writtenResponse(@HeaderParam("Idempotency-Key") String id, @PathParam("reason") String reason) {
+        return Response.status(201).entity(hired(new Employee(), reason)).build();
+    }
+
+    @POST
+    @Path("payslip/entity/{hider}/{reason}")
+    public Payslip payslip(@HeaderParam("Idempotency-Key") String id, @PathParam("reason") String reason) {
+        return hired(new Payslip(), reason);
+    }
+
+    @POST
+    @Path("payslip/response/{hider}/{reason}")
+    public Response payslipResponse(@HeaderParam("Idempotency-Key") String id, @PathParam("reason") String reason) {
+        return Response.status(201).entity(hired(new Payslip(), reason)).build();
+    }
+
+    @POST
+    @Path("thrown/entity/{hider}/{reason}")
+    public Employee thrown(@HeaderParam("Idempotency-Key") String id, @PathParam("reason") String reason) {
+        throw new Declined(hired(new Employee(), reason).getSalary());
+    }
+
+    @POST
+    @Path("thrown/response/{hider}/{reason}")
+    public Response thrownResponse(@HeaderParam("Idempotency-Key") String id, @PathParam("reason") String reason) {
+        throw new Declined(hired(new Employee(), reason).getSalary());
+    }
+
+    /** Takes its key from the header. */
+    @Path("hirings/HEADER")
+    @ApplicationScoped
+    @Transactional
+    @Idempotent(type = KeyType.HEADER, anonymous = AnonymousAccess.ALLOW, replayOn = Declined.class)
+    public static class HiringsByHeader extends Hirings {}
+
+    /** Takes its key from the arguments. */
+    @Path("hirings/ARGUMENT")
+    @ApplicationScoped
+    @Transactional
+    @Idempotent(key = "#{id}", replayOn = Declined.class)
+    public static class HiringsByArgument extends Hirings {}
+
+    /** Claims its key in the method's transaction, and so cannot replay exceptions. */
+    @Path("hirings/CLAIM")
+    @ApplicationScoped
+    @Transactional
+    @Idempotent(key = "#{id}", durability = Durability.CLAIMED)
+    public static class HiringsByClaim extends Hirings {}
+}

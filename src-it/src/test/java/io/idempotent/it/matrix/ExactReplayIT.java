@@ -1,0 +1,84 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.it.matrix;
+
+import io.idempotent.testing.Soak;
+import java.net.http.HttpResponse;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+
+import io.idempotent.it.hidden.Disturbances;
+import io.idempotent.it.hidden.HiddenFieldCases;
+import io.idempotent.it.hidden.Hiders;
+import io.idempotent.it.hidden.Hirings;
+import io.idempotent.it.hidden.SalaryView;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Runs the generated test of hidden fields in real servers, with {@code idempotent.defaults=1.2}. */
+@Tag("matrix")
+class ExactReplayIT {
+    /** This list adds the providers that the scenarios register for every method, which hide nothing. */
+    private static final String REPEATABLE_PROVIDERS = String.join(
+            ",",
+            HiddenFieldCases.REPEATABLE_PROVIDERS,
+            "io.idempotent.it.scenarios.Tester",
+            "io.idempotent.it.scenarios.shapes.Pause",
+            "io.idempotent.it.scenarios.shapes.Shapers.Probe",
+            "io.idempotent.it.jackson.Staff.Mappers");
+
+    /** An odd step meets every value of the dimensions that have two. */
+    private static final int STEP = Soak.length(5, 1);
+
+    @Test
+    void payara() {
+        War war =
+                new War().with("scenarios.jar").with(Hirings.class, Hiders.class, SalaryView.class, Disturbances.class);
+        assertNoBreach(
+                new PayaraMicroServer("Payara Micro 6 exact", "payara-micro", Jdk.from(17)),
+                new Deployment("exact", war.write("exact"), "api/effects/none"));
+    }
+
+    @Test
+    void quarkus() {
+        assertNoBreach(
+                new QuarkusServer("Quarkus exact", Jdk.from(17), "quarkus-jackson"),
+                Applications.program().scenarios());
+    }
+
+    private static void assertNoBreach(ServerUnderTest server, Deployment application) {
+        try (RedisSwitch redis = new RedisSwitch(Applications.redisDirectory());
+                server) {
+            redis.on();
+            server.start(
+                    Map.of(
+                            "IDEMPOTENT_DEFAULTS",
+                            "1.2",
+                            "IDEMPOTENT_HTTP_REPEATABLE_PROVIDERS",
+                            REPEATABLE_PROVIDERS,
+                            "IDEMPOTENT_REDIS_ADDRESS",
+                            redis.address(),
+                            "IDEMPOTENT_REDIS_TIMEOUT",
+                            "PT5S"),
+                    List.of(application));
+            HiddenFieldCases cases = new HiddenFieldCases(new Client(new Http(server.address(application))));
+
+            assertThat(HiddenFieldCases.cases(STEP)).flatMap(cases::breaches).isEmpty();
+        }
+    }
+
+    private record Client(Http http) implements HiddenFieldCases.Client {
+        @Override
+        public CompletableFuture<HttpResponse<byte[]>> post(String path, Map<String, String> headers) {
+            return http.callLater(path, headers);
+        }
+
+        @Override
+        public Map<String, String> login(String user) {
+            return user.isEmpty() ? Map.of("X-Stranger", "1") : Map.of("X-User", user);
+        }
+    }
+}
