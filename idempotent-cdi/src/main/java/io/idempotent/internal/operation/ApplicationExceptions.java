@@ -4,11 +4,14 @@ package io.idempotent.internal.operation;
 
 import java.lang.annotation.Annotation;
 
-/** Reads {@code @ApplicationException} by name, since EJB need not be on the class path. */
+/** Reads the annotation {@code @ApplicationException} by its name, since the EJB API need not be on the class path. */
 final class ApplicationExceptions {
     private ApplicationExceptions() {}
 
-    /** Returns whether the nearest annotation applies to the exception, and has {@code rollback = false}. */
+    /**
+     * Returns whether an EJB commits after this exception: the nearest {@code @ApplicationException} in the class
+     * hierarchy applies to the class, and has {@code rollback = false}.
+     */
     static boolean commits(Class<?> exception) {
         for (Class<?> type = exception; type != null; type = type.getSuperclass()) {
             for (Annotation annotation : type.getDeclaredAnnotations()) {

@@ -8,17 +8,18 @@ import io.idempotent.WhenSucceeded;
 import io.idempotent.spi.Reservation;
 
 /**
- * Decides whether the reservations of one operation commit without waiting for the disk. A crash of the database can lose such a
- * reservation. The commit point then finds no row, so the method cannot commit.
+ * Decides whether the reservations of one operation commit without waiting for the disk. A crash of the database can
+ * lose such a reservation. The method's transaction then finds no row to mark as done, so it cannot commit.
  *
- * <p>The database can reuse the fencing token of a lost reservation. So all calls wait for the disk if a bean injects the context.
- * For code that looks the context up, the first calls of an operation wait, and so do all calls once one has read its token. Thread-safe.
+ * <p>The database can reuse the fencing token of a lost reservation. So all calls wait for the disk if a bean injects
+ * {@code IdempotencyContext}, which exposes the token. To protect code that looks the context up instead, calls also
+ * wait until the operation has committed once, and again after any call has read its token. Thread-safe.
  */
 public final class AsyncCommit {
     private volatile boolean isAllowed;
     private volatile boolean hasCommitted;
 
-    /** A store that may honour {@link Reservation#commitsAsync}. All others ignore it. */
+    /** A store that may honour {@link Reservation#commitsAsync}. Stores without this interface ignore that flag. */
     public interface Store {
         boolean hasAsyncCommit();
     }
@@ -27,7 +28,11 @@ public final class AsyncCommit {
         this.isAllowed = isAllowed;
     }
 
-    /** Allowed if a rollback undoes the operation, it is no mutual exclusion, and no bean injects the context, which has the fencing token. */
+    /**
+     * Creates the instance for an operation. Asynchronous commits are allowed only if a rollback undoes the operation,
+     * the key does not serve as a lock between runs, and no bean injects {@code IdempotencyContext}, which exposes the
+     * fencing token.
+     */
     public static AsyncCommit of(Definition definition, TransactionBoundary transaction, boolean readsNoFences) {
         return new AsyncCommit(definition.isDurable()
                 && transaction.isTransactional()

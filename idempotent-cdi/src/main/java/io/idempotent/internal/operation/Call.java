@@ -26,19 +26,19 @@ import io.idempotent.spi.Reservation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One call of an idempotent method.
+ * One call of an idempotent operation, with the key and the payload that identify it.
  *
- * @param operation what is called
- * @param digest the identity of its record
- * @param fingerprint what must not change under the key
+ * @param operation the operation that is called
+ * @param digest the hash that identifies the call's record in the store
+ * @param fingerprint the hash of the payload, which must be equal for all calls with this key
  * @param fingerprintByName see {@link Reservation#fingerprintByName}
- * @param earlier its fingerprints under earlier rules
- * @param origin where it comes from, for people
- * @param retention how long its outcome is retained
- * @param schedule what is known of the timer that makes it
- * @param usableUntil until when its key may be used for the first time; empty for keys that do not expire
- * @param commitsAsync what {@link AsyncCommit} said when the call began
- * @param eventDelivery fires its events, or holds them back
+ * @param earlier the fingerprints that the call has under earlier rules, which older records may contain
+ * @param origin the tenant, the operation and the key in readable form, for operators
+ * @param retention how long the call's outcome is retained
+ * @param schedule the schedule of the timer that makes the call, as far as it is known
+ * @param usableUntil the deadline for the first use of the key; empty for keys that do not expire
+ * @param commitsAsync whether {@link AsyncCommit} allowed an asynchronous commit when the call began
+ * @param eventDelivery the executor that fires the call's events, or delays them
  */
 public record Call(
         Operation operation,
@@ -53,7 +53,7 @@ public record Call(
         boolean commitsAsync,
         Executor eventDelivery) {
 
-    /** A call that begins now. */
+    /** Creates a call without a schedule or alternative fingerprints, whose events are fired immediately. */
     public Call(
             Operation operation,
             Digest digest,
@@ -76,18 +76,18 @@ public record Call(
     }
 
     /**
-     * A call whose outcome is retained as long as the operation says.
+     * Creates a call with the retention that its operation declares.
      *
-     * @param operation what is called
-     * @param digest the identity of its record
-     * @param fingerprint what must not change under the key
-     * @param origin where it comes from, for people
+     * @param operation the operation that is called
+     * @param digest the hash that identifies the call's record in the store
+     * @param fingerprint the hash of the payload, which must be equal for all calls with this key
+     * @param origin the tenant, the operation and the key in readable form, for operators
      */
     public Call(Operation operation, Digest digest, Fingerprint fingerprint, Reservation.Origin origin) {
         this(operation, digest, fingerprint, origin, operation.definition().retention(), Optional.empty());
     }
 
-    /** The same call, whose payload is compared by name, too. */
+    /** Returns a copy of this call with a second fingerprint, which compares the parts of the payload by name. */
     public Call comparedByName(Fingerprint byName) {
         return new Call(
                 operation,
@@ -103,7 +103,7 @@ public record Call(
                 eventDelivery);
     }
 
-    /** The same call, which also matches a record that has one of these fingerprints. */
+    /** Returns a copy of this call that also matches a record with one of the given fingerprints. */
     public Call with(EarlierFingerprints others) {
         return new Call(
                 operation,
@@ -119,12 +119,12 @@ public record Call(
                 eventDelivery);
     }
 
-    /** Returns the same call, made by a timer. */
+    /** Returns a copy of this call with the schedule of the timer that makes it. */
     public Call on(Schedule timer) {
         return timed(retention, timer);
     }
 
-    /** Returns the same call with another retention. Stores need whole milliseconds, and at least one. */
+    /** Returns a copy of this call with another retention. Stores need whole milliseconds, and at least one. */
     public Call retainedFor(Duration time) {
         return timed(Duration.ofMillis(Math.max(1, time.toMillis())), schedule);
     }
@@ -144,7 +144,7 @@ public record Call(
                 eventDelivery);
     }
 
-    /** The same call as an item of a batch. */
+    /** Returns a copy of this call for use as an item of a batch. The given executor fires its events. */
     public Call inBatch(Executor delivery) {
         return new Call(
                 operation.inBatch(),
@@ -164,7 +164,7 @@ public record Call(
         return !(operation.store() instanceof NoRecords);
     }
 
-    /** The store of its operation, even if this call has no key. */
+    /** Returns the store that is configured for the operation, even if this call has no key and so stores nothing. */
     public IdempotencyStore configuredStore() {
         return operation.store() instanceof NoRecords none ? none.replaced() : operation.store();
     }
@@ -187,21 +187,24 @@ public record Call(
                 fingerprintByName);
     }
 
-    // How its end is recorded.
+    // The following methods build what the store records for this call.
 
-    /** It returned normally. */
+    /** Returns the completion to store after the method has returned normally. */
     public Completion success(@Nullable Object result) {
         return hasKey() ? completion(operation.outcomes().returned(result), Optional.empty()) : Completion.FREE;
     }
 
-    /** It failed, and its transaction commits or the failure is a result. */
+    /** Returns the completion to store after an exception that commits, or that {@code replayOn} lists. */
     public Completion failure(Throwable failure) {
         return hasKey()
                 ? completion(operation.outcomes().thrown(failure), OutcomeFormat.note(failure))
                 : Completion.FREE;
     }
 
-    /** What its claim records at first. If there is no result to store, a normal return has nothing to add. */
+    /**
+     * Returns the completion that a claim writes before the method runs. Unless the claim is provisional, it records a
+     * success in advance, so a method without a result needs no second write.
+     */
     public Completion presumed(Clock clock) {
         if (claimsProvisionally()) {
             return completion(ProvisionalClaim.at(clock.instant()), Optional.empty());
@@ -215,27 +218,27 @@ public record Call(
                 .isPresent();
     }
 
-    /** It has ended with an error response that duplicates do not get. */
+    /** Returns the completion for a call that ended with an error response which is not replayed to duplicates. */
     public Completion rejected() {
         return completion(operation.outcomes().rejected(), Optional.empty());
     }
 
-    /** It succeeded, and its result cannot be stored. */
+    /** Returns the completion for a call that succeeded, but whose result cannot be stored. */
     public Completion gone() {
         return completion(operation.outcomes().gone(), Optional.empty());
     }
 
-    /** Duplicates get its response. */
+    /** Returns the completion that replays the given HTTP response to duplicates. */
     public Completion answered(Bytes content) {
         return completion(operation.outcomes().answered(content), Optional.empty());
     }
 
-    /** Returns one of its stored outcomes in clear text. */
+    /** Decrypts an outcome that was stored for this call. */
     public Bytes decrypted(Bytes stored) {
         return operation.cipher().decrypt(digest, stored);
     }
 
-    /** Applies a change to the clear text of one of its stored outcomes. */
+    /** Decrypts a stored outcome of this call, applies the change, and encrypts the result. */
     public Bytes amended(Bytes stored, UnaryOperator<Bytes> change) {
         return operation.cipher().encrypt(digest, change.apply(decrypted(stored)));
     }

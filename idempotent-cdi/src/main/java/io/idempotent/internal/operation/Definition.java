@@ -33,16 +33,18 @@ import io.idempotent.internal.settings.Settings;
 import io.idempotent.spi.Binding;
 
 /**
- * What a program says of one operation: the members of {@link Idempotent}, each with the configuration of its method and its
- * default applied. An operation that a program defines without a method is read from the same members.
+ * The effective attributes of {@link Idempotent} for one operation, with configuration overrides and defaults applied.
+ * An operation that is defined with a builder has the same attributes.
  *
- * <p>A new member is a component here and a line in {@link Reader#definition}. The protocol finds it in its {@link Operation}.
+ * <p>To add an attribute, add a component here and a line in {@link Reader#definition}. Other classes read the
+ * attribute through {@link Operation}.
  *
- * @param keyHeader empty if the settings name it
- * @param onErrorStatus {@link OnErrorStatus#DEFAULT} only if neither the operation nor the settings choose
- * @param durability {@link Durability#AUTO} only if records are stored in memory
- * @param acknowledgeInDoubt empty if a duplicate of a call in doubt is rejected
- * @param retention with a period, it counts from the start of a run
+ * @param keyHeader the header that carries the key; empty to use the header from the settings
+ * @param onErrorStatus what a returned error status does to the transaction; {@link OnErrorStatus#DEFAULT} only if
+ *     neither the operation nor the settings choose
+ * @param durability how records are stored; {@link Durability#AUTO} only if they are stored in memory
+ * @param acknowledgeInDoubt the HTTP status for a duplicate of a call in doubt; empty if such a duplicate is rejected
+ * @param retention how long a record is retained; with a period, this time counts from the start of a run
  * @param isOnMethod whether the method itself is annotated, not only its class
  */
 public record Definition(
@@ -73,7 +75,10 @@ public record Definition(
 
     private static final int LONGEST_NAME = 200;
 
-    /** A method can name its own. A default gives way to a lease. */
+    /**
+     * The default of {@code maximumHold} for operations without a period. If the lease is longer, the lease is the
+     * default.
+     */
     private static final Duration MAXIMUM_HOLD = Duration.ofMinutes(10);
 
     private static final Duration WAIT_LIMIT = Duration.ofSeconds(2);
@@ -86,10 +91,10 @@ public record Definition(
     private static final String LEASE_IS_MOST = "; the lease sets the upper bound";
 
     /**
-     * The definition of a method.
+     * Reads the definition of an annotated method.
      *
-     * @param config MicroProfile Config, which can override members
-     * @param problems takes what is wrong; such a member counts as its default
+     * @param config looks up a value in MicroProfile Config, which can override attributes
+     * @param problems collects the errors; an attribute that cannot be parsed gets its default
      */
     public static Definition ofMethod(
             Method method,
@@ -105,17 +110,17 @@ public record Definition(
                 .definition(found.annotation(), nameOf(method, found), found.isOnMethod(), settings);
     }
 
-    /** The name of a method's operation. */
+    /** Returns the operation's name: the declared name, or else the class name and method name joined by {@code #}. */
     public static String nameOf(Method method, Binding found) {
         String declared = found.annotation().name();
         return declared.isEmpty() ? Overrides.owner(method, found).getName() + "#" + method.getName() : declared;
     }
 
     /**
-     * The definition of an operation without a method.
+     * Reads the definition of an operation that was defined with a builder.
      *
-     * @param members what is declared of it, its name included, by the names of the annotation's members
-     * @param problems takes what is wrong; such a member counts as its default
+     * @param members the declared values, including the name, keyed by the attribute names of {@link Idempotent}
+     * @param problems collects the errors; an attribute that cannot be parsed gets its default
      */
     public static Definition ofProgram(
             String place, Map<String, Object> members, Settings settings, List<Problem> problems) {
@@ -123,7 +128,9 @@ public record Definition(
                 .definition(annotation(members), (String) members.getOrDefault("name", ""), true, settings);
     }
 
-    /** As the Java platform makes annotations: what is not declared has the member's default. */
+    /**
+     * Creates an instance of the annotation as a dynamic proxy. Attributes that are not in the map have their defaults.
+     */
     private static Idempotent annotation(Map<String, Object> members) {
         return (Idempotent) Proxy.newProxyInstance(
                 Idempotent.class.getClassLoader(),
@@ -131,7 +138,7 @@ public record Definition(
                 (annotation, member, none) -> members.getOrDefault(member.getName(), member.getDefaultValue()));
     }
 
-    /** Whether its records live in the database. */
+    /** Returns whether the operation's records are stored in the database. */
     public boolean isDurable() {
         return isDurable(durability);
     }
@@ -140,17 +147,17 @@ public record Definition(
         return durability == Durability.DURABLE || durability == Durability.CLAIMED;
     }
 
-    /** Whether each key runs once per period, and not only once. */
+    /** Returns whether each key runs once per period, instead of only once. */
     public boolean hasPeriod() {
         return period.isPresent();
     }
 
-    /** Whether its key comes with a request, and not from arguments. */
+    /** Returns whether the key comes from an HTTP request instead of the method's arguments. */
     public boolean isForRequests() {
         return !type.isFromArguments();
     }
 
-    /** Reads members, and notes what is wrong with them. */
+    /** Reads the attributes of the annotation, applies the configured overrides, and collects the errors. */
     private record Reader(String place, Function<String, Optional<String>> overrides, List<Problem> problems) {
 
         Definition definition(Idempotent declared, String name, boolean isOnMethod, Settings settings) {
@@ -174,7 +181,7 @@ public record Definition(
             Duration retryAfter = duration(
                     "retryAfter", declared.retryAfter(), defaults.retryAfter().orElse(SECOND), SECOND, DAY, "");
             WhenSucceeded whenSucceeded = choice("whenSucceeded", declared.whenSucceeded());
-            // Under RUN_AGAIN, a duplicate that has waited would run.
+            // Under RUN_AGAIN, duplicates do not wait by default, because they would run the method after the wait.
             Optional<Duration> headerWait = Optional.of(settings.waiting().headerLimit())
                     .filter(limit -> !limit.isZero() && whenSucceeded != WhenSucceeded.RUN_AGAIN)
                     .filter(limit -> declared.type() == KeyType.HEADER || declared.type() == KeyType.OPTIONAL_HEADER);
@@ -234,7 +241,10 @@ public record Definition(
             return Optional.of(new Period(duration("period", declared.period(), DAY, SECOND, TEN_YEARS, "")));
         }
 
-        /** An annotation cannot show whether {@code REJECT} was written, so it counts as no choice. */
+        /**
+         * Replaces {@code REJECT} with the default that suits the operation. An annotation does not reveal whether
+         * {@code REJECT} was written or is its default value, so it counts as not chosen.
+         */
         private static WhenInProgress resolved(WhenInProgress declared, boolean skips, boolean waits) {
             if (declared != WhenInProgress.REJECT) {
                 return declared;
@@ -324,7 +334,7 @@ public record Definition(
         }
     }
 
-    /** The longer one of two. */
+    /** Returns the longer of two durations. */
     public static Duration longer(Duration one, Duration other) {
         return one.compareTo(other) > 0 ? one : other;
     }

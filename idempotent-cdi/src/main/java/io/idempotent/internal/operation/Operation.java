@@ -18,18 +18,18 @@ import io.idempotent.spi.IdempotencyStore;
 import io.idempotent.spi.ServedRequest;
 
 /**
- * One idempotent operation, resolved once.
+ * An idempotent operation with everything that its calls need. It is resolved once and shared by the calls.
  *
- * @param definition what the program says of it
- * @param store where its records live
- * @param outcomes how its outcomes are written and read
- * @param cipher encrypts them for the store
- * @param transaction in which transaction its method runs, or starts if it is asynchronous
- * @param keys how its key is read from the arguments of its method; {@link KeyTemplate#none()} if each call names its key
- * @param isAsync whether its method returns before its result is there
- * @param asyncCommit whether its reservations wait for the disk
- * @param rules when its transaction begins, and what rolls it back
- * @param warnings logs what goes wrong in its calls
+ * @param definition the attributes that the application has declared
+ * @param store the store for the operation's records
+ * @param outcomes serializes and deserializes results and exceptions
+ * @param cipher encrypts the serialized outcomes for the store
+ * @param transaction the transaction boundary in which the method runs, or starts if it is asynchronous
+ * @param keys reads the key from the method's arguments; {@link KeyTemplate#none()} if each call passes its key
+ * @param isAsync whether the method returns before its result is available
+ * @param asyncCommit decides whether reservations wait for the disk
+ * @param rules when the method's transaction begins, and which exceptions roll it back
+ * @param warnings logs the warnings about calls of this operation
  */
 public record Operation(
         Definition definition,
@@ -43,7 +43,7 @@ public record Operation(
         TransactionRules rules,
         Warnings warnings) {
 
-    /** Creates one with the default rules, and without encryption. */
+    /** Creates an operation with the default transaction rules and without encryption. */
     public Operation(
             Definition definition,
             IdempotencyStore store,
@@ -65,17 +65,17 @@ public record Operation(
                 new Warnings(definition.name(), List.of()));
     }
 
-    /** Its stable name. */
+    /** Returns the operation's name, which must stay stable because it identifies stored records. */
     public String name() {
         return definition.name();
     }
 
-    /** The same for one request, whose response is stored instead of the method's result. */
+    /** Returns a copy for one HTTP request, which stores the response instead of the method's result. */
     public Operation withResponseFormat(AnswerFormat responses) {
         return with(outcomes.withResponses(responses, definition.replayStatuses()));
     }
 
-    /** The same for one request, whose response the attempt does not wait for. */
+    /** Returns a copy for one HTTP request whose attempt ends without waiting for the response. */
     public Operation serving(ServedRequest request) {
         return with(outcomes.serving(request));
     }
@@ -86,8 +86,8 @@ public record Operation(
     }
 
     /**
-     * The same for the items of a batch, which join the batch's transaction. They leave a cache out: the database decides
-     * anyway, and each key would cost two more round trips.
+     * Returns a copy for the items of a batch, which join the batch's transaction. The copy bypasses any cache, because
+     * the database decides anyway, and each key would cost two more round trips.
      */
     Operation inBatch() {
         IdempotencyStore authoritative = LayeredStore.innermost(store);
@@ -104,7 +104,7 @@ public record Operation(
                 warnings);
     }
 
-    /** The same for a call without a key. */
+    /** Returns a copy that stores no records, for a call without a key. */
     public Operation withoutRecords() {
         return new Operation(
                 definition,
@@ -119,17 +119,17 @@ public record Operation(
                 warnings);
     }
 
-    /** Whether its method runs, to its end, in the transaction that its caller is in. */
+    /** Returns whether the method runs from start to end in its caller's transaction, if the caller has one. */
     public boolean joins() {
         return !isAsync && (transaction == TransactionBoundary.REQUIRED || transaction == TransactionBoundary.CALLERS);
     }
 
-    /** Whether its records are written in the method's transaction. */
+    /** Returns whether the operation's records are written in the method's transaction. */
     public boolean recordsInTransaction() {
         return store.completesInTransaction();
     }
 
-    /** Whether only a reconciler can tell what became of an attempt that did not succeed. */
+    /** Returns whether an attempt that did not succeed is left in doubt until a reconciler decides its outcome. */
     public boolean reconciles() {
         return definition.recovery() == Recovery.RECONCILE;
     }

@@ -7,20 +7,22 @@ import java.time.Duration;
 import io.idempotent.spi.Completion;
 
 /**
- * How often a key may run. The record of a run is retained until the next run is due, and a
- * call that is still running holds its key as any other does.
+ * The period of a job that may run once per period for each key. The record of a run is retained until the next run is
+ * due. A call that is still running holds its key like any other call.
  */
 public record Period(Duration length) {
 
     private static final int TOLERANCE_SHARE = 10;
 
-    /** More than the margin that a database may add to a retention. */
+    /**
+     * The longest time by which a run may start early. It exceeds the margin that a database may add to a retention.
+     */
     private static final Duration MAX_TOLERANCE = Duration.ofSeconds(15);
 
-    /** Daylight saving time changes a day by this much. */
+    /** The amount by which a switch of daylight saving time lengthens or shortens a day. */
     private static final Duration CLOCK_CHANGE = Duration.ofHours(1);
 
-    /** The least time between the starts of two punctual runs. */
+    /** Returns the minimum time between the starts of two punctual runs: the period minus a tolerance. */
     public Duration spacing() {
         return Definition.longer(length.minus(length.dividedBy(TOLERANCE_SHARE)), length.minus(MAX_TOLERANCE));
     }
@@ -30,19 +32,24 @@ public record Period(Duration length) {
         return length.minus(spacing());
     }
 
-    /** Tells whether a measured time is this many periods. */
+    /** Returns whether a measured time equals the given number of periods, within the tolerance. */
     public boolean fits(Duration time, long periods) {
         return time.minus(length.multipliedBy(periods)).abs().compareTo(tolerance()) <= 0;
     }
 
-    /** Tells whether the time until a calendar's next tick is one period, with the clocks set back in between. */
+    /**
+     * Returns whether the time until a calendar timer fires next can be one period that the end of daylight saving time
+     * has lengthened.
+     */
     public boolean isLongDay(Duration untilNext) {
         return isWholeDays()
                 && untilNext.compareTo(length) > 0
                 && untilNext.compareTo(length.plus(CLOCK_CHANGE).plus(tolerance())) <= 0;
     }
 
-    /** Tells whether a measured time is one period, with the clocks set forward in between. */
+    /**
+     * Returns whether a measured time is one period that the start of daylight saving time has shortened by an hour.
+     */
     public boolean isShortDay(Duration time) {
         return isWholeDays() && fits(time.plus(CLOCK_CHANGE), 1);
     }
@@ -51,7 +58,10 @@ public record Period(Duration length) {
         return length.equals(Duration.ofDays(length.toDays()));
     }
 
-    /** Stores count a retention from the completion, in whole milliseconds, and need a positive one. */
+    /**
+     * Shortens the retention of a completion by the time since the run started, because stores count a retention from
+     * the completion. Stores need whole milliseconds, and at least one.
+     */
     public Completion remainder(Completion completion, Duration sinceStart) {
         Duration left = Duration.ofMillis(Math.max(1, completion.retention().toMillis() - sinceStart.toMillis()));
         return completion

@@ -16,18 +16,22 @@ import io.idempotent.internal.settings.Problem;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out whether work may go on behind an exception: something stopped waiting for the method, or the method stopped waiting for
- * a remote system. The causes decide, not the wrapper.
+ * Finds out whether work may still be running after an exception, because something stopped waiting for the method, or
+ * the method stopped waiting for a remote system. The whole chain of causes is examined.
  *
- * <p>Each library has its own timeouts, so a name is enough to suspect one: the worst result is a key that stays locked for a lease.
- * The opposite mistake can charge twice, so only the classes listed here prove that nothing is running.
+ * <p>Each library has its own timeout exceptions, so a class name is enough to suspect a timeout: at worst, a key stays
+ * locked for one lease. Missing a timeout can charge a customer twice, so only the classes listed here prove that
+ * nothing is running.
  */
 public final class TimeoutClassifier {
     private static final List<String> TIMEOUT_WORDS = List.of("timeout", "timedout", "deadlineexceeded");
 
-    /** With their subclasses. By name, since most of them need not be on the class path. */
+    /**
+     * The exceptions, including their subclasses, which prove that no work is still running. They are listed by name,
+     * since most of them need not be on the class path.
+     */
     private static final Set<String> NOTHING_RUNNING = Set.of(
-            // The database, whose transaction undoes the work.
+            // These exceptions come from the database, whose rollback undoes the work.
             "java.sql.SQLException",
             "jakarta.persistence.LockTimeoutException",
             "jakarta.persistence.QueryTimeoutException",
@@ -43,7 +47,10 @@ public final class TimeoutClassifier {
             // The library rejected a nested call.
             IdempotencyException.class.getName());
 
-    /** Classes that are thrown both before and after sending, and how their messages start before: the JDK's, OkHttp's, Redisson's. */
+    /**
+     * Maps exceptions that can be thrown both before and after a request is sent to the message prefixes which show
+     * that nothing was sent. The prefixes are those of the JDK, OkHttp and Redisson.
+     */
     private static final Map<String, List<String>> NOT_SENT = Map.of(
             "java.net.SocketTimeoutException", List.of("connect timed out", "failed to connect"),
             "org.redisson.client.RedisTimeoutException", List.of("unable to acquire connection"));
@@ -61,7 +68,7 @@ public final class TimeoutClassifier {
         return failure instanceof InterruptedException || failure instanceof CancellationException;
     }
 
-    /** Also as gRPC reports it, in the message. */
+    /** Returns whether the exception is a timeout, judging by its class or, as gRPC reports it, by its message. */
     static boolean isTimeout(Throwable failure) {
         return isTimeout(failure.getClass()) || message(failure).startsWith("deadline_exceeded");
     }
@@ -79,7 +86,7 @@ public final class TimeoutClassifier {
                         .anyMatch(message(failure)::startsWith);
     }
 
-    /** Whether a class is, or extends, one of those named. */
+    /** Returns whether the class or one of its superclasses has one of the given names. */
     static boolean isAnyOf(Class<?> type, Set<String> names) {
         return hierarchy(type).map(Class::getName).anyMatch(names::contains);
     }
@@ -88,7 +95,10 @@ public final class TimeoutClassifier {
         return Stream.<Class<?>>iterate(type, each -> each != Object.class, Class::getSuperclass);
     }
 
-    /** An application's exception may compute its message, and fail. */
+    /**
+     * Returns the message in lower case, or an empty string if it is missing or an overridden {@code getMessage}
+     * throws.
+     */
     private static String message(Throwable failure) {
         try {
             return Optional.ofNullable(failure.getMessage()).orElse("").toLowerCase(Locale.ROOT);

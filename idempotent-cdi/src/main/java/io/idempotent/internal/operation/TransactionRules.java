@@ -13,18 +13,19 @@ import io.idempotent.internal.settings.Settings.Rollback;
 import io.idempotent.internal.state.CallState.FailureType;
 
 /**
- * When an operation's transaction begins, and which exceptions the library rolls it back for.
+ * Describes when an operation's transaction begins, and for which exceptions the library rolls it back.
  *
- * @param start when the container begins it
- * @param rollbackOn what rolls it back whatever the container would do
- * @param dontRollbackOn as {@code @Transactional} or the builder lists them
- * @param rollback which other exceptions roll it back, unless it is a caller's
+ * @param start when the container begins the transaction
+ * @param rollbackOn the exceptions that roll back regardless of what the container would do
+ * @param dontRollbackOn the exceptions that commit, as listed by {@code @Transactional} or the builder
+ * @param rollback the settings for which other exceptions roll back, unless the transaction is the caller's
  */
 public record TransactionRules(
         Start start, List<Class<?>> rollbackOn, List<Class<?>> dontRollbackOn, Rollback rollback) {
     /**
-     * With their subclasses. By name, since most of them need not be on the class path. No {@code Set.of}: a server that rewrites
-     * {@code javax} names to {@code jakarta} makes duplicates.
+     * The exceptions, including their subclasses, that indicate an infrastructure failure. They are listed by name,
+     * since most of them need not be on the class path. {@code Set.of} would fail on the duplicates that arise if a
+     * server rewrites {@code javax} names to {@code jakarta}.
      */
     private static final Set<String> INFRASTRUCTURE = Set.copyOf(List.of(
             "java.io.IOException",
@@ -51,20 +52,29 @@ public record TransactionRules(
 
     /** When the container begins a method's transaction. */
     public enum Start {
-        /** Between the library's interceptors, if at all: a transaction that is there before them is the caller's. */
+        /**
+         * The transaction, if any, begins between the library's interceptors. A transaction that exists before them is
+         * the caller's.
+         */
         BETWEEN_INTERCEPTORS,
-        /** Before all interceptors, unless the caller has one: a {@code REQUIRED} EJB method. */
+        /**
+         * The transaction begins before all interceptors unless the caller has one, as for a {@code REQUIRED} EJB
+         * method.
+         */
         UNLESS_CALLER_HAS_ONE,
-        /** Before all interceptors, for each call: a {@code REQUIRES_NEW} EJB method, or a message-driven bean. */
+        /**
+         * A new transaction begins before all interceptors for each call, as for a {@code REQUIRES_NEW} EJB method or a
+         * message-driven bean.
+         */
         FOR_EACH_CALL
     }
 
-    /** The rules of an operation that has no annotations. */
+    /** Returns the default rules, for an operation without transaction annotations. */
     public static TransactionRules standard() {
         return new TransactionRules(Start.BETWEEN_INTERCEPTORS, List.of(), List.of(), new Rollback(false, true));
     }
 
-    /** The rules that a builder has set. */
+    /** Returns the rules for an operation that was defined with a builder. */
     public static TransactionRules ofProgram(
             Map<String, Object> members, TransactionBoundary boundary, Rollback rollback) {
         List<Class<?>> rollbackOn = new ArrayList<>(errors(boundary));
@@ -77,7 +87,10 @@ public record TransactionRules(
         return List.of((Class<?>[]) members.getOrDefault(name, new Class<?>[0]));
     }
 
-    /** Jakarta Transactions does not mention errors, and some containers commit after one. */
+    /**
+     * Returns {@code Error} as a type to roll back on if the boundary is transactional. Jakarta Transactions does not
+     * mention errors, and some containers commit after one.
+     */
     public static List<Class<?>> errors(TransactionBoundary boundary) {
         return boundary.isTransactional() ? List.of(Error.class) : List.of();
     }
@@ -86,12 +99,12 @@ public record TransactionRules(
         return !commits(failure) && rollbackOn.stream().anyMatch(type -> type.isInstance(failure));
     }
 
-    /** Whether {@code dontRollbackOn} lists it. */
+    /** Returns whether {@code dontRollbackOn} lists the exception. */
     public boolean commits(Throwable failure) {
         return dontRollbackOn.stream().anyMatch(type -> type.isInstance(failure));
     }
 
-    /** For an exception that {@code replayOn} does not list. */
+    /** Classifies an exception that {@code replayOn} does not list. */
     public FailureType typeOf(Throwable failure) {
         if (isMeantToCommit(failure)) {
             return FailureType.MEANT_TO_COMMIT;
@@ -105,7 +118,7 @@ public record TransactionRules(
                 || (rollback.onAnyException() && isEjb && ApplicationExceptions.commits(failure.getClass()));
     }
 
-    /** Returns whether {@code idempotent.rollback-on-any-exception} covers an exception. */
+    /** Returns whether the exception rolls back because {@code idempotent.rollback-on-any-exception} is on. */
     public boolean rollsBackAsAnyException(Throwable failure) {
         return rollback.onAnyException() && !isMeantToCommit(failure);
     }
@@ -116,7 +129,10 @@ public record TransactionRules(
                         .anyMatch(cause -> isInfrastructure(cause.getClass()) || TimeoutClassifier.isTimeout(cause));
     }
 
-    /** Returns whether the rules depend on who has begun the transaction, and only the EJB container knows that. */
+    /**
+     * Returns whether the EJB container must be asked who began the transaction, because the rollback rules depend on
+     * that.
+     */
     public boolean asksEjbContainer() {
         return rollback.onAnyException() && start == Start.UNLESS_CALLER_HAS_ONE;
     }
@@ -125,7 +141,7 @@ public record TransactionRules(
         return !RuntimeException.class.isAssignableFrom(type) && !Error.class.isAssignableFrom(type);
     }
 
-    /** Whether a class is an I/O, SQL, messaging, timeout or interruption failure. */
+    /** Returns whether the exception class indicates an I/O, SQL, messaging, timeout or interruption failure. */
     public static boolean isInfrastructure(Class<?> type) {
         return TimeoutClassifier.isAnyOf(type, INFRASTRUCTURE) || TimeoutClassifier.isTimeout(type);
     }

@@ -2,14 +2,14 @@
 // Copyright the Idempotent for Jakarta EE authors
 
 /**
- * Describes what is called.
+ * Describes idempotent operations and their calls.
  *
- * <p>A {@code Definition} is what the application declares, with its configuration applied. An {@code Operation} is a definition
- * with its store, its result format and its {@code TransactionRules}, and is resolved once. A {@code Call} is an operation with one
- * key, and builds the reservation and the completion that the store receives. The other classes each answer one question about an
- * operation: {@code Period} when a job is due again, {@code AsyncCommit} whether reservations wait for the disk,
- * {@code TimeoutClassifier} whether work may go on after an exception, and {@code ApplicationExceptions} how EJB treats an
- * exception.
+ * <p>A {@code Definition} is what the application declares, with its configuration applied. An {@code Operation} is a
+ * definition with its store, its result format and its {@code TransactionRules}, and is resolved once. A {@code Call}
+ * is an operation with one key, and builds the reservation and the completion that the store receives. The other
+ * classes each decide one thing: {@code Period} decides when a job is due again, {@code AsyncCommit} whether
+ * reservations wait for the disk, {@code TimeoutClassifier} whether work may still be running after an exception, and
+ * {@code ApplicationExceptions} how EJB treats an exception.
  *
  * <p>Internal: may change any day.
  */

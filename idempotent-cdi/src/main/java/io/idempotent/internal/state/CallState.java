@@ -7,29 +7,32 @@ import java.util.Optional;
 import io.idempotent.spi.PendingAnswer.Kind;
 import org.jspecify.annotations.Nullable;
 
-/** How the call comes back through the interceptors. That can differ from how the method ended: a commit can fail, a fallback respond. */
+/**
+ * Describes how a call has returned through the interceptors. This can differ from how the method itself ended, because
+ * a commit can fail or a fallback can supply the result.
+ */
 public sealed interface CallState {
 
     /**
-     * It has not come back.
+     * The call has not yet returned or thrown.
      *
-     * @param callersTransaction the transaction that was there before the call, and that its caller may own
+     * @param callersTransaction the transaction that existed before the call, and that the caller may own
      */
     record InProgress(Optional<Transaction> callersTransaction) implements CallState {}
 
     /**
-     * It came back with a result.
+     * The call has returned a result.
      *
-     * @param status what the result reports if it is an HTTP response; otherwise a success
+     * @param status the kind of HTTP status if the result is an HTTP response, otherwise {@code SUCCESS}
      */
     record Returned(@Nullable Object result, Kind status) implements CallState {}
 
     /**
-     * It came back with an exception.
+     * The call has thrown an exception.
      *
-     * @param status what the exception reports if it carries an HTTP response
-     * @param timedOut whether it is a timeout or a cancellation, behind which work may go on
-     * @param rollsBack whether the library rolls the method's own transaction back for it
+     * @param status the kind of HTTP status, if the exception carries an HTTP response
+     * @param timedOut whether the exception is a timeout or a cancellation, after which the work may still be running
+     * @param rollsBack whether the library rolls back the method's own transaction because of this exception
      */
     record Threw(Throwable failure, FailureType type, Kind status, boolean timedOut, boolean rollsBack)
             implements CallState {}
@@ -37,15 +40,19 @@ public sealed interface CallState {
     /** An asynchronous method has started, and nothing will report its end. */
     record Detached() implements CallState {}
 
-    /** What an exception means to its operation. */
+    /** Classifies an exception by the rules that its operation declares. */
     enum FailureType {
-        /** Listed in {@code replayOn}. */
+        /** The exception is listed in {@code replayOn}, so it is stored and replayed to duplicates. */
         REPLAYED,
-        /** Listed in {@code replayOn}, but caused by a timeout, which decides nothing. */
+        /**
+         * The exception is listed in {@code replayOn}, but a timeout caused it, so the outcome of the work is unknown.
+         */
         REPLAYED_TIMEOUT,
-        /** Listed in {@code dontRollbackOn}, or an {@code @ApplicationException} that commits. */
+        /**
+         * The exception is listed in {@code dontRollbackOn}, or is an {@code @ApplicationException} without rollback.
+         */
         MEANT_TO_COMMIT,
-        /** Any other checked exception. */
+        /** The exception is checked, and is neither listed in {@code replayOn} nor declared to commit. */
         CHECKED,
         UNCHECKED;
 
@@ -53,7 +60,10 @@ public sealed interface CallState {
             return this == REPLAYED || this == REPLAYED_TIMEOUT;
         }
 
-        /** Whether a commit may be unintended. Even an unchecked exception commits if the transaction's owner catches it. */
+        /**
+         * Returns whether the application has not declared this exception, so that a commit after it may be unintended.
+         * Even an unchecked exception commits if the transaction's owner catches it.
+         */
         public boolean isUndeclared() {
             return !isReplayed() && this != MEANT_TO_COMMIT;
         }

@@ -7,67 +7,81 @@ import java.util.Optional;
 import io.idempotent.IdempotencyEvent.Outcome;
 
 /**
- * What follows from a state.
+ * The decision that {@link CompletionPolicy} derives from the state of an attempt.
  *
- * @param action what to do now
- * @param caller what the caller gets, once the action is {@link Action#WAIT} or {@link Action#FINISH}
- * @param event present if the action is {@link Action#FINISH}
+ * @param action the action to carry out now
+ * @param caller the result or exception that the caller gets; valid once the action is {@link Action#WAIT} or
+ *     {@link Action#FINISH}
+ * @param event the outcome to publish as an event; present if the action is {@link Action#FINISH}
  */
 public record CompletionDecision(Action action, CallerResult caller, Optional<Outcome> event) {
 
-    /** What is done with the record. */
+    /** The next step to take with the attempt's record in the store. */
     public enum Action {
-        /** Nothing, until the next event. */
+        /** Do nothing until the next event of the attempt is reported. */
         WAIT,
-        /** Make the entry of a result or a replayed exception, on the thread that has it. */
+        /** Serialize the result or the replayed exception, on the thread that received it. */
         SERIALIZE,
-        /** Store the entry in a transaction of its own. */
+        /** Store the serialized outcome in a separate transaction. */
         COMPLETE,
-        /** The method's transaction has committed the entry: tell the parts of the store that were not in it. */
+        /** Notify the stores outside the method's transaction, such as a cache, that the outcome has been committed. */
         CONFIRM,
-        /** The same for a claim. */
+        /** Notify the stores outside the transaction, such as a cache, that the claim on the key has been committed. */
         CONFIRM_CLAIM,
-        /** A claim went with its transaction: tell the parts of the store that were not in it. */
+        /** Notify the stores outside the transaction, such as a cache, that the claim on the key was not committed. */
         DISCARD_CLAIM,
-        /** Release the key. The store knows if the transaction did commit. */
+        /** Release the key. If the transaction committed after all, the store reports that in its reply. */
         RELEASE,
-        /** Release a token whose entry has committed. */
+        /** Release a one-time token although its outcome has been committed, so that the client can use it again. */
         REVOKE,
-        /** Put the key in doubt. The store knows if the transaction did commit. */
+        /** Mark the key as in doubt. If the transaction committed after all, the store reports that in its reply. */
         DOUBT,
-        /** Put the key in doubt, and ask no reconciler while the method may still run. */
+        /** Mark the key as in doubt, but delay reconciliation by one lease, because the method may still be running. */
         DOUBT_AFTER_LEASE,
         /** Leave the key locked until its lease expires. */
         LET_EXPIRE,
-        /** Fire the event. */
+        /** Finish the attempt and fire its {@code IdempotencyEvent}. */
         FINISH,
-        /** Replace the entry of a finished attempt with its response. */
+        /** Replace the stored outcome of a finished attempt with the HTTP response that was sent afterwards. */
         AMEND
     }
 
-    /** What the caller gets. */
+    /** The result or exception that the caller of the idempotent method gets. */
     public enum CallerResult {
-        /** The result or exception that came back. */
+        /** The caller gets the result or exception that came out of the interceptor chain. */
         UNCHANGED,
-        /** The method's result: the commit reported a failure, but the store shows that it happened. */
+        /**
+         * The caller gets the method's result. The commit reported a failure, but the store shows that it succeeded.
+         */
         RECOVERED,
-        /** {@code TransactionLostException}: the result would acknowledge work that is rolled back. */
+        /**
+         * The caller gets a {@code TransactionLostException}, because the result would confirm work that was rolled
+         * back.
+         */
         TRANSACTION_LOST,
-        /** That another attempt owns the key. It is suppressed under an exception that came back. */
+        /**
+         * The caller gets a {@code LEASE_LOST} rejection, because another attempt owns the key. If the call threw an
+         * exception of its own, the rejection is added to that exception as suppressed.
+         */
         LEASE_LOST,
-        /** Why no entry could be made. It is suppressed under an exception that came back. */
+        /**
+         * The caller gets the serialization error of the outcome. If the call threw an exception of its own, the error
+         * is added to that exception as suppressed.
+         */
         UNSTORABLE,
-        /** Why the library failed the commit, in place of the container's exception. */
+        /**
+         * The caller gets the exception with which the library failed the commit, instead of the container's exception.
+         */
         VETO
     }
 
-    /** What the commit point does in the method's transaction. */
+    /** The step taken at the commit point, that is, at the end of the method while its transaction is still open. */
     public enum CommitStep {
-        /** Write the result. */
+        /** Write the method's result to the key's record. */
         WRITE_RESULT,
-        /** Write the exception, which counts if the container commits. */
+        /** Write the exception to the key's record. The write takes effect only if the container commits. */
         WRITE_FAILURE,
-        /** Write that the key is released. */
+        /** Write to the key's record that the key is released, so that a retry runs the method. */
         WRITE_RELEASE,
         /** Write nothing; the end of the transaction ends the attempt. */
         NOTHING,

@@ -5,39 +5,43 @@ package io.idempotent.internal.state;
 import io.idempotent.spi.PendingAnswer.Kind;
 import org.jspecify.annotations.Nullable;
 
-/** What is known of the method itself. An interceptor such as {@code @Retry} can run it several times, or not at all. */
+/**
+ * Describes what is known about the application's method itself, as opposed to the call through its interceptors. An
+ * interceptor such as {@code @Retry} can run the method several times, or not at all.
+ */
 public sealed interface MethodState {
 
-    /** It has not started, but still may. */
+    /** The method has not started, but may still start. */
     record NotStarted() implements MethodState {}
 
-    /** Something responded in its place, and it may no longer start. */
+    /** The call got its outcome without the method, for example from a fallback, so the method must not start. */
     record Skipped() implements MethodState {}
 
-    /** No interceptor reports on it, so it may have started. */
+    /** No interceptor observes the method, so the method may have started. */
     record Unobserved() implements MethodState {}
 
-    /** The last run has not ended. */
+    /** The last run of the method has not ended. */
     record Running(Runs runs) implements MethodState {}
 
-    /** The last run threw. */
+    /** The last run of the method threw an exception. */
     record Threw(Runs runs) implements MethodState {}
 
     /**
-     * The last run returned.
+     * The last run of the method returned.
      *
-     * @param wasInterrupted whether it returned on an interrupted thread, so that a fallback may replace its result
+     * @param wasInterrupted whether the method returned on an interrupted thread, in which case a fallback may replace
+     *     its result
      */
     record Returned(Runs runs, @Nullable Object result, boolean wasInterrupted) implements MethodState {}
 
     /**
-     * What all runs add up to.
+     * Summarizes all runs of the method within one attempt.
      *
-     * @param count how many have started
-     * @param active how many have neither returned nor thrown
-     * @param anyReturned whether one has returned
-     * @param anyTimedOut whether one stopped waiting for a remote system, which may still be working
-     * @param status what the HTTP status of the last run reports
+     * @param count the number of runs that have started
+     * @param active the number of runs that have neither returned nor thrown
+     * @param anyReturned whether any run has returned
+     * @param anyTimedOut whether any run stopped waiting for a remote system, which may still be working
+     * @param status the kind of HTTP status that the last run produced
      * @param isNotDone whether the last run called {@code markNotDone()}
      */
     record Runs(int count, int active, boolean anyReturned, boolean anyTimedOut, Kind status, boolean isNotDone) {
@@ -62,12 +66,12 @@ public sealed interface MethodState {
         return !(this instanceof NotStarted || this instanceof Skipped);
     }
 
-    /** Whether the method, or something that it called, may still be running. */
+    /** Returns whether the method, or a remote system that it called, may still be running. */
     default boolean mayStillRun() {
         return runs().active() > 0 || runs().anyTimedOut();
     }
 
-    // Events.
+    // Each of the following methods applies one event and returns the next state.
 
     default MethodState started() {
         Runs runs = runs();
@@ -83,7 +87,10 @@ public sealed interface MethodState {
         return new Returned(runs().oneEnded(true, false), result, wasInterrupted);
     }
 
-    /** Runs can overlap: the result of another one stays. */
+    /**
+     * Returns the state after a run has thrown. Runs can overlap, so a result that another run has returned is
+     * retained.
+     */
     default MethodState threw(boolean timedOut) {
         Runs runs = runs().oneEnded(false, timedOut);
         if (this instanceof Returned) {

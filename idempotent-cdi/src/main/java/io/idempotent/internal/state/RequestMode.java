@@ -2,11 +2,14 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.state;
 
-/** How the resource method of a request takes part in the request's attempt. */
+/** Describes how the resource method of an HTTP request takes part in the attempt that a filter has begun. */
 public enum RequestMode {
-    /** The method's interceptor joins the attempt. */
+    /** The resource method is synchronous, and its interceptor takes over the attempt that the filter began. */
     JOINED,
-    /** The method's interceptor joins the attempt, and the result comes from another thread, maybe after the request scope has ended. */
+    /**
+     * The resource method is asynchronous, and its interceptor takes over the attempt that the filter began. The result
+     * comes from another thread, possibly after the request scope has ended.
+     */
     ASYNC,
     /** The resource has no interceptors, so the response alone reports what happened. */
     ALONE

@@ -8,39 +8,42 @@ import io.idempotent.IdempotencyEvent.Outcome;
 import io.idempotent.spi.Completion;
 import org.jspecify.annotations.Nullable;
 
-/** What duplicates are to get, and how far it has come. */
+/** Tracks the outcome that duplicates will get, from its serialization until it is ready to be committed or stored. */
 public sealed interface ResultState {
 
     record None() implements ResultState {}
 
-    /** The commit point wrote an entry, which counts if the transaction commits. */
+    /** The entry was written in the method's transaction, and takes effect if that transaction commits. */
     record Written(StoreEntry entry) implements ResultState {}
 
     /**
-     * The method returned, and the commit point let its transaction go on to commit.
+     * The method returned, and the library has allowed its transaction to commit.
      *
-     * @param written empty if only a reconciler can decide the call
+     * @param written the entry that was written; empty if only a reconciler can decide the outcome of the call
      */
     record Accepted(Optional<StoreEntry> written, @Nullable Object result) implements ResultState {}
 
-    /** The library failed the commit itself. The container reports only a rollback. */
+    /**
+     * The library itself made the commit fail. The reason is retained because the container reports only a rollback.
+     */
     record Vetoed(RuntimeException reason) implements ResultState {}
 
-    /** An entry that no transaction of the method carries is ready to be stored. */
+    /** The entry is serialized and ready to be stored outside the method's transaction. */
     record Serialized(StoreEntry entry) implements ResultState {}
 
-    /** Such an entry could not be made. */
+    /** The outcome had to be stored outside the method's transaction, but could not be serialized. */
     record Unstorable(RuntimeException reason) implements ResultState {}
 
     /**
-     * What is stored.
+     * The serialized result or exception of a call, ready for the store.
      *
-     * @param outcome how events name a call that ends with it
-     * @param isUndeclared whether it is an exception that neither {@code replayOn} nor {@code dontRollbackOn} lists
+     * @param outcome the outcome that the {@code IdempotencyEvent} reports if the call ends with this entry
+     * @param isUndeclared whether the entry is an exception that neither {@code replayOn} nor {@code dontRollbackOn}
+     *     lists
      */
     record StoreEntry(Completion completion, Outcome outcome, boolean isUndeclared) {}
 
-    /** The entry, whatever has become of it. */
+    /** Returns the entry that was last written or serialized, whether or not it has been committed. */
     default Optional<StoreEntry> latest() {
         if (this instanceof Written written) {
             return Optional.of(written.entry());
@@ -51,12 +54,18 @@ public sealed interface ResultState {
         return this instanceof Accepted accepted ? accepted.written() : Optional.empty();
     }
 
-    /** If so, an exception that comes back is the commit's, not the method's. */
+    /**
+     * Returns whether the method returned and its transaction went on to the commit. If so, an exception from the call
+     * was thrown by the commit, not by the method.
+     */
     default boolean reachedCommit() {
         return this instanceof Accepted || this instanceof Vetoed;
     }
 
-    /** JPA can change a result once more after it was accepted. */
+    /**
+     * Returns the state after an entry was written. An accepted result stays accepted, since it is written again if JPA
+     * changes it just before the commit.
+     */
     default ResultState written(StoreEntry entry) {
         return this instanceof Accepted accepted
                 ? new Accepted(Optional.of(entry), accepted.result())

@@ -5,21 +5,24 @@ package io.idempotent.internal.state;
 import io.idempotent.internal.state.CompletionDecision.Action;
 import io.idempotent.spi.Transition;
 
-/** How far the store is with ending the attempt. Only the thread that makes it {@link Busy} carries out an action. */
+/**
+ * Tracks how far the store has got in recording the end of an attempt. Only the thread that changes the state to
+ * {@link Busy} carries out the action.
+ */
 public sealed interface StoreState {
     StoreState OPEN = new Open();
 
-    /** The attempt holds its key. */
+    /** The attempt still holds its key, and no action to end it is under way. */
     record Open() implements StoreState {}
 
     record Busy(Action action) implements StoreState {}
 
     record Replied(Action action, Reply reply) implements StoreState {}
 
-    /** The attempt has ended with this reply, and its event is fired. */
+    /** The attempt has ended with the given reply of the store, and its {@code IdempotencyEvent} is fired. */
     record Finished(Replied last) implements StoreState {}
 
-    /** A {@link Transition} without its cause. */
+    /** The store's reply to an action: a {@link Transition} without the exception that caused a failure. */
     enum Reply {
         APPLIED,
         ALREADY_COMPLETED,

@@ -6,62 +6,68 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * One of the application's transactions, as the protocol must know it. Valid on any thread, until it ends. The protocol is notified
- * of the one that the calling thread is in: one that has not committed, and that may only be able to roll back, or has.
+ * Represents one of the application's transactions without depending on Jakarta Transactions. An instance is valid on
+ * any thread until the transaction ends.
+ *
+ * <p>The library gets an instance for the calling thread's transaction. That transaction has not committed, but it may
+ * be marked for rollback or already rolled back.
  */
 public interface Transaction {
-    /** Whether the calling thread is in this transaction, and it may commit. */
+    /** Returns whether the calling thread is in this transaction, and the transaction can still commit. */
     boolean isActive();
 
-    /** Returns whether the calling thread is still in it, although its rollback has begun, as after a timeout. */
+    /**
+     * Returns whether the calling thread is still in this transaction although its rollback has begun, for example
+     * after a timeout.
+     */
     default boolean isRolledBack() {
         return false;
     }
 
-    /** Makes the calling thread's transaction unable to commit; does nothing if it has ended already. */
+    /** Marks the calling thread's transaction for rollback. Does nothing if the transaction has already ended. */
     void setRollbackOnly();
 
     /**
-     * Asks to be notified when the transaction has ended, possibly on another thread. The receiver must do no
-     * transactional work and must not throw.
+     * Registers a callback for the end of the transaction. The callback may run on another thread, must do no
+     * transactional work, and must not throw.
      *
-     * @param receiver is called once
+     * @param receiver the callback, which is called once
      */
     void onEnd(Consumer<End> receiver);
 
     /**
-     * Asks to be called on the way to a commit, after everything that has asked before: JPA writes entities then. A
-     * step that throws makes the transaction roll back.
+     * Registers a step that runs just before the commit, after all callbacks that were registered earlier, such as the
+     * one in which JPA flushes its entities. If the step throws, the transaction rolls back.
      *
-     * @param step what to do as a part of the transaction
+     * @param step the work to run as a part of the transaction
      */
     void beforeCommit(Runnable step);
 
     /**
-     * Stores an object with the transaction.
+     * Attaches an object to the transaction.
      *
-     * @param key its name
+     * @param key the key under which {@link #get} finds the object
      * @param value the object
      */
     void put(Object key, Object value);
 
     /**
-     * An object that {@link #put} stored.
+     * Returns an object that {@link #put} has attached to the transaction.
      *
-     * @param key its name
+     * @param key the key that was passed to {@link #put}
      * @return the object, if there is one
      */
     Optional<Object> get(Object key);
 
     /** How a transaction ended, as far as the transaction manager knows. */
     enum End {
-        /** There was none. */
+        /** There was no transaction. */
         NONE,
-        /** It committed. */
+        /** The transaction committed. */
         COMMITTED,
-        /** The manager reports a rollback; at commit time this can be a guess. */
+        /** The transaction manager reports a rollback. After a failed commit, this report can be a guess. */
         ROLLED_BACK,
-        /** The manager does not know. */
+        /** The transaction manager does not know whether the transaction committed. */
         UNKNOWN
     }
 }

@@ -4,29 +4,32 @@ package io.idempotent.internal.state;
 
 import io.idempotent.internal.state.Transaction.End;
 
-/** The transaction in which the method last ran. */
+/** The state of the transaction in which the method last ran. */
 public sealed interface TransactionState {
 
     record None() implements TransactionState {}
 
     /**
-     * It has not ended.
+     * The transaction has not ended.
      *
-     * @param hasFailedRun whether an earlier run of the method threw in it, so that a commit includes its writes
+     * @param hasFailedRun whether an earlier run of the method threw in this transaction, so that a commit includes the
+     *     writes of that run
      */
     record Active(Transaction transaction, Scope scope, boolean hasFailedRun) implements TransactionState {}
 
     record Ended(End end, Scope scope) implements TransactionState {}
 
-    /** Who ends a transaction. */
+    /** Tells whether a transaction belongs to the idempotent call alone, or may belong to its caller. */
     enum Scope {
-        /** It is known to have begun for this call, and to end with it. */
+        /** The transaction is known to have begun for this call, and ends with the call. */
         OWN,
-        /** It may be the caller's. */
+        /** The transaction may belong to the caller, and so may contain the caller's work. */
         SHARED
     }
 
-    /** Without a transaction there is nothing that a caller could lose. */
+    /**
+     * Returns who owns the transaction. Without a transaction this is {@code OWN}, since a caller has no work to lose.
+     */
     default Scope scope() {
         return Scope.OWN;
     }
@@ -35,7 +38,7 @@ public sealed interface TransactionState {
         return this instanceof Ended ended && ended.end() == end;
     }
 
-    /** Whether it has ended, and is not known to have committed. */
+    /** Returns whether the transaction has ended and is not known to have committed. */
     default boolean seemsLost() {
         return this instanceof Ended && !endedAs(End.COMMITTED);
     }
