@@ -29,7 +29,10 @@ import io.idempotent.spi.IdempotencyStore;
 import io.idempotent.spi.Renewal;
 import org.jspecify.annotations.Nullable;
 
-/** One try to run a call, from acquiring its key to its end: an {@link AttemptState} and a {@link Lease}. Thread-safe. */
+/**
+ * One try to run a call, from acquiring its key until its end is recorded. It holds the current {@link AttemptState}
+ * and the {@link Lease}. Thread-safe.
+ */
 public final class Attempt {
 
     private final Call call;
@@ -38,7 +41,10 @@ public final class Attempt {
     private final LongSupplier ticker;
     private final long startedAt;
 
-    /** Taken after the store's reply, so that no period ends early. */
+    /**
+     * The time at which the key was acquired. It is read after the store's reply, so that a job's period never ends
+     * early.
+     */
     private final long acquiredAt;
 
     private final CompletionSteps steps;
@@ -47,7 +53,7 @@ public final class Attempt {
     private final InnerCalls innerCalls = new InnerCalls();
     private final AwaitedResponse awaitedResponse;
 
-    /** Replaced under this object's lock. */
+    /** The current state, which is replaced only while this object's lock is held. */
     private volatile AttemptState state = AttemptState.RESERVED;
 
     public Attempt(Call call, Hold hold, LongSupplier ticker, long askedAt) {
@@ -68,12 +74,11 @@ public final class Attempt {
                 call.definition().onErrorStatus());
     }
 
-    /** What is called. */
     public Call call() {
         return call;
     }
 
-    /** What is held. */
+    /** Returns the store's proof that this attempt has acquired the key. */
     public Hold hold() {
         return hold;
     }
@@ -114,17 +119,20 @@ public final class Attempt {
         return call.operation().name();
     }
 
-    /** When it was asked for, by its ticker. */
+    /** Returns the ticker's time at which the key was requested from the store. */
     long startedAt() {
         return startedAt;
     }
 
-    /** Returns when it got its key, by the {@link StoreClock}. */
+    /** Returns the time at which the attempt acquired its key, by the {@link StoreClock}. */
     long acquiredAt() {
         return acquiredAt;
     }
 
-    /** A completion as the store must get it now: a period counts from the start of the run. */
+    /**
+     * Returns the completion to send to the store now. For a periodic job, the time since the start of the run is
+     * subtracted from the retention. Other completions are returned unchanged.
+     */
     Completion asOfNow(Completion completion) {
         return call.definition()
                 .period()
@@ -136,12 +144,12 @@ public final class Attempt {
         return StoreClock.now(store(), ticker);
     }
 
-    /** Notifies the store's cache of a completion. */
+    /** Notifies the store that the completion has been committed, so that it can update its cache. */
     void committed(Completion completion) {
         store().committed(hold, asOfNow(completion));
     }
 
-    // The state.
+    // The following methods read and change the attempt's state.
 
     public AttemptState state() {
         return state;
@@ -150,7 +158,7 @@ public final class Attempt {
     /**
      * Applies an event that cannot end the attempt.
      *
-     * @return the state before it
+     * @return the state before the event
      */
     public synchronized AttemptState report(UnaryOperator<AttemptState> event) {
         AttemptState before = state;
@@ -158,7 +166,10 @@ public final class Attempt {
         return before;
     }
 
-    /** Applies an event and decides. No other thread gets the same action. */
+    /**
+     * Applies an event, and returns the policy's decision for the new state. The state records that the action has
+     * begun, so no other thread carries out the same action.
+     */
     public synchronized CompletionDecision decide(UnaryOperator<AttemptState> event) {
         AttemptState next = event.apply(state);
         CompletionDecision decision = policy.decide(next);
@@ -166,12 +177,15 @@ public final class Attempt {
         return decision;
     }
 
-    /** Classifies a result. */
+    /** Returns the state of a call that has returned this result, with the result's HTTP status classified. */
     public CallState.Returned returned(@Nullable Object result) {
         return new CallState.Returned(result, outcomes().kind(result));
     }
 
-    /** Classifies an exception, on the thread that caught it. */
+    /**
+     * Returns the state of a call that has thrown this exception. Call it on the thread that caught the exception,
+     * because it reads that thread's interrupt flag.
+     */
     public CallState.Threw threw(Throwable failure) {
         boolean timedOut = locksKeyAfterTimeout()
                 && (Thread.currentThread().isInterrupted() || TimeoutClassifier.mayStillRun(failure));
@@ -184,12 +198,12 @@ public final class Attempt {
         TransactionRules rules = call.operation().rules();
         return switch (type) {
             case MEANT_TO_COMMIT, UNCHECKED -> false;
-            // A failed run must not use up its period.
+            // A job also rolls back, because a committed failure would block it until its next period.
             case CHECKED ->
                 rules.rollsBackAsAnyException(failure)
                         || rules.rollsBackAsInfrastructure(failure)
                         || call.definition().hasPeriod();
-            // The container decides on an unchecked exception, unless a stage hides it.
+            // The container decides about an unchecked exception, unless a CompletionStage hides it.
             case REPLAYED, REPLAYED_TIMEOUT ->
                 rules.rollsBackAsAnyException(failure)
                         && (TransactionRules.isChecked(failure.getClass())
@@ -197,7 +211,10 @@ public final class Attempt {
         };
     }
 
-    /** The next run of a job repeats no request, so it need not wait. But behind a stage, the job itself may go on. */
+    /**
+     * Returns whether a timeout leaves the key locked until the lease expires. A synchronous job is exempt, because its
+     * next run is not a retry. An asynchronous job is not exempt, because it may itself still be running.
+     */
     boolean locksKeyAfterTimeout() {
         return !call.definition().hasPeriod() || call.operation().isAsync();
     }
@@ -209,12 +226,12 @@ public final class Attempt {
         return TimeoutClassifier.mayStillRun(failure.getCause()) ? FailureType.REPLAYED_TIMEOUT : FailureType.REPLAYED;
     }
 
-    /** What the commit point has written, which counts if the transaction commits. */
+    /** Returns the completion that was last written or serialized for this attempt. It may not be committed yet. */
     public Optional<Completion> completion() {
         return state.result().latest().map(ResultState.StoreEntry::completion);
     }
 
-    // What the method can ask and report.
+    // The following methods serve the application's IdempotencyContext.
 
     /**
      * Reports that the running method is not done, whatever it returns or throws.
@@ -230,9 +247,10 @@ public final class Attempt {
     }
 
     /**
-     * Whether the last confirmed lease has not expired, or the transaction of a claim has not ended.
+     * Returns whether this attempt still holds its key: its last confirmed lease has not expired or, for a claim, its
+     * transaction has not ended.
      *
-     * @return false for good once it has
+     * @return false, permanently, once the key is lost
      */
     public boolean isOwner() {
         AttemptState now = state;
@@ -241,18 +259,20 @@ public final class Attempt {
                 : !call.hasKey() || lease.isHeld();
     }
 
-    /** The fencing token, once no crash of the database can give it to another attempt. */
+    /**
+     * Returns the fencing token. Waits if a crash of the database could still give the same token to another attempt.
+     */
     public OptionalLong fence() {
         FenceWait.beforeFenceIsRead(this, lease);
         return hold.fence();
     }
 
-    /** The key of a downstream call. */
+    /** Returns an idempotency key for a call to a downstream system, derived from this call's key and the name. */
     public String childKey(String name) {
         return childKeys.use(name);
     }
 
-    // The lease.
+    // The following methods manage the attempt's lease.
 
     void loseLease() {
         lease.lose();
@@ -266,7 +286,9 @@ public final class Attempt {
         return lease.isNearlyDue();
     }
 
-    /** Whether a renewal still makes sense. */
+    /**
+     * Returns whether the lease should still be renewed: the attempt holds its key, and is within {@code maximumHold}.
+     */
     boolean isRenewable() {
         Duration age = Duration.ofNanos(ticker.getAsLong() - startedAt);
         return isOwner() && age.compareTo(call.definition().maximumHold()) < 0;
@@ -282,7 +304,7 @@ public final class Attempt {
             case CONFIRMED -> lease.confirmed(askedAt);
             case LOST -> lease.lose();
             case UNKNOWN -> {
-                // The lease expires as last confirmed; the next round asks again.
+                // The lease keeps its last confirmed expiry, and a later round tries to renew it again.
             }
         }
     }

@@ -20,9 +20,9 @@ import io.idempotent.spi.Transition;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes to the record of one request after its commit. While the application's filters run, the record says that its
- * response is awaited. This class renews that wait, so that other nodes can tell slow filters from a dead node, and then
- * stores the response. A lock keeps a renewal from overwriting the response. Thread-safe.
+ * Updates the record of one HTTP request after its transaction has committed. While the application's filters run, the
+ * record is marked as waiting for its response. This class renews that mark, so that other nodes can tell slow filters
+ * from a dead node, and then stores the response. A lock prevents a renewal from overwriting the response. Thread-safe.
  */
 final class AwaitedResponse {
     private final Call call;
@@ -32,7 +32,7 @@ final class AwaitedResponse {
     private final AtomicBoolean hasEnded = new AtomicBoolean();
     private final AtomicLong writtenAt;
 
-    /** Holds the final outcome while the store is unavailable. */
+    /** The final outcome, if it could not be written because the store was unavailable. */
     private final AtomicReference<@Nullable Bytes> unstored = new AtomicReference<>();
 
     AwaitedResponse(Call call, Hold hold, LongSupplier ticker, long startedAt) {
@@ -42,7 +42,7 @@ final class AwaitedResponse {
         this.writtenAt = new AtomicLong(startedAt);
     }
 
-    /** Stops the renewals, and runs the task that stores the response or its absence. */
+    /** Stops the renewals, and runs the given task, which stores the response or records that none was sent. */
     <T> T end(Supplier<T> storing) {
         writing.lock();
         try {
@@ -76,14 +76,17 @@ final class AwaitedResponse {
         }
     }
 
-    /** Returns whether a third of the wait has passed since the last write, and no write is under way. */
+    /**
+     * Returns whether a third of the time that duplicates wait for the response has passed since the last write, and no
+     * write is under way.
+     */
     boolean isRenewalDue() {
         Duration timeout = FilteredOutcome.exactTimeout(call.definition().lease());
         return !writing.isLocked() && ticker.getAsLong() - writtenAt.get() >= timeout.toNanos() / 3;
     }
 
     /**
-     * Renews the wait, or repeats a write of the final outcome that has failed.
+     * Renews the record's mark that a response is still expected, or retries a failed write of the final outcome.
      *
      * @param awaited the outcome that the commit has stored
      */
@@ -105,7 +108,9 @@ final class AwaitedResponse {
         }
     }
 
-    /** Records that no response was sent, unless the request has ended meanwhile. A response can still replace that. */
+    /**
+     * Records that no response was sent, unless the request has ended meanwhile. A later response can still be stored.
+     */
     void giveUp(Bytes awaited) {
         writing.lock();
         try {

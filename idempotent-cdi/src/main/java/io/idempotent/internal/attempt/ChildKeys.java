@@ -18,8 +18,9 @@ import io.idempotent.spi.Hold;
 import io.idempotent.spi.Transition;
 
 /**
- * The child keys of one attempt. They do not depend on the payload, so their receiver takes a retry with another
- * payload for the failed attempt: it confirms a charge of 10, and the method credits 500. Thread-safe.
+ * Creates the child keys of one attempt, which the method sends to downstream systems, and detects their reuse with
+ * another payload. Child keys do not depend on the payload, so the receiver treats a retry with a changed payload as a
+ * duplicate of the failed attempt. For example, it confirms a charge of 10 while the method credits 500. Thread-safe.
  */
 public final class ChildKeys {
     private final Call call;
@@ -38,7 +39,10 @@ public final class ChildKeys {
         this.hasOtherPayload = earlier.filter(use -> !matches(use)).isPresent();
     }
 
-    /** A claim leaves no record, and a key that runs repeatedly may have a new payload each time. */
+    /**
+     * Returns the store that remembers the use of child keys, or empty if their use is not tracked. A claim that fails
+     * leaves no record, and a key that runs repeatedly may have a new payload each time.
+     */
     private static Optional<ChildKeyUse.Store> storeOf(Call call, Hold hold) {
         boolean isBound = hold.fence().isPresent()
                 && !call.fingerprint().equals(Fingerprint.NONE)
@@ -54,7 +58,10 @@ public final class ChildKeys {
                 || call.earlier().compare(use.fingerprint()) == EarlierFingerprints.Match.SAME;
     }
 
-    /** Decides whether the method may run. After a crash, only the declaration tells that it uses child keys. */
+    /**
+     * Returns false if the call must be rejected, because an earlier attempt used the child keys with another payload.
+     * An attempt that crashed has recorded no use, so the attribute {@code childKeys} also counts as evidence of use.
+     */
     public boolean admit() {
         boolean wereUsed = earlier.filter(ChildKeyUse::isCertain).isPresent()
                 || !call.definition().childKeys().isEmpty();
@@ -94,12 +101,15 @@ public final class ChildKeys {
         return true;
     }
 
-    /** Whether a release must leave a note for the next attempt. */
+    /** Returns whether the use of child keys must be recorded for the next attempt when the key is released. */
     boolean needNote() {
         return store.isPresent() && (areUsed.get() || earlier.isPresent());
     }
 
-    /** Follows a step that has released the key. Returns its reply, unless the note failed and needs a retry. */
+    /**
+     * Records the use of child keys after the key was released. Returns the given reply, or "unavailable" if the use
+     * could not be recorded and needs a retry.
+     */
     public Transition afterRelease(Transition reply) {
         if (reply != Transition.APPLIED || !needNote()) {
             return reply;

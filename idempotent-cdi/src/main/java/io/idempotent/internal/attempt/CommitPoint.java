@@ -33,9 +33,12 @@ import io.idempotent.spi.Transition;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes "done" as the last statement of the method's transaction, so that the effect and its record become visible together or not
- * at all. What cannot be recorded must not commit: the transaction is marked for rollback <em>and</em> an exception is thrown, since
- * the mark alone would return the normal result for a lost effect. {@link CompletionPolicy#atCommitPoint} chooses the step.
+ * Records the call as done in the last statement of the method's transaction, so that the method's writes and the
+ * record become visible together or not at all. This moment is called the commit point, and
+ * {@link CompletionPolicy#atCommitPoint} chooses what happens there.
+ *
+ * <p>If the record cannot be written, the transaction is marked for rollback <em>and</em> an exception is thrown. With
+ * the mark alone, the caller would get a normal result although the writes are lost.
  */
 public final class CommitPoint {
     private final Supplier<Optional<Transaction>> transactions;
@@ -46,11 +49,14 @@ public final class CommitPoint {
         this.recorder = recorder;
     }
 
-    /** Runs the rest of the call and takes the commit point on every exit. */
+    /**
+     * Runs the rest of the call, and then records its outcome in the transaction, whether it has returned or thrown.
+     */
     public @Nullable Object around(Attempt attempt, Callable<? extends @Nullable Object> rest) throws Exception {
         AttemptState state = attempt.state();
         if (state.transaction().endedAs(End.COMMITTED)) {
-            // If something retries whole transactions, one that committed its failure is the last.
+            // An interceptor is retrying the whole transaction, but the failed run has committed, so no further run may
+            // start.
             throw IdempotencyException.of(Refusal.FAILED, attempt.operationName());
         }
         if (!state.isInProgress()) {
@@ -77,14 +83,20 @@ public final class CommitPoint {
         }
     }
 
-    /** A transaction that the method began and did not end has its effect. Someone else will end it. */
+    /**
+     * Returns the transaction that the method has begun and left open, and lets the attempt wait for its end. That
+     * transaction contains the method's writes, and other code will end it.
+     */
     private Optional<Transaction> leftOpen(Attempt attempt) {
         Optional<Transaction> open = transactions.get();
         open.filter(Transaction::isActive).ifPresent(found -> recorder.follow(attempt, found, Scope.SHARED));
         return open;
     }
 
-    /** A transaction that has left its thread without an end may never end, and must not keep the key meanwhile. */
+    /**
+     * Gives up the lease if the transaction was suspended and not resumed. Such a transaction may never end, and must
+     * not keep the key locked.
+     */
     private static void stopRenewingIfSuspended(Attempt attempt) {
         if (attempt.state().transaction() instanceof TransactionState.Active) {
             attempt.loseLease();
@@ -96,7 +108,10 @@ public final class CommitPoint {
         }
     }
 
-    /** Something between the interceptors may have suspended or ended the transaction that has the record. */
+    /**
+     * Runs the rest of a call that has claimed its key. It first checks that the claiming transaction is still the
+     * current one, since another interceptor may have suspended or ended it.
+     */
     private static @Nullable Object aroundClaimed(
             Attempt attempt, Optional<Transaction> transaction, Callable<? extends @Nullable Object> rest)
             throws Exception {
@@ -111,8 +126,9 @@ public final class CommitPoint {
     }
 
     /**
-     * A claim can say that its void method has returned, or that it is provisional. If something commits the transaction before the
-     * commit point, neither is true.
+     * Corrects the record of a claim if its transaction commits before the method's outcome is written. A claim records
+     * in advance that a {@code void} method has returned, or that the claim is provisional, and neither is true after
+     * such a commit. The record then reports that no result is available.
      */
     public void guardPresumedSuccess(Attempt attempt) {
         AttemptState state = attempt.state();
@@ -132,7 +148,10 @@ public final class CommitPoint {
         }
     }
 
-    /** If a claimed call never reached its method, the transaction may commit all the same, and must not leave the call done. */
+    /**
+     * Releases the claim of a call whose method never started. The transaction may still commit, and must not leave the
+     * call recorded as done.
+     */
     public void withdrawIfSkipped(Attempt attempt) {
         if (attempt.state().key() != Ownership.CLAIMED || attempt.completion().isPresent()) {
             return;
@@ -153,7 +172,9 @@ public final class CommitPoint {
                 null);
     }
 
-    /** The method returned, and its result must not reach the caller. */
+    /**
+     * Returns the exception that replaces the method's result if the method returned but its transaction rolls back.
+     */
     public static TransactionLostException lostAfterReturn(Attempt attempt) {
         return attempt.state().method().runs().isNotDone()
                 ? new TransactionLostException(
@@ -192,7 +213,10 @@ public final class CommitPoint {
         }
     }
 
-    /** The method's exception leaves untouched; what goes wrong here is suppressed under it. */
+    /**
+     * Handles the commit point after the method has thrown. A failure here marks the transaction for rollback, and is
+     * added to the method's exception as suppressed.
+     */
     private static void threw(Attempt attempt, Transaction transaction, Throwable failure) {
         try {
             CallState.Threw exit = attempt.threw(failure);
@@ -216,7 +240,7 @@ public final class CommitPoint {
                 case ROLL_BACK -> transaction.setRollbackOnly();
                 case REJECT -> throw lostAfterReturn(attempt);
                 case NOTHING -> {
-                    // The end of the transaction ends the attempt.
+                    // Nothing is written. The attempt ends when the transaction ends.
                 }
             }
         });
@@ -238,7 +262,7 @@ public final class CommitPoint {
         }
     }
 
-    /** The caller may remove things from a list that it got before the transaction commits. */
+    /** Copies a list or map, because the caller may modify the returned collection before the transaction commits. */
     private static @Nullable Object snapshot(@Nullable Object result) {
         if (result instanceof List<?> list) {
             return new ArrayList<>(list);
@@ -246,7 +270,10 @@ public final class CommitPoint {
         return result instanceof Map<?, ?> map && !(result instanceof SortedMap) ? new LinkedHashMap<>(map) : result;
     }
 
-    /** JPA gives entities their ids, versions and timestamps when it flushes them: just before the commit. */
+    /**
+     * Serializes the result again, and updates the record if the result has changed. JPA assigns ids, versions and
+     * timestamps to entities when it flushes them, just before the commit.
+     */
     private static void rewrite(Attempt attempt, @Nullable Object result) {
         try {
             StoreEntry latest = OutcomeSerializer.result(attempt, result);

@@ -9,7 +9,10 @@ import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Completion;
 import io.idempotent.spi.Transition;
 
-/** The steps that differ between a store that takes part in the method's transaction and one that does not. */
+/**
+ * The steps that record an attempt's outcome. They differ between a store that takes part in the method's transaction
+ * and a store that does not.
+ */
 public sealed interface CompletionSteps {
     CompletionSteps TRANSACTIONAL = new Transactional();
     CompletionSteps EXTERNAL = new External();
@@ -18,27 +21,33 @@ public sealed interface CompletionSteps {
         return operation.recordsInTransaction() ? TRANSACTIONAL : EXTERNAL;
     }
 
-    /** At the commit point. The transaction may commit only if this is applied. */
+    /**
+     * Writes the outcome, or checks that the key is still held, at the end of the method's transaction. The transaction
+     * may commit only if the reply is {@code APPLIED}.
+     */
     Transition write(Attempt attempt, Completion completion);
 
     /** Replaces what {@link #write} wrote, just before the commit. */
     Transition rewrite(Attempt attempt, Bytes outcome);
 
     /**
-     * After the commit.
+     * Finishes recording the outcome after the method's transaction has committed.
      *
-     * @param written what {@link #write} wrote
-     * @param latest the same, or the response that takes its place
+     * @param written the completion that was passed to {@link #write}
+     * @param latest that completion, or the HTTP response that replaces it
      */
     Transition confirm(Attempt attempt, Completion written, Completion latest);
 
-    /** Stores what no transaction of the method carries. */
+    /** Stores an outcome that was not committed with a transaction of the method. */
     Transition complete(Attempt attempt, Completion completion);
 
-    /** Whether the other steps need a transaction, which cannot begin while another one ends. */
+    /**
+     * Returns whether the steps begin transactions of their own. Such steps cannot run in the callback of a transaction
+     * that is ending.
+     */
     boolean needsTransactions();
 
-    /** The application's database. */
+    /** The steps for the application's database, which writes the record in the method's transaction. */
     record Transactional() implements CompletionSteps {
         @Override
         public Transition write(Attempt attempt, Completion completion) {
@@ -59,7 +68,10 @@ public sealed interface CompletionSteps {
             return Transition.APPLIED;
         }
 
-        /** Tries twice: the effect is there, and the step can be repeated. */
+        /**
+         * Tries a second time if the store is unavailable, because the method has had its effect and the write is safe
+         * to repeat.
+         */
         @Override
         public Transition complete(Attempt attempt, Completion completion) {
             Transition first = attempt.store().completeApart(attempt.hold(), attempt.asOfNow(completion));
@@ -74,9 +86,12 @@ public sealed interface CompletionSteps {
         }
     }
 
-    /** Redis, memory, or an application's own store. */
+    /** The steps for a store outside the method's transaction: Redis, memory, or the application's own store. */
     record External() implements CompletionSteps {
-        /** It cannot stop the commit afterwards, so a key whose lease may have expired is acquired again now. */
+        /**
+         * Checks that the attempt still holds its key, and acquires the key again if the lease may have expired. This
+         * is the last chance for such a store to prevent the commit.
+         */
         @Override
         public Transition write(Attempt attempt, Completion completion) {
             if (attempt.store() instanceof NoRecords none) {
@@ -102,7 +117,7 @@ public sealed interface CompletionSteps {
             return reply;
         }
 
-        /** Its client has already retried for as long as a call may wait. */
+        /** Tries only once, because the store's client has already retried for as long as a call may wait. */
         @Override
         public Transition complete(Attempt attempt, Completion completion) {
             return attempt.store().completeApart(attempt.hold(), attempt.asOfNow(completion));

@@ -19,14 +19,14 @@ import io.idempotent.internal.state.TransactionState.Scope;
 import io.idempotent.spi.Completion;
 import io.idempotent.spi.PendingAnswer.Kind;
 
-/** Warns, once for each operation, of the endings after which a retry can double or lose an event. */
+/** Warns, once per operation, if an attempt ends in such a way that a retry can repeat an effect or miss one. */
 final class EndingWarnings {
     private static final String ROLL_BACK =
             " Set idempotent.rollback-on-error-status=true, or onErrorStatus = COMMIT if that is intended";
 
     private EndingWarnings() {}
 
-    /** To be called when the attempt has finished, and again if its transaction ends later. */
+    /** Logs the warnings that apply. Call it when the attempt has finished, and again if its transaction ends later. */
     static void log(Attempt attempt) {
         AttemptState state = attempt.state();
         if (!(state.store() instanceof StoreState.Finished finished)
@@ -45,7 +45,7 @@ final class EndingWarnings {
             }
             case RELEASE, REVOKE, DISCARD_CLAIM, LET_EXPIRE -> released(attempt, state);
             default -> {
-                // A reconciler decides.
+                // The key is in doubt, so a reconciler decides, and no warning is needed.
             }
         }
     }
@@ -108,7 +108,11 @@ final class EndingWarnings {
         }
     }
 
-    /** Without {@code idempotent.rollback-on-any-exception}, an EJB commits such an exception, and replays it. */
+    /**
+     * Returns whether an exception that {@code replayOn} lists was not stored, because the library rolled back the
+     * transaction that had claimed the key. Without {@code idempotent.rollback-on-any-exception}, an EJB commits after
+     * such an exception, and duplicates get it replayed.
+     */
     private static boolean losesReplayedException(AttemptState state) {
         return state.key() == Ownership.CLAIMED
                 && state.transaction().scope() == Scope.OWN

@@ -17,21 +17,21 @@ import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Reservation;
 
 /**
- * Reports to the application what became of calls. Without an observer it does not read the clock.
- * Thread-safe.
+ * Publishes an {@link IdempotencyEvent} for the outcome of each call. If nothing observes the events, the publisher
+ * does not read the clock. Thread-safe.
  */
 public final class EventPublisher {
-    /** For applications that do not observe events. */
+    /** A publisher that does nothing, for applications that do not observe events. */
     public static final EventPublisher NONE = new EventPublisher(Optional.empty(), System::nanoTime);
 
     private final Optional<Consumer<IdempotencyEvent>> observer;
     private final LongSupplier ticker;
 
     /**
-     * A publisher.
+     * Creates a publisher.
      *
-     * @param observer receives each event and does not throw; empty if nothing observes
-     * @param ticker the clock of durations
+     * @param observer receives each event and must not throw; empty if nothing observes the events
+     * @param ticker the clock that measures the duration of calls, in nanoseconds
      */
     public EventPublisher(Optional<Consumer<IdempotencyEvent>> observer, LongSupplier ticker) {
         this.observer = observer;
@@ -39,18 +39,20 @@ public final class EventPublisher {
     }
 
     /**
-     * Reports what became of a record that no call of this process looks after.
+     * Publishes the outcome of a record that belongs to no running call of this process.
      *
-     * @param outcome what became of it
-     * @param origin where its call came from
-     * @param age how long ago it was reserved
+     * @param outcome the outcome to report
+     * @param origin the operation and tenant of the call that created the record
+     * @param age how long ago the key was reserved
      */
     public void publish(Outcome outcome, Reservation.Origin origin, Duration age) {
         observer.ifPresent(
                 observer -> observer.accept(new IdempotencyEvent(outcome, origin.operation(), origin.tenant(), age)));
     }
 
-    /** When a call began; meaningful to this object only. */
+    /**
+     * Returns the current time as the start of a call. The value is only meaningful as an argument to this publisher.
+     */
     public long begin() {
         return observer.isPresent() ? ticker.getAsLong() : 0;
     }
@@ -63,7 +65,7 @@ public final class EventPublisher {
         }
     }
 
-    /** A call did not run and got no result. */
+    /** Publishes that a call was rejected, so that it neither ran nor got a result. */
     public void rejected(Call call, IdempotencyException rejection, long begin) {
         Optional<String> errorType = Optional.of(rejection.getClass().getName());
         publish(
@@ -75,7 +77,7 @@ public final class EventPublisher {
                 begin);
     }
 
-    /** An attempt has ended, maybe with an exception of the named class. */
+    /** Publishes that an attempt has ended. {@code errorType} is the class name of its exception, if it had one. */
     void ended(Attempt attempt, Outcome outcome, Optional<String> errorType) {
         Outcome reported = attempt.call().hasKey() ? outcome : Outcome.UNGUARDED;
         publish(attempt.call(), reported, Optional.empty(), Optional.empty(), errorType, attempt.startedAt());
@@ -87,7 +89,7 @@ public final class EventPublisher {
         }
     }
 
-    /** Something became of a call, or of the one that had its key before. */
+    /** Publishes an outcome of the call, or of the earlier attempt that held the call's key. */
     public void publish(Call call, Outcome outcome, long begin) {
         publish(call, outcome, Optional.empty(), Optional.empty(), Optional.empty(), begin);
     }

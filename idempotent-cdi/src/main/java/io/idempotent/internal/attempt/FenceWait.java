@@ -22,7 +22,7 @@ final class FenceWait {
 
     private FenceWait() {}
 
-    /** Returns once no crash of the database can give the attempt's fencing token to another one. */
+    /** Blocks until no crash of the database can give the attempt's fencing token to another attempt. */
     static void beforeFenceIsRead(Attempt attempt, Lease lease) {
         attempt.call().operation().asyncCommit().turnOff();
         if (attempt.call().commitsAsync()
@@ -34,8 +34,8 @@ final class FenceWait {
     }
 
     /**
-     * Waits for the next round of renewals, whose commit brings the reservation to the disk. One connection then serves all calls that
-     * wait, and the method's transaction is not touched.
+     * Waits for the next round of lease renewals, whose commit also flushes the reservation to disk. That way one
+     * connection serves all waiting calls, and the method's transaction is not touched.
      */
     private static void awaitDisk(Attempt attempt, Lease lease) {
         lease.renewSoon();

@@ -30,7 +30,11 @@ import io.idempotent.spi.Hold;
 import io.idempotent.spi.IdempotencyStore;
 import org.jspecify.annotations.Nullable;
 
-/** The claims and completions of one transaction, in a database that {@link TransactionGuard#mayRestart}. Thread-safe. */
+/**
+ * Tracks the claims and completions of one transaction, to detect that the database has rolled it back unnoticed. This
+ * is needed in a database that continues in a new transaction after an error such as a deadlock
+ * ({@link TransactionGuard#mayRestart}). Thread-safe.
+ */
 public final class GuardedTransaction {
     private static final String LOST =
             "the database rolled the call back after it had returned, as it does after a deadlock, so the rest of the caller's"
@@ -61,7 +65,10 @@ public final class GuardedTransaction {
         this.guard = guard;
     }
 
-    /** Empty if the store of the call needs no such guard. */
+    /**
+     * Returns the instance for the transaction, or empty if the call's store needs none or the transaction is not
+     * active.
+     */
     static Optional<GuardedTransaction> of(Transaction transaction, Call call) {
         return of(transaction, call.operation().store());
     }
@@ -79,7 +86,7 @@ public final class GuardedTransaction {
                         }));
     }
 
-    /** The claim must not outlive the transaction without its completion. */
+    /** Registers a claim, so that it is cleaned up if it outlives the transaction without having been completed. */
     void claimed(Attempt attempt, PendingEnds ends, UnreleasedKeys unreleased) {
         boolean isFirst = claims.isEmpty();
         claims.add(attempt);
@@ -92,7 +99,7 @@ public final class GuardedTransaction {
         return guard.commitsBeforeDdl();
     }
 
-    /** Leaves the completion of an item to its batch. */
+    /** Notes that the batch will write this item's completion later, so that {@code CommitPoint} does not write it. */
     public void defer(Attempt item) {
         deferred.add(item);
     }
@@ -101,18 +108,23 @@ public final class GuardedTransaction {
         return deferred.contains(attempt);
     }
 
-    /** Notes that nothing runs between the completion of one item and the callback of the next. */
+    /**
+     * Notes that the two items of a batch are adjacent: no application code runs after the first item is recorded as
+     * done and before the callback of the next item starts.
+     */
     public void follows(Attempt item, Attempt next) {
         nextItems.put(item, next.hold());
     }
 
-    /** Returns true if a rollback has undone a completion, but DDL or a savepoint has kept its claim. */
+    /**
+     * Returns whether a rollback has undone a completion while its claim has survived because of DDL or a savepoint.
+     */
     public boolean hasUndoneCompletion() {
         List<Hold> holds = List.copyOf(unchecked);
         if (holds.isEmpty()) {
             return false;
         }
-        // A later rollback that undoes any of them also undoes the last.
+        // Only the last completion needs another check: a later rollback that undoes any of them also undoes the last.
         unchecked.clear();
         unchecked.add(holds.get(holds.size() - 1));
         return guard.hasProvisional(holds);
@@ -127,7 +139,8 @@ public final class GuardedTransaction {
             ends.execute(
                     claims.stream().map(claim -> claim.call().digest()).toList(), () -> releaseProvisional(unreleased));
         } catch (RejectedExecutionException stopping) {
-            // If a claim has outlived the transaction, its next duplicate is rejected with a warning.
+            // The application is stopping. If a claim has outlived the transaction, its next duplicate is rejected with
+            // a warning.
         }
     }
 
@@ -141,17 +154,20 @@ public final class GuardedTransaction {
     private Cleanup cleanup(Attempt claim) {
         Warnings warnings = claim.warnings();
         if (isDeferred(claim) && claim.completion().flatMap(Completion::outcome).isPresent()) {
-            // Nothing shows whether the item ran before the DDL or after it.
+            // It is unknown whether the item ran before or after the DDL that committed, so an operator must decide.
             return new Cleanup(
                     claim.hold(), List.of(), () -> warnings.each(Message.BATCH_PARTLY_COMMITTED, LEFT_TO_OPERATOR));
         }
-        // If the next item is done all the same, it has caught the rollback, and later DDL has committed its record.
+        // Release the next item, too. If it is recorded as done, it caught the rollback, and later DDL committed its
+        // record.
         List<Hold> released = Stream.concat(Stream.ofNullable(nextItems.get(claim)), Stream.of(claim.hold()))
                 .toList();
         return new Cleanup(claim.hold(), released, () -> ProvisionalClaim.warn(warnings));
     }
 
-    /** A claim has no lease that could expire. */
+    /**
+     * Schedules retries of a cleanup that has failed, because a claim has no lease whose expiry would release the key.
+     */
     private static void releaseLater(
             TransactionGuard guard, Attempt claim, List<Cleanup> cleanup, UnreleasedKeys unreleased) {
         unreleased.add(
@@ -160,7 +176,11 @@ public final class GuardedTransaction {
                 claim.call().definition().maximumHold());
     }
 
-    /** The caller goes on after this completion. A rollback takes the first one, or the last one if DDL has committed the first. */
+    /**
+     * Registers a completion after which the caller continues in the transaction, and checks before the commit that the
+     * database has not rolled it back. A rollback undoes the first completion, or the last one if DDL has committed the
+     * first.
+     */
     public void completed(Attempt attempt) {
         unchecked.add(attempt.hold());
         if (lastCompleted.getAndSet(attempt.hold()) == null
@@ -176,8 +196,9 @@ public final class GuardedTransaction {
     }
 
     /**
-     * A missing completion is the work of a savepoint if the database is still in the same transaction. Either its id
-     * proves that, or an earlier completion that is neither rolled back nor committed.
+     * Returns whether the database may have rolled back and continued in a new transaction. A missing completion is
+     * harmless if the database is still in the same transaction, because then a savepoint has undone it. The proof is
+     * either the transaction's id, or an earlier completion that is neither rolled back nor committed.
      */
     private boolean mayHaveRestarted(Hold first, Optional<String> id) {
         Hold last = Objects.requireNonNull(lastCompleted.get());
@@ -191,7 +212,10 @@ public final class GuardedTransaction {
                 && !(found.get(0) == Written.PRESENT && guard.isUncommitted(first));
     }
 
-    /** Rolls back instead of replaying a call of the same transaction that has been undone, on any database. */
+    /**
+     * Rolls back and throws if an earlier call with this key in the same transaction has been undone, so that its
+     * result is not replayed. This check applies to every database.
+     */
     public static void requireNotUndone(Transaction transaction, Attempt held) {
         if (held.state().key() != AttemptState.Ownership.CLAIMED
                 || held.completion().isEmpty()) {

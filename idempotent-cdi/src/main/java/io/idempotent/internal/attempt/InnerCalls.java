@@ -7,11 +7,17 @@ import java.util.concurrent.ConcurrentHashMap;
 
 import io.idempotent.spi.Digest;
 
-/** The calls within an attempt that returned without being done. A retry never reaches them once the attempt is stored. Thread-safe. */
+/**
+ * Tracks the idempotent calls nested in an attempt that returned without being done. Once the outer attempt is stored,
+ * a retry never reaches them. Thread-safe.
+ */
 public final class InnerCalls {
     private final Set<Digest> undone = ConcurrentHashMap.newKeySet();
 
-    /** The last return counts, since the outer method may retry. */
+    /**
+     * Notes that a nested call has returned. Only the last return for a key counts, since the outer method may retry
+     * it.
+     */
     public void returned(Attempt inner) {
         if (inner.policy().isDone(inner.state())) {
             undone.remove(inner.call().digest());

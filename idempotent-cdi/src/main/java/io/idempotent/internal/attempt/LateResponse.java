@@ -19,8 +19,9 @@ import io.idempotent.spi.PendingAnswer;
 import io.idempotent.spi.Transition;
 
 /**
- * Receives the response to a request whose attempt did not wait for it: a claim ends with its transaction, and a call
- * that stores results ends with its method. The sent response amends what the attempt stored.
+ * Receives the HTTP response of a request whose attempt did not wait for it, and adds the response to the stored
+ * outcome. An attempt does not wait if it has claimed its key, and so ends with its transaction, or if it stores
+ * results, and so ends with its method.
  */
 public final class LateResponse implements PendingAnswer {
     private final Attempt attempt;
@@ -30,7 +31,7 @@ public final class LateResponse implements PendingAnswer {
         this.attempt = attempt;
     }
 
-    /** Reports an attempt to the request that it serves, if there is one. */
+    /** Registers the attempt with the HTTP request that it serves, if any, so that the response is reported to it. */
     public static void await(Attempt attempt) {
         attempt.outcomes().request().ifPresent(request -> request.begun(new LateResponse(attempt)));
     }
@@ -45,7 +46,9 @@ public final class LateResponse implements PendingAnswer {
         end(Optional.empty());
     }
 
-    /** Stores how the request has ended. An event loop must not wait for a store, so it hands that to a worker. */
+    /**
+     * Stores the response, or records that none was sent. On an event loop, which must not block, a worker does this.
+     */
     private void end(Optional<Bytes> response) {
         CallersLoop.current().map(CallersLoop::workers).orElse(Runnable::run).execute(() -> {
             boolean isLost = attempt.awaitedResponse().end(() -> !amend(response));
@@ -65,7 +68,7 @@ public final class LateResponse implements PendingAnswer {
         return attempt.completion().flatMap(Completion::outcome);
     }
 
-    /** Adds the response to the stored outcome. Returns false if the record needs that change and has not got it. */
+    /** Adds the response to the stored outcome. Returns false if the record needed this update but did not get it. */
     private boolean amend(Optional<Bytes> response) {
         Optional<Bytes> stored = stored();
         if (isReported.getAndSet(true) || stored.isEmpty()) {
@@ -80,12 +83,12 @@ public final class LateResponse implements PendingAnswer {
         if (latest.equals(before)) {
             return true;
         }
-        // An open transaction still locks the record.
+        // The record cannot be updated while the transaction is open, because the transaction locks it.
         return !(attempt.state().transaction() instanceof TransactionState.Active)
                 && (!describes(before) || attempt.awaitedResponse().store(latest) == Transition.APPLIED);
     }
 
-    /** Whether the response was made from the stored outcome, and does not report a failed commit. */
+    /** Returns whether the response was built from the stored outcome, and not from the error of a failed commit. */
     private boolean describes(Bytes stored) {
         AttemptState state = attempt.state();
         if (state.call() instanceof CallState.Threw) {

@@ -6,8 +6,9 @@ import java.time.Duration;
 import java.util.function.LongSupplier;
 
 /**
- * What one attempt knows of its own lease. It counts from the moment before a request was sent, on a monotonic clock, so it never
- * expires later here than in the store. A confirmation that comes after it has expired does not bring it back. Thread-safe.
+ * Tracks the lease of one attempt on this node. The lease counts from the moment before the request to the store was
+ * sent, on a monotonic clock, so it never expires later here than in the store. A confirmation that arrives after the
+ * lease has expired does not revive it. Thread-safe.
  */
 final class Lease {
     private final LongSupplier ticker;
@@ -34,12 +35,18 @@ final class Lease {
         return !lost && ticker.getAsLong() - confirmedUntil < 0;
     }
 
-    /** Whether a third of the lease is over; if a renewal got no reply, the next is due after a tenth. */
+    /**
+     * Returns whether a renewal is due: it was requested, or a third of the lease has passed since the last
+     * confirmation. A renewal that got no reply is repeated after a tenth of the lease.
+     */
     synchronized boolean isDue() {
         return firstRenewal == FirstRenewal.REQUESTED || isUnconfirmedFor(lengthNanos / 3);
     }
 
-    /** Whether half the time until it is due is over, so that it may go along with one that is. */
+    /**
+     * Returns whether half the time until the next renewal has passed, so that this lease may be renewed together with
+     * a lease that is due.
+     */
     synchronized boolean isNearlyDue() {
         return firstRenewal == FirstRenewal.REQUESTED || isUnconfirmedFor(lengthNanos / 6);
     }
@@ -65,7 +72,10 @@ final class Lease {
         lastAsked = at;
     }
 
-    /** Replies may overtake each other: what was confirmed for longer stays so. */
+    /**
+     * Extends the lease after the store has confirmed a renewal. Replies can arrive out of order, so the expiry never
+     * moves back.
+     */
     synchronized void confirmed(long askedAt) {
         firstRenewal = FirstRenewal.CONFIRMED;
         long until = askedAt + lengthNanos;

@@ -23,7 +23,7 @@ public final class MethodRuns {
 
     private MethodRuns() {}
 
-    /** For a method that has ended when it returns. */
+    /** Runs a synchronous method, and reports its result or exception to the attempt. */
     public static @Nullable Object run(Attempt attempt, Callable<? extends @Nullable Object> method) throws Exception {
         try {
             Object result = start(attempt, method);
@@ -31,7 +31,8 @@ public final class MethodRuns {
             attempt.report(state -> state.methodReturned(result, wasInterrupted));
             return result;
         } finally {
-            // Now, since a retry in the same transaction would take the mark away and commit this run's writes.
+            // Apply markNotDone() now, since a retry in the same transaction would clear it and commit this run's
+            // writes.
             AttemptState state = attempt.state();
             if (state.method().runs().isNotDone() && state.transaction() instanceof TransactionState.Active active) {
                 active.transaction().setRollbackOnly();
@@ -39,7 +40,10 @@ public final class MethodRuns {
         }
     }
 
-    /** Starts a run, unless an interceptor has held it back until its caller left or another attempt may have the key. */
+    /**
+     * Starts a run of the method. Throws instead if an interceptor has delayed the run until the caller has left, or
+     * until another attempt may hold the key.
+     */
     public static @Nullable Object start(Attempt attempt, Callable<? extends @Nullable Object> method)
             throws Exception {
         if (attempt.state().mayStartMethod() && !attempt.isOwner()) {
@@ -70,7 +74,10 @@ public final class MethodRuns {
         return IdempotencyException.of(Refusal.LEASE_LOST, attempt.operationName(), late, null);
     }
 
-    /** The method's own stage, whose end is reported before any interceptor sees it. */
+    /**
+     * Wraps the stage that the method returned, so that its outcome is reported to the attempt before any interceptor
+     * sees it.
+     */
     public static CompletionStage<@Nullable Object> reporting(
             Attempt attempt, CompletionStage<? extends @Nullable Object> stage) {
         return after(stage, (result, failure) -> {
@@ -82,7 +89,10 @@ public final class MethodRuns {
         });
     }
 
-    /** Like {@code whenComplete}, but leaves the failure unwrapped, and does not pass a cancellation back. */
+    /**
+     * Works like {@code whenComplete}, but does not wrap the exception. Cancelling the returned stage does not cancel
+     * the given stage.
+     */
     public static CompletionStage<@Nullable Object> after(
             CompletionStage<? extends @Nullable Object> stage, BiConsumer<@Nullable Object, @Nullable Throwable> step) {
         CompletableFuture<@Nullable Object> next = new CompletableFuture<>();

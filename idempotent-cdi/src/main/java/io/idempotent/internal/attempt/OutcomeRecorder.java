@@ -72,7 +72,7 @@ public final class OutcomeRecorder {
     }
 
     /**
-     * Applies an event that may end the attempt, and carries out what follows from it.
+     * Applies an event that may end the attempt, and carries out the actions that the policy then decides.
      *
      * @return the last decision
      */
@@ -80,20 +80,22 @@ public final class OutcomeRecorder {
         return carryOut(attempt, attempt.decide(event));
     }
 
-    /** Reports how a request has ended, and carries out what follows from that. */
+    /**
+     * Reports the response of a request, or that it has none, and carries out the actions that the policy then decides.
+     */
     public CompletionDecision responded(Attempt attempt, ResponseState.Response response) {
         UnaryOperator<AttemptState> event = state -> state.responded(response);
-        // The scope of an asynchronous request can end before its response comes.
+        // The request scope of an asynchronous method can end before the response arrives, so keep waiting for it.
         if (response.status().isEmpty() && attempt.state().response() instanceof ResponseState.Deferred) {
             return report(attempt, event);
         }
         return attempt.awaitedResponse().end(() -> report(attempt, event));
     }
 
-    /** The method runs in a transaction, whose end is an event from now on. */
+    /** Notes that the method runs in this transaction, and registers a callback that reports the transaction's end. */
     public void follow(Attempt attempt, Transaction transaction, Scope scope) {
         attempt.report(state -> state.runsIn(transaction, scope));
-        // First of all: whatever goes wrong from here on, the end of the transaction ends the attempt.
+        // Register the callback first, so that the transaction's end ends the attempt even if a later step fails.
         transaction.onEnd(end -> transactionEnded(attempt, transaction, end));
         transaction.put(attempt.call().digest(), attempt);
         if (attempt.state().key() == AttemptState.Ownership.CLAIMED
@@ -103,7 +105,9 @@ public final class OutcomeRecorder {
         }
     }
 
-    /** The same for the transaction in which an asynchronous method starts. */
+    /**
+     * Notes that an asynchronous method starts in this transaction, and registers a callback for the transaction's end.
+     */
     public void followStart(Attempt attempt, Transaction transaction) {
         attempt.report(state -> state.startsIn(transaction, state.scopeOf(transaction)));
         transaction.onEnd(end -> {
@@ -121,7 +125,10 @@ public final class OutcomeRecorder {
         ends.await(call.digest());
     }
 
-    /** On any thread, and while the transaction ends. If this ends the attempt, its caller has already left. */
+    /**
+     * Reports the end of the transaction to the attempt. This runs in the transaction's callback, on any thread. If it
+     * ends the attempt, the idempotent call has already returned to its caller.
+     */
     private void transactionEnded(Attempt attempt, Transaction transaction, End end) {
         CompletionDecision decision = attempt.decide(state -> state.transactionEnded(transaction, end));
         Runnable rest = () -> {
@@ -202,7 +209,10 @@ public final class OutcomeRecorder {
         return attempt.decide(state -> state.serialized(serialized));
     }
 
-    /** A transaction can also commit a release, for example after an error status. */
+    /**
+     * Returns whether the action releases the key. {@code CONFIRM} does so if the transaction has committed a release,
+     * for example after an error status.
+     */
     private static boolean releases(Attempt attempt, Action action) {
         return action == Action.RELEASE
                 || action == Action.REVOKE
@@ -210,7 +220,10 @@ public final class OutcomeRecorder {
                         && attempt.completion().filter(Completion.FREE::equals).isPresent());
     }
 
-    /** A server that stops interrupts its workers, and pools give no connection to an interrupted thread. */
+    /**
+     * Sends the action to the store with the interrupt flag cleared, and restores the flag. A server that stops
+     * interrupts its workers, and pools give no connection to an interrupted thread.
+     */
     private static Transition sendUninterrupted(Attempt attempt, Action action) {
         boolean wasInterrupted = Thread.interrupted();
         try {
@@ -230,7 +243,8 @@ public final class OutcomeRecorder {
             case CONFIRM -> {
                 attempt.call().operation().asyncCommit().methodCommitted();
                 Completion written = attempt.completion().orElseThrow();
-                // If only the store knew of the commit, the response reports the container's error.
+                // If the commit seemed to fail but succeeded, the response shows the container's error, so it is not
+                // stored.
                 Completion latest =
                         attempt.state().transaction().seemsLost() ? written : withResponse(attempt, written);
                 yield warnUnlessStored(attempt, attempt.steps().confirm(attempt, written, latest));
@@ -261,8 +275,8 @@ public final class OutcomeRecorder {
                         ? serialized.entry().completion()
                         : attempt.call().gone());
         Transition reply = attempt.steps().complete(attempt, completion);
-        // A cache must not know of a success before the database. It keeps the first outcome, so it waits for a
-        // deferred response.
+        // A cache must not learn of a success before the database. A cache also retains the first outcome that it gets,
+        // so it is not notified while the response of an asynchronous method is outstanding.
         boolean awaitsResponse = state.response() instanceof ResponseState.Deferred
                 && attempt.outcomes().awaitsResponse(completion);
         if (reply == Transition.APPLIED && !awaitsResponse) {
@@ -282,10 +296,12 @@ public final class OutcomeRecorder {
         }
     }
 
-    /** Duplicates get the response as it was sent. */
+    /**
+     * Returns the completion updated with the request's response, so that duplicates get the response as it was sent.
+     */
     private static Completion withResponse(Attempt attempt, Completion completion) {
         if (attempt.call().definition().whenSucceeded() == WhenSucceeded.REJECT) {
-            // They get no response, and must not be told that a failure has succeeded.
+            // Duplicates get no response under REJECT, but must not be told that a failed request has succeeded.
             boolean isUnrecordedError = attempt.completion().isEmpty()
                     && attempt.state()
                             .response()
@@ -305,7 +321,10 @@ public final class OutcomeRecorder {
                         .orElseGet(() -> withoutResponse(attempt, completion));
     }
 
-    /** Under exact replay, a listed exception stays beside the response, so that it can be mapped again for another caller. */
+    /**
+     * Returns the completion with the sent response. Under exact replay, an exception that {@code replayOn} lists is
+     * retained beside the response, so that it can be mapped again for another caller.
+     */
     private static Completion withContent(Attempt attempt, Completion completion, Bytes content) {
         return completion
                 .outcome()
@@ -315,7 +334,7 @@ public final class OutcomeRecorder {
                 .orElseGet(() -> attempt.call().answered(content));
     }
 
-    /** Once its request has ended, duplicates need not wait for a response any more. */
+    /** Marks the outcome as having no response if the request has ended, so that duplicates stop waiting for one. */
     private static Completion withoutResponse(Attempt attempt, Completion completion) {
         return completion
                 .outcome()
@@ -389,7 +408,10 @@ public final class OutcomeRecorder {
         return reply;
     }
 
-    /** Names the cause by its type only: a store's message may name the record. */
+    /**
+     * Logs a warning if the store did not record a success, and returns the reply. The warning names only the class of
+     * the cause, because a store's message may identify the record.
+     */
     private static Transition warnUnlessStored(Attempt attempt, Transition reply) {
         if (reply != Transition.APPLIED) {
             String cause =

@@ -14,13 +14,14 @@ import io.idempotent.internal.state.ResultState.StoreEntry;
 import io.idempotent.spi.Completion;
 import org.jspecify.annotations.Nullable;
 
-/** Serializes results and exceptions into the entries that duplicates get. */
+/** Serializes results and exceptions into the entries that are stored for duplicates. */
 final class OutcomeSerializer {
     private OutcomeSerializer() {}
 
     /**
-     * A method can return although a timeout has interrupted it, and a fallback then responds in its place. The effect is there, and
-     * duplicates must not get the fallback's result.
+     * Serializes the result of a call. If the method returned although a timeout had interrupted it, a fallback may
+     * have replaced its result. The method has had its effect, and duplicates must not get the fallback's result, so a
+     * success without a result is stored then.
      */
     static StoreEntry result(Attempt attempt, @Nullable Object result) {
         boolean isReplaced = attempt.state().method() instanceof MethodState.Returned returned
@@ -37,7 +38,7 @@ final class OutcomeSerializer {
         return of(attempt, Completion.FREE, false);
     }
 
-    /** The entry of a call that has come back, and that no transaction has recorded. */
+    /** Serializes the result or exception of a call whose outcome no transaction has recorded. */
     static ResultState serialized(Attempt attempt, CallState exit) {
         try {
             return new ResultState.Serialized(
@@ -49,7 +50,10 @@ final class OutcomeSerializer {
         }
     }
 
-    /** The effect is already there: a result that cannot be stored must not make it look undone. */
+    /**
+     * Serializes the result, or records a success without a result if that fails. The method has had its effect, so the
+     * call must not look as if it had not run.
+     */
     private static StoreEntry resultOrGone(Attempt attempt, @Nullable Object result) {
         try {
             return result(attempt, result);

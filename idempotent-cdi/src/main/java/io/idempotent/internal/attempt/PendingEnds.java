@@ -13,11 +13,11 @@ import java.util.concurrent.TimeUnit;
 import io.idempotent.spi.Digest;
 
 /**
- * Records in the background what cannot be recorded while a transaction ends. A prompt retry on this node waits for that, instead of
- * being rejected as in progress. Thread-safe.
+ * Records the end of attempts in the background, if that cannot be done in the callback of an ending transaction. An
+ * immediate retry on this node waits for the recording, instead of being rejected as in progress. Thread-safe.
  */
 final class PendingEnds {
-    /** Enough for a store that works. */
+    /** How long a retry waits for the recording. This is enough for a healthy store. */
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
     private final Executor background;
@@ -48,7 +48,9 @@ final class PendingEnds {
         }
     }
 
-    /** Waits for the end of a record's last attempt. After a timeout no other call waits for it. */
+    /**
+     * Waits until the end of the key's last attempt is recorded. If the wait times out, later calls do not wait again.
+     */
     void await(Digest digest) {
         CountDownLatch latch = pending.get(digest);
         try {

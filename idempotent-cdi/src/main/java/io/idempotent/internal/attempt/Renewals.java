@@ -31,22 +31,23 @@ import io.idempotent.spi.IdempotencyStore;
 import io.idempotent.spi.Renewal;
 
 /**
- * Renews the leases of the attempts that run in this process, in one request for all that are due at a store.
+ * Renews the leases of the attempts that run in this process. All leases that are due at one store are renewed in one
+ * request.
  *
- * <p>The clock never waits for a store: each request has a thread of its own, and one that is silent for a tenth of a lease
- * is followed by another, which takes another connection. So a store, a connection or a pool that hangs ends no lease but
- * those that it alone can renew. Thread-safe.
+ * <p>The timer thread never waits for a store, because each request runs on a thread of its own. If a request gets no
+ * reply within a tenth of a lease, another request follows on another connection. So a store, connection or pool that
+ * hangs only affects the leases that cannot be renewed without it. Thread-safe.
  */
 public final class Renewals implements AutoCloseable {
-    /** Short against a third of the shortest lease that is allowed. */
+    /** The pause between two rounds. It is short compared with a third of the shortest allowed lease. */
     private static final Duration PERIOD = Duration.ofMillis(200);
 
-    /** How many leases a request renews at most. A store that takes fewer splits it. */
+    /** The maximum number of leases in one request. A store with a lower limit splits the request itself. */
     private static final int BATCH = 1000;
 
     private final Set<Attempt> running = ConcurrentHashMap.newKeySet();
 
-    /** For each store that is being asked: whether its request is over, or has been silent for too long. */
+    /** Maps each store with a pending request to a check of whether that request has ended or has taken too long. */
     private final IdentityHashMap<IdempotencyStore, BooleanSupplier> underWay = new IdentityHashMap<>();
 
     private final Map<Renewal.Answer, LongAdder> counts = new EnumMap<>(Renewal.Answer.class);
@@ -55,7 +56,10 @@ public final class Renewals implements AutoCloseable {
     private final Executor threads;
     private final List<ExecutorService> owned;
 
-    /** Takes the clock of leases and what runs the requests. */
+    /**
+     * Creates an instance without a timer. The ticker measures the leases, and the executor runs the requests to
+     * stores.
+     */
     public Renewals(LongSupplier ticker, Executor threads) {
         this(ticker, threads, List.of());
     }
@@ -70,13 +74,13 @@ public final class Renewals implements AutoCloseable {
     }
 
     /**
-     * Renews from now on, on threads of its own.
+     * Creates an instance that starts renewing at once, on threads of its own.
      *
-     * @param ticker the clock of leases
-     * @param made makes the threads
-     * @return the renewals, to be closed with the application
+     * @param ticker the clock that measures leases, in nanoseconds
+     * @param made the factory for the threads
+     * @return the instance, which must be closed when the application stops
      */
-    @SuppressWarnings("FutureReturnValueIgnored") // a round survives every failure
+    @SuppressWarnings("FutureReturnValueIgnored") // Each round catches its own failures.
     public static Renewals started(LongSupplier ticker, DaemonThreads made) {
         ScheduledExecutorService clock = new ScheduledThreadPoolExecutor(1, made);
         ExecutorService requests = made.unbounded();
@@ -86,7 +90,7 @@ public final class Renewals implements AutoCloseable {
         return renewals;
     }
 
-    /** How many renewals the stores have replied like this so far. */
+    /** Returns how many renewals have received the given reply so far. */
     public long count(Renewal.Answer reply) {
         return counter(reply).sum();
     }
@@ -99,7 +103,7 @@ public final class Renewals implements AutoCloseable {
         return ticker;
     }
 
-    /** Adds a task for the clock's thread, which must not wait. */
+    /** Adds a task that runs on the timer thread after each round of renewals. The task must not block. */
     public void afterEachRound(Runnable task) {
         afterRound.add(task);
     }
@@ -112,7 +116,7 @@ public final class Renewals implements AutoCloseable {
         running.remove(attempt);
     }
 
-    /** An executor never repeats a task that threw once. */
+    /** Runs one round and logs any failure, because a scheduled executor never repeats a task that has thrown. */
     private void surviveOneRound() {
         try {
             renewWhatIsDue();
@@ -126,7 +130,7 @@ public final class Renewals implements AutoCloseable {
         }
     }
 
-    /** One round. It waits for no store. */
+    /** Runs one round: starts a request for each store that has leases due, without waiting for the replies. */
     public synchronized void renewWhatIsDue() {
         for (Attempt attempt :
                 running.stream().filter(each -> !each.isRenewable()).toList()) {
@@ -154,8 +158,9 @@ public final class Renewals implements AutoCloseable {
     }
 
     /**
-     * If one is due, those that are nearly due go along: attempts that began one after the other are renewed together
-     * from then on, and a renewal of many costs a store little more than one of a few.
+     * Groups the attempts to renew by their store. If one lease is due, the leases that are nearly due are included, so
+     * attempts that began at about the same time are renewed together from then on. Renewing many leases costs a store
+     * little more than renewing a few.
      */
     private IdentityHashMap<IdempotencyStore, List<Attempt>> dueByStore() {
         IdentityHashMap<IdempotencyStore, List<Attempt>> due = running.stream()
@@ -166,7 +171,7 @@ public final class Renewals implements AutoCloseable {
     }
 
     private void request(IdempotencyStore store, List<Attempt> attempts) {
-        // Before anything is sent: the lease may begin in the store at any later moment.
+        // Read the time before anything is sent, because the store may start the new lease at any later moment.
         long askedAt = ticker.getAsLong();
         List<Renewal> renewals =
                 attempts.stream().map(attempt -> attempt.renewal(askedAt)).toList();
@@ -185,7 +190,7 @@ public final class Renewals implements AutoCloseable {
         });
     }
 
-    /** Whatever a store throws, the next batch and the next round must come. */
+    /** Renews one batch of leases and logs any failure, so that the next batch and the next round still run. */
     private void renewSurviving(IdempotencyStore store, List<Attempt> attempts, List<Renewal> asked, long askedAt) {
         try {
             List<Renewal.Answer> replies = store.renew(asked);
@@ -210,7 +215,7 @@ public final class Renewals implements AutoCloseable {
         }
     }
 
-    /** Forgets everything: from now on every lease expires as last confirmed. */
+    /** Stops all renewals. Each lease then expires at the time that the store last confirmed. */
     @Override
     public void close() {
         owned.forEach(ExecutorService::shutdownNow);

@@ -34,7 +34,10 @@ final class ResponseRenewals {
         this.ticker = ticker;
     }
 
-    /** Begins to renew the wait of an attempt, if the store has its outcome and that outcome awaits an exact response. */
+    /**
+     * Starts the renewals for an attempt if its outcome is stored and, under exact replay, still waits for the
+     * response.
+     */
     void follow(Attempt attempt) {
         AttemptState state = attempt.state();
         if (!state.transaction().endedAs(End.COMMITTED) && !(state.store() instanceof StoreState.Finished)) {
@@ -55,7 +58,7 @@ final class ResponseRenewals {
                                                 .toNanos())));
     }
 
-    /** Hands the renewals that are due to the background. It waits for no store. */
+    /** Starts the renewals that are due on the background executor, without waiting for a store. */
     void renewWhatIsDue() {
         awaited.forEach((attempt, known) -> {
             AwaitedResponse response = attempt.awaitedResponse();

@@ -20,16 +20,23 @@ import io.idempotent.internal.store.MisconfiguredStoreException;
 import io.idempotent.internal.store.TransactionGuard;
 
 /**
- * Keeps the transaction of an asynchronous method from rolling back silently. Asking the driver enlists the library's
- * datasource, which fails if the method uses another one without XA. So the server is asked first, on another
- * connection, whether any transaction is aborted. Thread-safe.
+ * Prevents the transaction of an asynchronous method from rolling back silently after a caught SQL error. Asking the
+ * JDBC driver for the transaction's state enlists the library's datasource, which fails if the method uses another
+ * datasource without XA. So the database server is asked first, on another connection, whether any transaction is
+ * aborted. Thread-safe.
  */
 final class StageGuard {
 
-    /** The transactions that wait for an answer may hold all connections of the pool. */
+    /**
+     * How long to wait for the database server's reply. The wait is limited, because the waiting transactions may hold
+     * all connections of the pool.
+     */
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
-    /** An operation moves on to a later mode if one does not work for it. */
+    /**
+     * The ways to check for an aborted transaction. An operation moves to a later mode if its current mode does not
+     * work.
+     */
     private enum Mode {
         ASKS_SERVER,
         ASKS_DRIVER,

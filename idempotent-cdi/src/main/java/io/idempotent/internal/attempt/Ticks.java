@@ -21,9 +21,9 @@ import io.idempotent.spi.Digest;
 import io.idempotent.spi.Hold;
 
 /**
- * Keeps a late run of a job from costing the next tick. If the timer ticks at most once per period, the period counts
- * from when the run was due. If that shows only at the next tick, this node then ends the period of its own run.
- * Thread-safe.
+ * Prevents a late run of a periodic job from blocking the next run. A tick is a time at which the job's timer fires. If
+ * the timer ticks at most once per period, the period counts from the time at which the run was due. If the delay only
+ * becomes known at the next tick, this node then expires the record of its own late run. Thread-safe.
  */
 public final class Ticks {
     private static final int MAX_KEYS = 1000;
@@ -34,15 +34,15 @@ public final class Ticks {
     private final Map<Digest, Tick> last = LruMaps.create(MAX_KEYS);
 
     /**
-     * This node's last call with a key. Times count from the start of this node, by the {@link StoreClock}.
+     * Describes this node's last call for one key. Times count from the start of this node, by the {@link StoreClock}.
      *
-     * @param due when it was due, if the timer's interval is the period
-     * @param next the timer's next tick
+     * @param due when the call was due, if the timer's interval equals the period
+     * @param next when the timer fires next
      * @param interval the timer's interval, declared or observed
      */
     private record Tick(Duration due, Optional<Duration> next, Optional<Duration> interval, Optional<Run> run) {}
 
-    /** A call that has succeeded, and when its record expires. */
+    /** A run that has succeeded, with the time at which its record expires. */
     private record Run(Hold hold, Duration expiry) {}
 
     Ticks(LongSupplier ticker) {
@@ -50,7 +50,7 @@ public final class Ticks {
         this.origin = ticker.getAsLong();
     }
 
-    /** Returns the call with the retention that its schedule asks for. It may wait for the store. */
+    /** Returns the call with its retention shortened if the run is late. This method may wait for the store. */
     public Call plan(Call call) {
         Period period = call.definition().period().orElseThrow();
         Duration now = Duration.ofNanos(StoreClock.now(call.operation().store(), ticker) - origin);
@@ -77,7 +77,9 @@ public final class Ticks {
                 : call;
     }
 
-    /** Notes an attempt of a job whose success is stored. */
+    /**
+     * Remembers a run of a job whose success is stored, so that its record can be expired if the run proves to be late.
+     */
     void succeeded(Attempt attempt) {
         Run run = new Run(attempt.hold(), attempt.call().retention().plusNanos(attempt.acquiredAt() - origin));
         last.computeIfPresent(
@@ -85,7 +87,10 @@ public final class Ticks {
                 (digest, tick) -> new Tick(tick.due(), tick.next(), tick.interval(), Optional.of(run)));
     }
 
-    /** A retry has the same next tick, and after a pause ticks are missing. Neither shows the interval. */
+    /**
+     * Derives the timer's interval from the next firing times that two consecutive calls reported. It ignores a retry,
+     * which reports the same time again, and a gap longer than the period, in which ticks were missed.
+     */
     private static Optional<Duration> observedInterval(Tick before, Optional<Duration> next, Period period) {
         return before.next()
                 .flatMap(earlier -> next.map(later -> later.minus(earlier)))
@@ -97,7 +102,7 @@ public final class Ticks {
 
     /** Returns how much earlier than now the period of this call begins. */
     private static Duration delay(Call call, Period period, Duration untilNext, Duration interval) {
-        // A call within the tolerance of a tick is the run of that tick.
+        // A call that comes within the tolerance before a tick counts as the run for that tick.
         Duration overdue = period.tolerance().minus(untilNext);
         Duration left = overdue.isNegative()
                 ? untilNext
@@ -109,7 +114,7 @@ public final class Ticks {
         if (delay.compareTo(period.tolerance().dividedBy(10)) <= 0) {
             return Duration.ZERO;
         }
-        // Interval timers are offset between nodes, so the tick may lie in the period of another node's run.
+        // Interval timers fire at different times on each node. The period must not overlap that of another node's run.
         return jobStore(call)
                 .flatMap(store -> store.sinceExpiry(call.digest()))
                 .filter(since -> since.compareTo(delay) < 0)
@@ -117,7 +122,10 @@ public final class Ticks {
                 .orElse(delay);
     }
 
-    /** Without a scheduler, a call that comes more than a period after the last one looks late by the rest. */
+    /**
+     * Estimates the delay of a call whose schedule is unknown: the time since the last call was due, minus whole
+     * periods.
+     */
     private static Duration apparentDelay(Period period, Duration sinceLast) {
         long periods = sinceLast.plus(period.tolerance()).dividedBy(period.length());
         return periods < 1 || period.fits(sinceLast, periods)
@@ -125,7 +133,10 @@ public final class Ticks {
                 : sinceLast.minus(period.length().multipliedBy(periods));
     }
 
-    /** Acts if the record of this node's last run reaches into this call's period, because that run was late. */
+    /**
+     * Expires the record of this node's last run if that run was late, so that its record reaches into this call's
+     * period. If the record is not expired and blocks a punctual call, a warning is logged.
+     */
     private static void endLatePeriod(Call call, Period period, Tick before, Duration now, boolean isTimer) {
         Duration sinceDue = now.minus(before.due());
         boolean isNextPeriod = sinceDue.compareTo(period.spacing()) >= 0

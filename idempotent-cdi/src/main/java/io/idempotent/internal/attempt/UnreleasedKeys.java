@@ -26,8 +26,9 @@ import io.idempotent.spi.IdempotencyStore;
 import io.idempotent.spi.Transition;
 
 /**
- * The keys that ended attempts of this node have left locked, each for a limited time. If the store was unavailable, the step that
- * unlocks the key is retried. Every step names its owner, so a late one does no harm. Thread-safe.
+ * Remembers, for a limited time, the keys that ended attempts of this node have left locked. If the store was
+ * unavailable, the step that unlocks the key is retried. Each step names the attempt that owns the key, so a late step
+ * cannot unlock the key of another attempt. Thread-safe.
  */
 public final class UnreleasedKeys {
     private static final Duration PAUSE = Duration.ofMillis(500);
@@ -38,7 +39,10 @@ public final class UnreleasedKeys {
     private final LongSupplier ticker;
     private final AtomicLong lastRound;
 
-    /** The step is empty if the key is meant to stay locked, as after a timeout. */
+    /**
+     * A locked key with the step that unlocks it. The step is empty if the key must stay locked, for example after a
+     * timeout.
+     */
     private record Key(Digest digest, IdempotencyStore store, Optional<Supplier<Transition>> step, long expiresAt) {}
 
     public UnreleasedKeys(Executor background, LongSupplier ticker) {
@@ -47,7 +51,10 @@ public final class UnreleasedKeys {
         this.lastRound = new AtomicLong(ticker.getAsLong());
     }
 
-    /** Notes the store's reply to an action that ends an attempt. */
+    /**
+     * Remembers the attempt's key if the action that ended the attempt, given the store's reply, has left the key
+     * locked.
+     */
     public void replied(Attempt attempt, Action action, Transition reply) {
         Optional<Supplier<Transition>> step = reply.isUnavailable() ? unlocking(attempt, action) : Optional.empty();
         if (step.isPresent() || action == Action.LET_EXPIRE) {
@@ -60,7 +67,10 @@ public final class UnreleasedKeys {
         keys.put(digest, new Key(digest, attempt.store(), step, ticker.getAsLong() + timeout.toNanos()));
     }
 
-    /** Refers to no result or exception of the attempt. */
+    /**
+     * Returns the step that retries an action. The step holds no reference to the attempt's result or exception, so
+     * these can be garbage collected.
+     */
     private static Optional<Supplier<Transition>> unlocking(Attempt attempt, Action action) {
         IdempotencyStore store = attempt.store();
         Hold hold = attempt.hold();
@@ -76,13 +86,13 @@ public final class UnreleasedKeys {
         };
     }
 
-    /** Tells whether a key is left locked on purpose, because its work may go on. */
+    /** Returns whether a key is left locked on purpose, because the work of its last attempt may still be running. */
     public boolean isLeftToExpire(Digest digest) {
         Key key = keys.get(digest);
         return key != null && key.step().isEmpty();
     }
 
-    /** Retries a key now. False if it stays locked. */
+    /** Retries the pending release of a key now, if there is one. Returns false if the key stays locked. */
     public boolean unlock(Digest digest) {
         Key key = keys.get(digest);
         return key == null || unlock(key);
@@ -101,7 +111,9 @@ public final class UnreleasedKeys {
         return ticker.getAsLong() - key.expiresAt() >= 0;
     }
 
-    /** One round. It waits for no store, and gives each store one thread at most. */
+    /**
+     * Starts one round of retries in the background, with at most one thread per store. It does not wait for a store.
+     */
     public void retry() {
         if (keys.isEmpty() || ticker.getAsLong() - lastRound.get() < PAUSE.toNanos()) {
             return;
@@ -124,7 +136,10 @@ public final class UnreleasedKeys {
         }
     }
 
-    /** Stops at the first failure. The order is random, so that one locked row does not hold up the others. */
+    /**
+     * Unlocks the keys of one store until a step fails. The order is random, so that one locked row does not hold up
+     * the other keys in every round.
+     */
     private void unlockAll(IdempotencyStore store, List<Key> ofStore) {
         try {
             Collections.shuffle(ofStore);

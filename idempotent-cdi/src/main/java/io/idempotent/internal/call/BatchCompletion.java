@@ -26,20 +26,27 @@ import io.idempotent.spi.Hold;
 import io.idempotent.spi.Transition;
 
 /**
- * Completes the items of one batch in a database that {@link TransactionGuard#mayRestart}, and fails the batch if an
- * item has caught a rollback. The claims alone do not show that, since DDL in an earlier item commits all of them.
+ * Records the items of one batch as done, and fails the batch if an item has caught the exception of a rollback. This
+ * is needed in a database that can silently continue in a new transaction ({@link TransactionGuard#mayRestart}). The
+ * claims on the keys do not reveal such a rollback, since DDL in an earlier item commits all of them.
  */
 sealed interface BatchCompletion {
-    /** For fewer items, the check for a rollback costs more than their own statements. */
+    /**
+     * The minimum number of items that are completed together. For fewer items, the check for a rollback costs more
+     * than one statement per item.
+     */
     int FEWEST_DEFERRED = 3;
 
-    /** Runs before the callback of an item. */
+    /** Is called before the application's callback runs for an item. */
     void starts(Attempt item);
 
-    /** Runs after the last item. */
+    /** Is called after the last item, and throws if the database has rolled back a part of the batch. */
     void finish();
 
-    /** Returns empty if the items need no more than their own commit points. */
+    /**
+     * Chooses how the items of a batch are completed. Returns empty if each item can write its own record, and no
+     * further check is needed.
+     */
     static Optional<BatchCompletion> begin(Transaction transaction, Call call, int newItems) {
         if (newItems < 2 || !(LayeredStore.innermost(call.configuredStore()) instanceof BatchStore store)) {
             return Optional.empty();
@@ -64,7 +71,10 @@ sealed interface BatchCompletion {
         return item.call().hasKey() && item.call().definition().whenSucceeded() != WhenSucceeded.RUN_AGAIN;
     }
 
-    /** A rollback in an item undoes the completion of the item before it, or the marker that takes its place. */
+    /**
+     * Lets each item write its own completion. A rollback during an item is detected because it undoes the completion
+     * of the previous item, or the {@link BatchMarker} that is written if that item leaves no record.
+     */
     record OneByOne(
             GuardedTransaction guarded,
             Call call,
@@ -98,7 +108,7 @@ sealed interface BatchCompletion {
         }
     }
 
-    /** The claims stay provisional until the last item has ended. */
+    /** Writes the completions of all items together after the last item. Until then, their claims stay provisional. */
     record Deferred(GuardedTransaction guarded, Call call, BatchStore.Completer completer, List<Attempt> items)
             implements BatchCompletion {
         private static final String ROLLED_BACK =
@@ -124,7 +134,7 @@ sealed interface BatchCompletion {
                 throw new TransactionLostException(call.operation().name(), ROLLED_BACK + ".", null);
             }
             BatchMarker.requireApplied(call.operation().name(), reply);
-            // A later rollback undoes all of these completions or none.
+            // A later rollback undoes all of these completions or none, so it is enough to watch the first.
             items.stream().findFirst().ifPresent(guarded::completed);
         }
     }

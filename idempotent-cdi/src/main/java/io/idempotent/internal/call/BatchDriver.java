@@ -42,9 +42,9 @@ import io.idempotent.spi.Digest;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Drives the calls of one batch in one transaction. It takes all keys first, in the order of their digests: of two batches that overlap,
- * the one that gets the first common key gets them all. Then each new call is an ordinary attempt that joins the transaction. Used
- * once, by one thread.
+ * Drives the calls of one batch in one transaction. It first acquires all keys in the order of their digests, so that
+ * of two overlapping batches, the one that gets the first common key gets them all. Each call that is not a duplicate
+ * then runs as an ordinary attempt that joins the transaction. An instance is used once, by one thread.
  */
 public final class BatchDriver {
     private final Supplier<Optional<Transaction>> transactions;
@@ -54,7 +54,9 @@ public final class BatchDriver {
     private final SyncDriver driver;
     private final long begin;
 
-    /** The decisions on calls whose turn has not come; empty for a duplicate. */
+    /**
+     * The decisions of the {@link Gate} for the calls that have not started yet. The value is empty for a duplicate.
+     */
     private final Map<Digest, Optional<Gate.Decision>> waiting = new HashMap<>();
 
     private final List<Attempt> attempts = new ArrayList<>();
@@ -76,10 +78,12 @@ public final class BatchDriver {
         this.begin = events.begin();
     }
 
-    /** A position in the application's list, its call, and what runs if that is new. */
+    /**
+     * One item of a batch: its index in the application's list, its call, and the work to run unless it is a duplicate.
+     */
     public record Item(int index, Call call, KeyedCall.Action work) {}
 
-    /** How far a batch has come. */
+    /** The phase that a batch has reached. */
     public enum Phase {
         CLAIMING,
         RUNNING,
@@ -94,9 +98,9 @@ public final class BatchDriver {
     }
 
     /**
-     * Runs the batch.
+     * Runs the items that are not duplicates, in one transaction.
      *
-     * @param items of one operation
+     * @param items the items, which all belong to one operation
      * @param joins whether the boundary joins the caller's transaction, if there is one
      * @param eventDelivery fires the events of the items
      * @return the indexes of the items that ran, in their order
@@ -115,7 +119,7 @@ public final class BatchDriver {
         try {
             driver.aroundOwnClaim(transaction, () -> attempts.stream().reduce((earlier, later) -> later));
         } catch (Exception failure) {
-            // A prompt retry must not meet claims that are still being released.
+            // Wait until the claims are released, so that an immediate retry is not rejected because of them.
             batched.forEach(item -> recorder.awaitEnd(item.call()));
             throw failure;
         }
@@ -126,17 +130,19 @@ public final class BatchDriver {
         return Objects.requireNonNull(phase.get());
     }
 
-    /** After a failure: the index of the item that caused it, if one did. */
+    /** Returns the index of the item that made the batch fail, or empty if no single item caused the failure. */
     public OptionalInt failedItem() {
         return Objects.requireNonNull(current.get());
     }
 
-    /** After a failure: returns the call whose callback was running when the transaction manager rolled back. */
+    /** Returns the call whose callback was running when the transaction manager rolled back the failed batch. */
     public Optional<Call> timedOutCall() {
         return Optional.ofNullable(timedOut.get());
     }
 
-    /** Returns the rejection of a call whose claim would only wait for another transaction. */
+    /**
+     * Returns an "in progress" rejection if another transaction holds the call's key, so that a claim would only wait.
+     */
     public Optional<IdempotencyException> rejectionIfHeld(Call call) {
         return LayeredStore.innermost(call.operation().store()) instanceof BatchStore store
                         && store.claimWouldWait(call.digest())
@@ -145,18 +151,24 @@ public final class BatchDriver {
                 : Optional.empty();
     }
 
-    /** Fires the event of a call that does not run. */
+    /** Fires the event for a call that is rejected without running. */
     public void reject(Call call, IdempotencyException rejection) {
         events.rejected(call, rejection, begin);
     }
 
-    /** After a failure: whether the transaction manager has reported a rollback, which at the commit can be a guess. */
+    /**
+     * Returns whether the transaction manager has reported a rollback of the failed batch. After a failed commit, that
+     * report can be a guess.
+     */
     public boolean seemsRolledBack() {
         return attempts.stream()
                 .allMatch(attempt -> attempt.state().transaction().endedAs(Transaction.End.ROLLED_BACK));
     }
 
-    /** After a failure: reads a record that a commit would have left in the database. Empty if it would have left none. */
+    /**
+     * Reads a record that the failed batch would have left in the database if it had committed. Returns empty if no
+     * item would have left a record.
+     */
     public Optional<Acquisition> inspectRecord() {
         return attempts.stream()
                 .map(Attempt::call)
@@ -166,7 +178,9 @@ public final class BatchDriver {
                 .map(call -> call.operation().store().inspect(call.digest(), call.fingerprint()::equals));
     }
 
-    /** After a failure: asks the operation's store, if an item has started. */
+    /**
+     * Probes the store after a failure, and returns whether it is unavailable. Returns false if no item has started.
+     */
     public boolean isStoreUnavailable() {
         return attempts.stream()
                 .limit(1)
@@ -244,7 +258,10 @@ public final class BatchDriver {
         }
     }
 
-    /** A key that is missing or repeated, or that the transaction had before the batch, is decided at its turn, as for a single call. */
+    /**
+     * Returns the decision for a call, or empty for a duplicate. Most calls were decided when the batch began. A call
+     * is decided only now if its key is missing, repeats within the batch, or was held by the transaction before.
+     */
     private Optional<Gate.Decision> decisionOn(Call call) throws Exception {
         if (!waiting.containsKey(call.digest())) {
             return unlessDuplicate(call, () -> gate.admit(call, begin));
@@ -266,7 +283,10 @@ public final class BatchDriver {
         return Optional.of(decision);
     }
 
-    /** A batch needs no result, so one that is gone does no harm. A stored failure is thrown, as for a single call. */
+    /**
+     * Checks that the stored outcome of a duplicate is a success, and throws a stored exception as a single call would.
+     * A batch returns no results, so a result that is no longer available is not an error.
+     */
     private void requireDone(Call call, Bytes outcome) throws Exception {
         try {
             call.operation().outcomes().replay(outcome);
@@ -291,7 +311,10 @@ public final class BatchDriver {
         }
     }
 
-    /** Marks the transaction before the commit point sees an exception, which would record a checked one. */
+    /**
+     * Runs the callback of an item. If the callback throws, the transaction is marked for rollback at once, because
+     * {@code CommitPoint} would otherwise record a checked exception as the item's outcome.
+     */
     private @Nullable Object runItem(Attempt attempt, KeyedCall.Action work, Optional<BatchCompletion> completion)
             throws Exception {
         try {

@@ -11,12 +11,14 @@ import io.idempotent.spi.Hold;
 import io.idempotent.spi.Transition;
 
 /**
- * Takes the place of the claims that items without a key lack, in a database that {@link TransactionGuard#mayRestart}. Otherwise a
- * deadlock that one item catches would silently undo the items before it.
+ * A temporary record that reveals whether the database has rolled back a batch whose items have no key, and so no
+ * claim. It is needed in a database that can silently continue in a new transaction
+ * ({@link TransactionGuard#mayRestart}). Otherwise a deadlock that one item catches would undo the earlier items
+ * unnoticed.
  */
 record BatchMarker(String operation, TransactionGuard guard, Hold hold) {
 
-    /** Marks the calling thread's transaction, if the store needs that. */
+    /** Writes a marker in the calling thread's transaction. Returns empty if the store needs no marker. */
     static Optional<BatchMarker> write(Call call) {
         return TransactionGuard.open(call.configuredStore())
                 .filter(TransactionGuard::mayRestart)
@@ -28,7 +30,7 @@ record BatchMarker(String operation, TransactionGuard guard, Hold hold) {
                 });
     }
 
-    /** Throws if the database has rolled back meanwhile. */
+    /** Removes the marker, and throws if the database has rolled back since the marker was written. */
     void remove() {
         requireApplied(operation, guard.unmark(hold));
     }

@@ -13,8 +13,8 @@ import io.idempotent.spi.EarlierFingerprints.Match;
 import io.idempotent.spi.IdempotencyStore;
 
 /**
- * Recognizes the retry of a request whose record has one of its {@link EarlierFingerprints}. The second look at the record is
- * read-only, so no method runs and no record is created under an earlier fingerprint.
+ * Recognizes a retry whose record was stored under earlier fingerprint rules ({@link EarlierFingerprints}). The record
+ * is only read for this, so no method runs and no record is created under an earlier fingerprint.
  */
 final class EarlierRecords {
     private EarlierRecords() {}
@@ -37,8 +37,9 @@ final class EarlierRecords {
     }
 
     /**
-     * The record may be this request's or another's. A replay could return the wrong response, and "use a new key" could make
-     * the client pay twice, so the reply is a conflict unless the record is certainly newer than format 1.
+     * Returns the reply for a record whose fingerprint cannot be compared, so that it may belong to this request or to
+     * another. A replay could return the wrong response, and "use a new key" could make the client pay twice. So the
+     * request is rejected as a conflict, unless the record is certainly newer than format 1 and thus a real mismatch.
      */
     private static Acquisition uncompared(Call call, Acquisition found) {
         if (found instanceof Acquisition.Succeeded done) {
@@ -46,7 +47,7 @@ final class EarlierRecords {
                     ? new Acquisition.Succeeded(call.operation().outcomes().gone(), done.remainingRetention())
                     : Acquisition.Refused.MISMATCH;
         }
-        // An operation can acknowledge a request that is in doubt with a 2xx status.
+        // Reply "in progress" instead of "in doubt", which an operation may acknowledge with a 2xx status.
         return found.equals(Acquisition.Refused.IN_DOUBT) ? new Acquisition.InProgress(Duration.ofSeconds(1)) : found;
     }
 }

@@ -23,7 +23,10 @@ import io.idempotent.spi.Bytes;
 import io.idempotent.spi.ServedRequest;
 import org.jspecify.annotations.Nullable;
 
-/** Drives a call whose key comes with a request. A filter begins its attempt, the method's interceptor joins it, the response ends it. */
+/**
+ * Drives the calls that serve HTTP requests. Usually a filter begins the attempt, the method's interceptor joins the
+ * attempt, and the response ends it.
+ */
 public final class HttpDriver {
     private final Supplier<Optional<Transaction>> transactions;
     private final Gate gate;
@@ -50,13 +53,16 @@ public final class HttpDriver {
     /**
      * Begins the attempt of a request, or finds its stored response.
      *
-     * @throws IdempotencyException why the call is rejected
+     * @throws IdempotencyException if the call is rejected
      */
     public Beginning begin(Call call, RequestMode mode) {
         return begin(call, mode, caller(call.operation()));
     }
 
-    /** To be asked in a filter: the container begins the transaction of an EJB after the filters and before the interceptors. */
+    /**
+     * Returns what is known about the caller's transaction. Call this method from a filter, because the container
+     * begins the transaction of an EJB after the filters and before the interceptors.
+     */
     public Caller caller(Operation operation) {
         boolean getsOwnTransaction = operation.rules().start() == TransactionRules.Start.UNLESS_CALLER_HAS_ONE
                 && transactions.get().isEmpty();
@@ -127,12 +133,15 @@ public final class HttpDriver {
         }
     }
 
-    /** Reports a request that runs without a key. */
+    /** Fires the event for a request that runs without a key. */
     public void withoutKey(String operation, Optional<String> tenant) {
         events.withoutKey(operation, tenant);
     }
 
-    /** Begins such a request, or a Java call of its method, in the outer interceptor. */
+    /**
+     * Creates the rollback rules for a request without a key, or for a direct Java call of its resource method. The
+     * outer interceptor calls this method.
+     */
     public KeylessRollback keyless(Operation operation, Caller caller, boolean isRequest) {
         return new KeylessRollback(transactions, operation, caller, isRequest);
     }
@@ -143,11 +152,12 @@ public final class HttpDriver {
     }
 
     /**
-     * The same for a method that returns nothing and responds later, through an {@code AsyncResponse}.
+     * Runs a method that has joined the attempt of its request, returns {@code void}, and responds later through an
+     * {@code AsyncResponse}.
      *
-     * @param response completed with what it responds
-     * @return the same, completed when it is recorded
-     * @throws Exception why the method did not start
+     * @param response completes with the method's response
+     * @return a stage that completes with that response once it is recorded
+     * @throws Exception if the method could not be started
      */
     public CompletionStage<?> runSuspended(
             RequestAttempt request, Invocation invocation, CompletionStage<@Nullable Object> response)

@@ -19,8 +19,8 @@ import io.idempotent.spi.PendingAnswer.Kind;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rolls back a call under {@code OPTIONAL_HEADER} that has no key, so that what commits does not depend on the header.
- * Such a call has no attempt, and {@code IdempotencyContext} is not active in it.
+ * Applies the library's rollback rules to a call under {@code OPTIONAL_HEADER} that has no key, so that what commits
+ * does not depend on the header. Such a call has no attempt, and {@code IdempotencyContext} is not active in it.
  */
 public final class KeylessRollback {
     private final Supplier<Optional<Transaction>> transactions;
@@ -36,7 +36,7 @@ public final class KeylessRollback {
         this.isRequest = isRequest;
     }
 
-    /** Returns whether a rule is on, and the calling thread has a transaction to apply it to. */
+    /** Returns whether one of the library's rollback rules is enabled, and the calling thread has a transaction. */
     public boolean mayRollBack() {
         return (operation.rules().rollback().onAnyException() || rollsBackErrorStatus())
                 && transactions.get().isPresent();
@@ -46,7 +46,7 @@ public final class KeylessRollback {
         return operation.definition().onErrorStatus() == OnErrorStatus.ROLL_BACK && !operation.reconciles();
     }
 
-    /** Runs the rest of the call. Its result or exception leaves unchanged. */
+    /** Runs the rest of the call and applies the rollback rules. The result or exception is passed on unchanged. */
     public @Nullable Object inTransaction(Callable<? extends @Nullable Object> rest) throws Exception {
         Optional<Transaction> found = transactions.get();
         if (found.isEmpty()) {
@@ -75,7 +75,10 @@ public final class KeylessRollback {
         return result;
     }
 
-    /** A Java caller keeps its transaction: it would lose its own work without an exception. */
+    /**
+     * Marks the transaction for rollback if the result has an error status. The transaction of a Java caller is left
+     * alone, because that caller would lose its own work without getting an exception.
+     */
     private void returned(Transaction transaction, @Nullable Object result) {
         if (result != null
                 && rollsBackErrorStatus()
@@ -85,7 +88,10 @@ public final class KeylessRollback {
         }
     }
 
-    /** A stage that fails with a redirect has succeeded. */
+    /**
+     * Marks the method's own transaction for rollback after an exception. An exception that carries a redirect counts
+     * as a success.
+     */
     private void threw(Transaction transaction, Throwable failure) {
         if (isOwn(transaction)
                 && operation.rules().rollsBackAsAnyException(failure)
@@ -94,7 +100,10 @@ public final class KeylessRollback {
         }
     }
 
-    /** A 400 asks for a retry only to protect a key from a forged request, so it is final here. */
+    /**
+     * Classifies the HTTP status of a result or exception. With a key, a 400 releases the key only to protect it from a
+     * forged request. There is no key here, so a 400 counts as a final result.
+     */
     private Kind status(Object outcome) {
         Set<Integer> finalStatuses = new HashSet<>(operation.definition().replayStatuses());
         finalStatuses.add(400);

@@ -22,7 +22,7 @@ import io.idempotent.spi.Bytes;
 import io.idempotent.spi.PendingAnswer;
 import org.jspecify.annotations.Nullable;
 
-/** The attempt of a request, as its filters and its interceptor see it. It reports their events. Thread-safe. */
+/** The handle through which the filters and the interceptor of an HTTP request report to its attempt. Thread-safe. */
 public final class RequestAttempt implements PendingAnswer {
     private static final System.Logger LOG = System.getLogger("io.idempotent");
 
@@ -43,7 +43,7 @@ public final class RequestAttempt implements PendingAnswer {
         return attempt;
     }
 
-    /** Whether this is the request of an attempt. */
+    /** Returns whether this object wraps the given attempt. */
     public boolean is(Attempt other) {
         return attempt.equals(other);
     }
@@ -52,12 +52,12 @@ public final class RequestAttempt implements PendingAnswer {
         return caller;
     }
 
-    /** Whether the method responds after it has returned. */
+    /** Returns whether the resource method is asynchronous, and so can respond after it has returned. */
     public boolean respondsLater() {
         return mode == RequestMode.ASYNC;
     }
 
-    /** Makes responses of what the method returns. */
+    /** Returns the format that serializes the method's result as an HTTP response. */
     public AnswerFormat format() {
         return attempt.outcomes().responseFormat().orElseThrow();
     }
@@ -90,18 +90,24 @@ public final class RequestAttempt implements PendingAnswer {
         }
     }
 
-    /** A response that is reported before its attempt has ended would be taken for that of a timeout. */
+    /**
+     * Delays the recording of the response until the given stage completes. A response that is reported before the
+     * attempt has ended would be mistaken for the response to a timeout.
+     */
     void holdResponseUntil(CompletionStage<?> end) {
         recorded.set(end);
     }
 
-    /** The request has ended, and no response will be reported. An asynchronous method that has started goes on. */
+    /** Reports that the request has ended without a response. An asynchronous method that has started keeps running. */
     @Override
     public void endedWithoutResponse() {
         responded(Response.NONE);
     }
 
-    /** The request of an asynchronous method can end on an event loop. Its caller has been told of a lost lease by its stage. */
+    /**
+     * Records the response. The request of an asynchronous method can end on an event loop, which must not block, so a
+     * worker records it then. Such a method reports a lost lease to its caller through its stage.
+     */
     private void responded(Response response) {
         Optional<CallersLoop> loop = respondsLater() ? CallersLoop.current() : Optional.empty();
         loop.map(CallersLoop::workers).orElse(Runnable::run).execute(() -> record(response));

@@ -15,11 +15,15 @@ import io.idempotent.spi.AnswerFormat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Passes on what a method gives to its {@code AsyncResponse}. The attempt cannot end before the method has returned,
- * but the providers may need the thread that resumes, in the state that it has then.
+ * Passes on the value with which a method resumes its {@code AsyncResponse}. The attempt cannot end before the method
+ * has returned. But JAX-RS providers may depend on the state of the resuming thread, so the response cannot always be
+ * postponed until then.
  */
 public final class Resumption {
-    /** The wait is bounded, because the method may itself wait for the thread that resumes. */
+    /**
+     * How long the resuming thread waits for the method to return. The wait is limited, because the method may itself
+     * be waiting for that thread.
+     */
     private static final long WAIT_SECONDS = 1;
 
     private final RequestAttempt request;
@@ -29,10 +33,10 @@ public final class Resumption {
     private final Thread caller = Thread.currentThread();
 
     /**
-     * Is created on the method's thread.
+     * Creates an instance on the thread that runs the method.
      *
      * @param returned completes when the method has returned
-     * @param client sends what it is completed with
+     * @param client the future whose completion sends the response to the client
      */
     public Resumption(
             RequestAttempt request,
@@ -43,7 +47,7 @@ public final class Resumption {
         this.client = client;
     }
 
-    /** Returns the stage that ends the attempt. */
+    /** Returns the stage whose completion ends the attempt. It completes with the outcome of the given stage. */
     public CompletionStage<@Nullable Object> after(CompletionStage<@Nullable Object> given) {
         given.whenComplete((value, failure) -> {
             try {
@@ -69,7 +73,8 @@ public final class Resumption {
             end.run();
             return;
         }
-        // A transaction that can still roll back must not be reported as a success.
+        // Send the response before the attempt ends only without a transaction. A transaction that can still roll back
+        // must not be reported as a success.
         boolean isSentFirst = outcome != null
                 && request.attempt().state().start() instanceof TransactionState.None
                 && format.awaitsResponse(outcome);

@@ -17,8 +17,9 @@ import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.IdempotencyStore;
 
 /**
- * Verifies "in progress" before a call is skipped, since nobody retries a skipped call. A cache's record can outlive its call, a lock can
- * be a moment's, and this node may know that the holder has ended.
+ * Verifies a reply of "in progress" before a call is skipped, since nobody retries a skipped call. The reply can
+ * mislead: a cached record can outlive its call, a lock can be held only for a moment, and this node may know that the
+ * key's holder has ended.
  */
 final class SkipCheck {
     private static final int TRIES = 4;
@@ -26,15 +27,18 @@ final class SkipCheck {
 
     private SkipCheck() {}
 
-    /** Returns whether the call is skipped if its key is in progress. */
+    /** Returns whether the call's operation has {@code whenInProgress = SKIP}. */
     static boolean appliesTo(Call call) {
         return call.definition().whenInProgress() == WhenInProgress.SKIP;
     }
 
-    /** Asks the store of a call under {@code SKIP}. The reply is "in progress" only if the authoritative store confirms a holder. */
+    /**
+     * Tries to acquire the key of a call under {@code SKIP}. The reply is "in progress" only if the authoritative store
+     * confirms that another call holds the key.
+     */
     static Acquisition ask(Call call, UnreleasedKeys unreleased, Function<IdempotencyStore, Acquisition> step) {
         IdempotencyStore store = call.operation().store();
-        // First, since the first read of a claim can fix its transaction's snapshot.
+        // Unlock before the store is asked, since the first read of a claim can fix its transaction's snapshot.
         boolean isUnlocked = unreleased.unlock(call.digest());
         Acquisition first = step.apply(store);
         if (mayBeReleased(call, first)) {
@@ -66,7 +70,10 @@ final class SkipCheck {
         return unavailable("The key is locked, but no call is known to hold it");
     }
 
-    /** The snapshot of a caller's transaction can show a provisional claim after its release. */
+    /**
+     * Returns whether the reply shows a provisional claim that may have been released since. The snapshot of the
+     * caller's transaction can still contain such a claim.
+     */
     private static boolean mayBeReleased(Call call, Acquisition reply) {
         return reply instanceof Acquisition.Succeeded found
                 && ProvisionalClaim.timeOf(found.outcome()).isPresent()

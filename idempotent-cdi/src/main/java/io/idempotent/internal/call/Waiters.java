@@ -12,8 +12,9 @@ import java.util.function.Supplier;
 import io.idempotent.spi.Acquisition;
 
 /**
- * Duplicates that wait for another attempt's end. They ask the store again with growing, jittered pauses, so that no
- * lost notification can leave them waiting; every wait has a limit, and only so many threads wait at once. Thread-safe.
+ * Lets duplicates wait until the attempt that holds their key has ended. They poll the store with growing, jittered
+ * pauses, so no lost notification can leave them waiting. The time of each wait and the number of waiting threads are
+ * limited. Thread-safe.
  */
 public final class Waiters {
     private static final Duration FIRST_PAUSE = Duration.ofMillis(20);
@@ -25,11 +26,11 @@ public final class Waiters {
     private final LongSupplier ticker;
 
     /**
-     * No call waits yet.
+     * Creates an instance with no waiting calls.
      *
      * @param places how many calls may wait at once; not negative
-     * @param pause lets about this time pass; ends early if the thread is interrupted, and leaves it so
-     * @param ticker the clock of limits
+     * @param pause sleeps for about the given time; returns early on an interrupt, and leaves the interrupt flag set
+     * @param ticker the clock that measures the time limits, in nanoseconds
      */
     public Waiters(int places, Consumer<Duration> pause, LongSupplier ticker) {
         this.most = places;
@@ -38,12 +39,15 @@ public final class Waiters {
         this.ticker = ticker;
     }
 
-    /** How many calls wait now. */
+    /** Returns the number of calls that are waiting now. */
     public int present() {
         return most - places.availablePermits();
     }
 
-    /** Asks again until the reply differs from "in progress" or the limit is reached; the last reply counts. */
+    /**
+     * Polls the store until its reply is not "in progress" or the time limit is reached, and returns the last reply.
+     * Returns the first reply at once if too many calls are already waiting.
+     */
     Acquisition until(Duration limit, Acquisition first, Supplier<Acquisition> again) {
         if (!places.tryAcquire()) {
             return first;
@@ -71,7 +75,7 @@ public final class Waiters {
         return last;
     }
 
-    /** Between half and the whole of a pause, so that waiters of one key do not ask in step. */
+    /** Returns a random time between half the pause and the whole pause, so that waiters do not all poll at once. */
     private static long jittered(Duration pause) {
         return pause.toNanos() / 2 + ThreadLocalRandom.current().nextLong(pause.toNanos() / 2 + 1);
     }
