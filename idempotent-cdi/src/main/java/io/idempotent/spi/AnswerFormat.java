@@ -11,8 +11,8 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serializes results that are HTTP responses, with a status and headers. The HTTP module provides it as a CDI bean,
- * whose presence shows that the module is deployed. Implementations are thread-safe.
+ * Serializes results that are HTTP responses, with a status and headers. The HTTP module provides an implementation as
+ * a CDI bean, whose presence shows that the module is deployed. Implementations are thread-safe.
  *
  * @deprecated not for applications: this type connects the library's two jars
  */
@@ -20,19 +20,19 @@ import org.jspecify.annotations.Nullable;
 public interface AnswerFormat {
 
     /**
-     * Whether a declared type is a response.
+     * Returns whether a declared result type is an HTTP response.
      *
      * @param declared a method's result type
-     * @return whether {@link #write} is asked
+     * @return true if {@link #write} serializes results of this type
      */
     boolean covers(Type declared);
 
     /**
-     * What a response means for the key.
+     * Classifies a response by its status, which decides whether it is stored or the key is released.
      *
-     * @param result the result, not null; or what was thrown in its place
-     * @param replayStatuses the failures that are results
-     * @return what it says of the request
+     * @param result the method's result, not null, or the exception that the method threw
+     * @param replayStatuses the error statuses that are stored and replayed like a success
+     * @return the kind of the response
      */
     PendingAnswer.Kind kind(Object result, Set<Integer> replayStatuses);
 
@@ -45,7 +45,7 @@ public interface AnswerFormat {
     Optional<Bytes> write(@Nullable Object result);
 
     /**
-     * Builds a stored response for the caller of a method, without a request.
+     * Rebuilds a stored response for a Java caller of the method, outside an HTTP request.
      *
      * @param content the stored response
      * @return the response; empty if it cannot be read
@@ -66,8 +66,8 @@ public interface AnswerFormat {
      * Observes the response of a method that resumes an {@code AsyncResponse} argument after it has returned.
      *
      * @param arguments the method's arguments
-     * @param given to be completed with the method's response
-     * @param recorded completed with the same when it is recorded, so that it may be sent
+     * @param given the future to complete with the response that the method passes to its {@code AsyncResponse}
+     * @param recorded a stage that completes with that response once it is recorded and may be sent
      * @return the arguments to call the method with
      */
     default @Nullable Object[] watched(
@@ -78,31 +78,34 @@ public interface AnswerFormat {
     }
 
     /**
-     * Converts a response to the class that a method declares, which can be a runtime's own.
+     * Converts a response to the class that a method declares, which can be specific to a JAX-RS runtime.
      *
-     * @param response what {@link #read} or {@link #ofJson} has built
+     * @param response a response that {@link #read} or {@link #ofJson} has built
      * @param declared the method's result type
-     * @return what the method can return
+     * @return the response as an object that the method can return
      */
     default Object as(Object response, Type declared) {
         return response;
     }
 
     /**
-     * Takes the views that the calling thread has chosen to the thread that records and sends an asynchronous result.
+     * Wraps a task so that it runs with the serialization views and the known thread-local values of the calling
+     * thread. Another thread runs the task to record and send an asynchronous result.
      *
-     * @param task what that thread will run
-     * @return the task with those views
+     * @param task the task that the other thread will run
+     * @return a task that applies the views and values, and runs the given task
      */
     default Runnable withViews(Runnable task) {
         return task;
     }
 
     /**
-     * Whether a retry needs the response as it is sent. The library asks this before it serializes the outcome.
+     * Returns whether a retry needs the response exactly as it is sent. The library calls this method before it
+     * serializes the outcome.
      *
-     * @param outcome what the method has just returned or thrown
-     * @return true behind an opaque provider, and for a stream
+     * @param outcome the result or exception that the method has just produced
+     * @return true for a stream, and if a JAX-RS provider may change the response in a way that the library cannot
+     *     repeat
      */
     default boolean awaitsResponse(Object outcome) {
         return false;
@@ -130,10 +133,10 @@ public interface AnswerFormat {
     }
 
     /**
-     * Whether an asynchronous response can depend on the thread that sends it.
+     * Returns whether an asynchronous response can depend on the thread that sends it.
      *
-     * @param outcome what the method has completed with
-     * @return true if a provider or serializer reads more than request and response
+     * @param outcome the result or exception with which the method has completed
+     * @return true if a provider or serializer reads state other than the request and the response
      */
     default boolean needsThread(@Nullable Object outcome) {
         return false;

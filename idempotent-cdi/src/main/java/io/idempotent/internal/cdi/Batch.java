@@ -35,7 +35,10 @@ import io.idempotent.internal.operation.Operation;
 import io.idempotent.internal.platform.TransactionTimeout;
 import io.idempotent.spi.Digest;
 
-/** Turns an application's list into calls, and runs them as a whole or with a result for each. Used once, by one thread. */
+/**
+ * Turns an application's list into calls, and runs them either all or nothing, or with a separate result for each item.
+ * An instance is used once, by one thread.
+ */
 final class Batch<E> {
     private final IdempotencyRuntime runtime;
     private final Operation operation;
@@ -48,7 +51,10 @@ final class Batch<E> {
     private final Set<String> tenants = new HashSet<>();
     private final SortedMap<Integer, CallResult<E>> results = new TreeMap<>();
 
-    /** These keys do not run again, since a pool may have committed what their callback wrote after the rollback. */
+    /**
+     * The keys whose callback was running when the transaction timed out. They are not run again, since a pool may have
+     * committed what the callback wrote after the rollback.
+     */
     private final Map<Digest, IdempotencyException> timedOut = new HashMap<>();
 
     private boolean hasMetHeldKey;
@@ -67,7 +73,7 @@ final class Batch<E> {
         this.failures = new BatchFailures(operation);
     }
 
-    // All or nothing.
+    // The following methods implement runBatch, in which all items commit or none does.
 
     List<E> runAll(Boundary boundary, boolean joins) throws Exception {
         requireRollback();
@@ -93,7 +99,10 @@ final class Batch<E> {
         }
     }
 
-    /** An application may throw one instance again and again, which must not grow each time. */
+    /**
+     * Adds the item's index to the exception as a suppressed exception, unless it is already there. An application may
+     * throw the same instance repeatedly, which must not grow each time.
+     */
     private static void nameItem(Throwable failure, int index) {
         if (Stream.of(failure.getSuppressed())
                 .noneMatch(known -> known instanceof BatchItemException item && item.index() == index)) {
@@ -101,7 +110,7 @@ final class Batch<E> {
         }
     }
 
-    // A result for each item.
+    // The following methods implement runEach, which reports a separate result for each item.
 
     List<CallResult<E>> runEach(Boundary boundary) throws Exception {
         requireRollback();
@@ -123,8 +132,9 @@ final class Batch<E> {
     }
 
     /**
-     * False if it has rolled back. Its events are then dropped, since each item is about to fire another. Also false, with no item run,
-     * in a runtime without transactions: there nothing could roll back.
+     * Tries to run all items in one transaction. Returns false if that transaction has rolled back, and then drops its
+     * events, since each item runs again and fires a new event. In a runtime without transactions nothing could roll
+     * back, so this method returns false without running an item.
      */
     private boolean tryTogether(Boundary boundary) throws Exception {
         Queue<Runnable> events = new ConcurrentLinkedQueue<>();
@@ -207,9 +217,11 @@ final class Batch<E> {
         }
     }
 
-    // Both.
+    // The following methods serve both runBatch and runEach.
 
-    /** Adds the item of a value, or returns why it has no usable key. */
+    /**
+     * Reads the key of the value at the index and adds an item for it. Returns the exception if the key is unusable.
+     */
     private Optional<Exception> readKey(int index) {
         E value = values.get(index);
         KeyedCall<?> named;
@@ -244,7 +256,7 @@ final class Batch<E> {
         }
     }
 
-    /** Rejects the options under which something of a call outlives a rollback. */
+    /** Rejects the operation if it has an option under which a failed call is not rolled back completely. */
     private void requireRollback() {
         List<String> options = new ArrayList<>();
         if (operation.transaction() == TransactionBoundary.NOT_SUPPORTED) {

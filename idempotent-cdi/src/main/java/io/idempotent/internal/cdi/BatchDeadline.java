@@ -10,11 +10,11 @@ import java.util.function.Supplier;
 import io.idempotent.KeyedCall;
 
 /**
- * Ends the common transaction of a batch between two items if its timeout is near. All items can then run again, unlike
- * one that the timeout interrupts. One thread uses it, for one transaction.
+ * Aborts the shared transaction of a batch between two items if its timeout is near. All items can then safely run
+ * again, which is not true of an item that the timeout interrupts. One thread uses an instance, for one transaction.
  */
 final class BatchDeadline {
-    /** Timeouts are whole seconds, so a quick batch need not ask for its own. */
+    /** The shortest possible transaction timeout. A batch that finishes sooner need not look up its actual timeout. */
     private static final Duration SHORTEST_TIMEOUT = Duration.ofSeconds(1);
 
     private final LongSupplier ticker;
@@ -29,7 +29,10 @@ final class BatchDeadline {
         this.begin = ticker.getAsLong();
     }
 
-    /** Runs an item if there is time for twice the slowest one so far, and for a tenth of the time that has passed. */
+    /**
+     * Runs an item, or throws if too little time is left before the timeout. The remaining time must cover twice the
+     * slowest item so far, and a tenth of the time that has passed.
+     */
     void run(KeyedCall.Action item) throws Exception {
         long start = ticker.getAsLong();
         long elapsed = start - begin;

@@ -20,8 +20,8 @@ import io.idempotent.internal.sql.SqlFailures;
 import io.idempotent.spi.Acquisition;
 
 /**
- * Tells the failure of an item from one that ends its batch, which each method throws. A consumer gives up on a failed item, so an
- * outage must not count as one.
+ * Distinguishes the failure of one item from a failure that ends the whole batch. The methods throw for the second
+ * kind. A message consumer gives up on a failed item, so an outage must not count as the failure of an item.
  */
 record BatchFailures(Operation operation) {
     private static final Set<Refusal> OF_NO_ITEM =
@@ -32,7 +32,10 @@ record BatchFailures(Operation operation) {
                     + " commit what is written after a timeout: check its data before you retry it, and raise the"
                     + " transaction timeout";
 
-    /** Warns, and returns the item's failure. A timeout may close the connection, which then proves no outage. */
+    /**
+     * Logs a warning, and returns the exception to report for an item whose transaction timed out. The timeout may
+     * close the connection, so only a separate probe of the store can show an outage.
+     */
     IdempotencyException ofTimedOutItem(BatchDriver batch, Exception failure) throws Exception {
         operation.warnings().each(Message.ITEM_TIMED_OUT, TIMED_OUT);
         requireNoInterrupt(failure);
@@ -42,7 +45,7 @@ record BatchFailures(Operation operation) {
         return new TransactionLostException(operation.name(), TIMED_OUT + ".", failure);
     }
 
-    /** Returns if the items of a failed batch may run again. */
+    /** Throws unless the items of a failed batch may safely run again. */
     void requireRepeatable(BatchDriver batch, Exception failure) throws Exception {
         requireNoInterrupt(failure);
         if (batch.phase() == Phase.COMMITTING && mayHaveCommitted(batch, failure)) {
@@ -55,7 +58,7 @@ record BatchFailures(Operation operation) {
         if (SqlFailures.isOutage(failure)) {
             return true;
         }
-        // Any other SQL error is the database's reply to the commit.
+        // An SQL error that is not an outage is the database's reply to the commit, and shows that the commit failed.
         return batch.inspectRecord()
                 .map(record -> record instanceof Acquisition.Succeeded || record.isUnavailable())
                 .orElseGet(() -> !batch.seemsRolledBack()
@@ -74,14 +77,14 @@ record BatchFailures(Operation operation) {
             }
             return failure instanceof OperationInProgressException ? Status.IN_PROGRESS : Status.FAILED;
         }
-        // The callback may have hidden the cause.
+        // The callback may have hidden an outage behind its own exception, so probe the store.
         if (batch.phase() == Phase.RUNNING && batch.isStoreUnavailable()) {
             throw unavailable(failure);
         }
         return Status.FAILED;
     }
 
-    /** Returns unless the exception itself shows that no item is to blame. */
+    /** Throws if the exception shows that no item is to blame, for example after an outage or an interrupt. */
     void requireItemsFault(Exception failure) throws Exception {
         requireNoInterrupt(failure);
         for (Throwable cause : Problem.causes(failure).toList()) {
@@ -96,7 +99,10 @@ record BatchFailures(Operation operation) {
         }
     }
 
-    /** A claim has no lease. Only a rollback inside the callback loses it, as after a deadlock that the callback has caught. */
+    /**
+     * Returns whether a {@code LEASE_LOST} rejection means that the item lost its claim. A claim has no lease, so only
+     * a rollback inside the callback loses it, for example after a deadlock that the callback has caught.
+     */
     private boolean isLostClaim(IdempotencyException rejection) {
         return rejection.refusal() == Refusal.LEASE_LOST
                 && operation.recordsInTransaction()

@@ -32,14 +32,22 @@ import io.idempotent.spi.Reservation;
 import io.idempotent.spi.TenantResolver;
 import org.jspecify.annotations.Nullable;
 
-/** Identifies calls: by their operation and key, and by those on whose behalf they come. */
+/**
+ * Creates each {@link Call}, which is identified by its operation, its key, its tenant and, if needed, its principal.
+ */
 final class CallFactory {
     private static final int LONGEST_TENANT = 100;
 
-    /** The principal of all requests without authentication, if the API has none: no authenticated caller has a blank name. */
+    /**
+     * The principal that all unauthenticated requests share if anonymous access is allowed. It cannot collide with an
+     * authenticated caller, whose name is never blank.
+     */
     private static final String EVERYONE = "";
 
-    /** A request for a token can name anything as its operation, which must not get into a message. */
+    /**
+     * The operation name that messages use for a token request. The name in the request is chosen by the client, and
+     * must not appear in a message.
+     */
     private static final String TOKEN_ENDPOINT = "idempotent/token";
 
     private final Warnings tokenWarnings = new Warnings(TOKEN_ENDPOINT, List.of());
@@ -66,7 +74,7 @@ final class CallFactory {
         return tenantCheck;
     }
 
-    /** A call of an operation's method. */
+    /** Creates the call of an idempotent method, with the key and the payload that its arguments contain. */
     Call call(Operation operation, @Nullable Object[] arguments) {
         return call(
                 operation,
@@ -84,7 +92,8 @@ final class CallFactory {
                 ? Optional.of(principal(name))
                 : Optional.empty();
         if (key.isMissing()) {
-            // No other call may share its child keys, or count as the same call on this thread.
+            // A call without a key gets a random digest, so that no other call shares its child keys or counts as the
+            // same call on this thread.
             Digest random = DigestEncoder.digest(
                     tenant,
                     principal,
@@ -101,7 +110,10 @@ final class CallFactory {
                 .comparedByName(key.payloadByName());
     }
 
-    /** A token may be used for any operation, and for one only: so the operation is in its fingerprint. */
+    /**
+     * Creates the call for an HTTP request. A token may be used for any operation, but only once, so the operation's
+     * name is part of a token's fingerprint and not of its digest.
+     */
     Call call(Operation operation, KeyedRequest request) {
         String name = operation.name();
         CollisionWarnings.checkRequestKey(request.key(), operation.warnings()::once);
@@ -136,19 +148,25 @@ final class CallFactory {
         return tenants.isPresent();
     }
 
-    /** Whether anything names callers. */
+    /** Returns whether the application or the container can identify the caller of a method. */
     boolean namesCallers() {
         return application.isPresent() || server.bean(Principal.class).isPresent();
     }
 
-    /** The caller of a method: as the application names it, else as the container does. */
+    /**
+     * Returns the name of a method's caller, from the application's {@link PrincipalResolver} or else from the
+     * container.
+     */
     private String principal(String operation) {
         return application()
                 .or(() -> server.bean(Principal.class).flatMap(CallFactory::name))
                 .orElseThrow(() -> anonymous(operation));
     }
 
-    /** The sender of a request: as the application names it, else as the server has authenticated it. */
+    /**
+     * Returns the name of a request's sender, from the application's {@link PrincipalResolver} or else from the
+     * server's authentication. An anonymous sender is rejected unless anonymous access is allowed.
+     */
     String sender(Optional<Operation> requested, Optional<Principal> authenticated) {
         String operation = requested.map(Operation::name).orElse(TOKEN_ENDPOINT);
         Optional<String> known = application().or(() -> authenticated.flatMap(CallFactory::name));

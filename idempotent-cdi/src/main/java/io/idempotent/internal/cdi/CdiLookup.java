@@ -32,7 +32,7 @@ import io.idempotent.spi.DoubtfulAttempt;
 import io.idempotent.spi.Reconciler;
 import io.idempotent.spi.Verdict;
 
-/** Asks the server: CDI, JNDI, and whether a thread may wait. */
+/** Looks up CDI beans and JNDI resources, and checks whether the calling thread may block. */
 final class CdiLookup implements ServerLookup {
     private static final EventLoop EVENT_LOOP = new EventLoop();
 
@@ -44,7 +44,7 @@ final class CdiLookup implements ServerLookup {
         this.container = container;
     }
 
-    /** How many reconcilers an operation has: one, none, or more than one can choose from. */
+    /** Returns the number of {@link Reconciler} beans for an operation: 0, 1, or 2 if the choice is ambiguous. */
     int reconcilers(String operation) {
         Instance<Reconciler> found = reconciler(operation);
         if (found.isAmbiguous()) {
@@ -57,12 +57,14 @@ final class CdiLookup implements ServerLookup {
         return beans.select(Reconciler.class, Reconciles.Literal.of(operation));
     }
 
-    /** Asks the reconciler in a request context, which its beans may need: a thread in the background has none. */
+    /**
+     * Calls the application's reconciler in a request context, which its beans may need and a background thread lacks.
+     */
     Verdict reconcile(DoubtfulAttempt attempt) throws Exception {
         return inRequestContext(() -> reconcileInContext(attempt));
     }
 
-    /** Activates a request context for some work, unless the thread has one. */
+    /** Runs the work in a request context, which is activated unless the thread already has one. */
     <T> T inRequestContext(Callable<T> work) throws Exception {
         RequestContextController context =
                 beans.select(RequestContextController.class).get();
@@ -87,7 +89,7 @@ final class CdiLookup implements ServerLookup {
         }
     }
 
-    /** Whether there is any bean of a type, or several. */
+    /** Returns whether at least one bean has the given type, with any qualifier. */
     boolean has(Class<?> type) {
         return !beans.select(type, Any.Literal.INSTANCE).isUnsatisfied();
     }
@@ -97,10 +99,11 @@ final class CdiLookup implements ServerLookup {
     }
 
     /**
-     * Tells the application's observers of events: who they are is known once it is deployed, and does not change.
+     * Creates the publisher that fires events to the application's observers. The observers are resolved once, since
+     * they do not change after deployment.
      *
-     * @param monitors are notified before them
-     * @param last is notified after them
+     * @param monitors the receivers that are notified before the observers
+     * @param last the receiver that is notified after the observers
      */
     EventPublisher events(
             List<Consumer<IdempotencyEvent>> monitors, Optional<? extends Consumer<IdempotencyEvent>> last) {
@@ -119,7 +122,9 @@ final class CdiLookup implements ServerLookup {
                 .orElse(EventPublisher.NONE);
     }
 
-    /** What an observer throws must not change what the call does. */
+    /**
+     * Wraps an observer so that its exceptions are only logged, because they must not change the outcome of the call.
+     */
     private static Consumer<IdempotencyEvent> asGuest(Consumer<IdempotencyEvent> observer) {
         return event -> {
             try {
@@ -154,8 +159,8 @@ final class CdiLookup implements ServerLookup {
     }
 
     /**
-     * JNDI reports an absent name, an absent JNDI and a foreign thread alike. Names come from this library and its
-     * settings, never from a caller.
+     * Looks up a resource, and returns empty on any naming error. JNDI reports an unknown name, a missing JNDI provider
+     * and an unmanaged thread in the same way. The names come from this library and its settings, never from a caller.
      */
     @Override
     @SuppressWarnings("BanJNDI")
@@ -168,7 +173,7 @@ final class CdiLookup implements ServerLookup {
         }
     }
 
-    /** Keeps a call off an event loop, whose threads serve all requests, so that none of them may wait for a store. */
+    /** Rejects a call on an event-loop thread. Such a thread serves many requests, so it must not wait for a store. */
     static void rejectEventLoop(String operation) {
         if (EVENT_LOOP.isCurrentThread()) {
             throw new Problem(

@@ -15,7 +15,10 @@ import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.sql.admin.SqlKeyShapes;
 
-/** Warns at the first startup with which an operation no longer finds its records: their retries would run again. */
+/**
+ * Warns at the first startup after an operation's key or store has changed. The operation then does not find its
+ * earlier records, so retries of those calls would run again.
+ */
 final class ChangedKeys {
     private ChangedKeys() {}
 
@@ -33,7 +36,10 @@ final class ChangedKeys {
         }
     }
 
-    /** Its hash is stored, so the wording must not change. */
+    /**
+     * Describes what determines an operation's keys and store. The hash of this string is stored, so its wording must
+     * not change.
+     */
     private static String shape(Operation operation, boolean hasTenants) {
         Definition definition = operation.definition();
         return (operation.recordsInTransaction() ? "database" : "volatile")

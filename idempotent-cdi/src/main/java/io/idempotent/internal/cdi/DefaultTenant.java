@@ -11,9 +11,15 @@ import java.util.concurrent.TimeoutException;
 
 import io.idempotent.internal.background.DaemonThreads;
 
-/** Finds out what the resolver returns if no tenant is set, by asking it on a new thread. Thread-safe. */
+/**
+ * Finds the default tenant, which the {@code TenantResolver} returns if no tenant is set, by calling the resolver on a
+ * new thread. Thread-safe.
+ */
 final class DefaultTenant {
-    /** The resolver may need a lock that the calling thread holds. */
+    /**
+     * How long to wait for the new thread. The wait is limited, because the resolver may need a lock that the calling
+     * thread holds.
+     */
     private static final int WAIT_SECONDS = 2;
 
     private final DaemonThreads threads = new DaemonThreads("default-tenant");
@@ -22,7 +28,10 @@ final class DefaultTenant {
 
     private sealed interface Knowledge {}
 
-    /** Both threads have seen this tenant. Either it is the default, or all threads share their tenant. */
+    /**
+     * The default is not known yet. If {@code seen} is present, the calling thread and a new thread both had that
+     * tenant, so either it is the default, or all threads share their tenant.
+     */
     private record Undecided(Optional<String> seen) implements Knowledge {}
 
     private record Decided(Optional<String> fallback) implements Knowledge {}
@@ -31,12 +40,15 @@ final class DefaultTenant {
         this.resolver = resolver;
     }
 
-    /** Returns nothing unless the default is proven. */
+    /** Returns the default tenant, or empty if there is none or it has not been proven yet. */
     Optional<String> get() {
         return knowledge instanceof Decided decided ? decided.fallback() : Optional.empty();
     }
 
-    /** A default is proven if a new thread gets it while the calling thread has another tenant. */
+    /**
+     * Tries to determine the default tenant. A tenant is proven to be the default if a new thread gets it while the
+     * calling thread has another tenant.
+     */
     void learn(String ofThisThread) {
         Optional<String> own = Optional.of(ofThisThread);
         if (knowledge instanceof Undecided earlier && !earlier.seen().equals(own)) {

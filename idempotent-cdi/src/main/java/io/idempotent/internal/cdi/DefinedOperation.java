@@ -26,7 +26,9 @@ import io.idempotent.internal.operation.Operation;
 import io.idempotent.internal.tx.OwnTransactions;
 import org.jspecify.annotations.Nullable;
 
-/** An operation that a program defined. Thread-safe. */
+/**
+ * An operation that the application has defined with an {@code OperationBuilder} instead of an annotation. Thread-safe.
+ */
 final class DefinedOperation<T> implements IdempotentOperation<T> {
     private final IdempotencyRuntime runtime;
     private final Operation operation;
@@ -45,7 +47,7 @@ final class DefinedOperation<T> implements IdempotentOperation<T> {
 
     @Override
     public KeyedCall<T> key(@Nullable Object... parts) {
-        // key(null) passes no array.
+        // The call key(null) passes a null array, which stands for one null part.
         return new Keyed(
                 parts == null ? new Object[1] : parts.clone(),
                 new Object[0],
@@ -56,7 +58,10 @@ final class DefinedOperation<T> implements IdempotentOperation<T> {
         private final @Nullable Object[] key;
         private final @Nullable Object[] payload;
 
-        /** The tenant of the thread that named the key. The key gets that of the thread that makes the call. */
+        /**
+         * The tenant of the thread that called {@code key(...)}, retained only for checks. The key itself is scoped to
+         * the tenant of the thread that makes the call.
+         */
         private final Optional<String> namedAs;
 
         Keyed(@Nullable Object[] key, @Nullable Object[] payload, Optional<String> namedAs) {
@@ -121,7 +126,7 @@ final class DefinedOperation<T> implements IdempotentOperation<T> {
                     .call(
                             operation,
                             KeyTemplate.ofValues(name(), operation.definition().type(), key, payload));
-            // One keyed call may be run for each tenant in turn.
+            // Only a missing tenant is checked, because one KeyedCall may be run for each tenant in turn.
             if (call.origin().tenant().isEmpty()) {
                 namedAs.ifPresent(tenant -> tenantCheck().requireSame(call, Set.of(tenant)));
             }
@@ -137,7 +142,7 @@ final class DefinedOperation<T> implements IdempotentOperation<T> {
         }
     }
 
-    // Single calls.
+    // The following methods run a single call.
 
     private @Nullable Object runOnce(Call call, Consumer<Exception> skipped, Callable<@Nullable Object> task)
             throws Exception {
@@ -162,7 +167,7 @@ final class DefinedOperation<T> implements IdempotentOperation<T> {
         return attempt.isPresent() ? runtime.drivers().sync().inside(attempt.get(), work) : work.call();
     }
 
-    // Batches.
+    // The following methods run batches.
 
     @Override
     public <E> List<E> runBatch(
@@ -190,7 +195,10 @@ final class DefinedOperation<T> implements IdempotentOperation<T> {
                         .runEach(batch -> within(TransactionBoundary.REQUIRED, batch)));
     }
 
-    /** The container never sees an exception that {@code dontRollbackOn} lists, so it commits. */
+    /**
+     * Runs the work within a transaction boundary. An exception that {@code dontRollbackOn} lists is hidden from the
+     * container and rethrown afterwards, so that the transaction commits.
+     */
     private @Nullable Object within(TransactionBoundary boundary, Callable<@Nullable Object> work) throws Exception {
         AtomicReference<Callable<@Nullable Object>> exit = new AtomicReference<>();
         Object result = inContainer(boundary, () -> {
@@ -212,7 +220,7 @@ final class DefinedOperation<T> implements IdempotentOperation<T> {
 
     private @Nullable Object inContainer(TransactionBoundary boundary, Callable<@Nullable Object> work)
             throws Exception {
-        // A runtime without transactions has no such bean.
+        // CALLERS must not look up the transactions bean, which a runtime without transactions does not have.
         return boundary == TransactionBoundary.CALLERS
                 ? work.call()
                 : new OwnTransactions(runtime.transactions()).within(boundary, work);

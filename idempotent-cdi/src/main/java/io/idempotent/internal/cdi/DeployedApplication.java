@@ -29,7 +29,8 @@ import io.idempotent.spi.AnswerFormat;
 import org.eclipse.microprofile.config.ConfigProvider;
 
 /**
- * What the two extensions have found. Quarkus runs only the build compatible one, and in an EAR only the portable one sees all modules.
+ * Combines what the library's two CDI extensions have found in the application. Both are needed: Quarkus runs only the
+ * build compatible extension, and in an EAR only the portable extension sees all modules.
  *
  * @param checked the report of {@link DeploymentChecks}
  * @param discovered the report of {@link Discovery}
@@ -39,7 +40,7 @@ record DeployedApplication(CdiLookup server, Optional<IdempotentClasses> checked
         this(server, server.bean(IdempotentClasses.class), discovered);
     }
 
-    /** The classes with idempotent methods. Any other is checked at its first call. */
+    /** Returns the known classes with idempotent methods. A class that is missing here is checked at its first call. */
     List<Class<?>> idempotentClasses() {
         return Stream.concat(
                         checkedNames().stream().flatMap(name -> BeanClassCheck.load(name).stream()),
@@ -55,12 +56,14 @@ record DeployedApplication(CdiLookup server, Optional<IdempotentClasses> checked
                 .toList();
     }
 
-    /** Whether the container has a bean with one of the methods. Quarkus removes unused beans after the checks. */
+    /**
+     * Returns whether the container has a bean with one of the methods. Quarkus removes unused beans after the checks.
+     */
     boolean hasBeanOf(List<BeanMethod> methods) {
         return methods.stream().map(BeanMethod::beanClass).anyMatch(components().intercepted()::contains);
     }
 
-    /** Checks a class that the server has hidden until its first call. Quarkus hides none. */
+    /** Checks a class at its first call, if the server hid it during deployment. Quarkus hides no classes. */
     void checkLate(Class<?> beanClass, Findings findings) {
         discovered
                 .filter(all -> !all.intercepted().contains(beanClass))
@@ -72,7 +75,10 @@ record DeployedApplication(CdiLookup server, Optional<IdempotentClasses> checked
         return discovered.orElseGet(() -> Components.visibleIn(server.container()));
     }
 
-    /** The bean of the HTTP module. In an EAR the core jar need not see it. */
+    /**
+     * Returns the {@link AnswerFormat} bean of the HTTP module. In an EAR that bean may be invisible to this jar, so
+     * the beans discovered in all modules are searched, too.
+     */
     Optional<AnswerFormat> responses() {
         BeanContainer container = server.container();
         return server.bean(AnswerFormat.class)
@@ -87,14 +93,17 @@ record DeployedApplication(CdiLookup server, Optional<IdempotentClasses> checked
         return checked.map(IdempotentClasses::names).orElse(List.of());
     }
 
-    /** The context class loader, then those of the other modules. */
+    /** Returns the context class loader, followed by the class loaders of the application's other modules. */
     List<ClassLoader> modules() {
         return discovered
                 .map(Components::modules)
                 .orElseGet(() -> List.of(Thread.currentThread().getContextClassLoader()));
     }
 
-    /** The first module whose configuration names a store. An EAR starts its libraries in a module of the server's choice. */
+    /**
+     * Returns the class loader of the first module whose configuration names a store, or else of the first module. In
+     * an EAR the server chooses the module in which a library starts, and that module may lack the configuration.
+     */
     ClassLoader configuredModule() {
         List<ClassLoader> modules = modules();
         return modules.stream()
@@ -112,11 +121,14 @@ record DeployedApplication(CdiLookup server, Optional<IdempotentClasses> checked
         return settings.datasource().isPresent() || settings.redis().isConfigured() || settings.isInMemory();
     }
 
-    /** Reports the warnings, and returns the errors. */
+    /**
+     * Runs the deployment checks that need the whole application. Reports warnings to the findings, and returns the
+     * errors.
+     */
     List<Problem> problems(List<BeanMethod> methods, Settings settings, Findings findings) {
         Components components = components();
         List<Problem> problems = new ArrayList<>();
-        // Quarkus has no archives to search.
+        // This check searches the application's archives, which do not exist on Quarkus.
         if (!Quarkus.isArc(server.container())) {
             problems.addAll(InterceptionCheck.run(components, checkedNames(), findings));
         }

@@ -10,14 +10,16 @@ import io.idempotent.internal.deployment.BeanMethod;
 import io.idempotent.internal.operation.Operation;
 
 /**
- * An operation with the declarations that its records depend on.
+ * An operation with the declarations that its stored records depend on.
  *
  * @param operation the operation
- * @param result the declared type of what a duplicate gets
- * @param method its method; empty if a program has defined it
+ * @param result the declared type of the result that is replayed to duplicates
+ * @param method the annotated method; empty if the operation was defined with a builder
  */
 public record DeployedOperation(Operation operation, Type result, Optional<BeanMethod> method) {
-    /** The operations of a running application, as far as they are resolved. For the test kit. */
+    /**
+     * Returns the operations of a running application that have been resolved so far. The test kit uses this method.
+     */
     public static List<DeployedOperation> allOf(IdempotencyRuntime runtime) {
         return runtime.started().operations().deployed();
     }

@@ -8,13 +8,13 @@ import io.idempotent.internal.sql.SqlDatabase;
 import io.idempotent.spi.IdempotencyStore;
 
 /**
- * Shows the test kit where a running application has its records.
+ * Gives the test kit access to the stores of a running application.
  *
  * @param database the database of the current tenant
  * @param volatileStore Redis, memory, or the application's own store
  */
 public record DeployedStores(Optional<SqlDatabase> database, Optional<IdempotencyStore> volatileStore) {
-    /** Opens the database if no call has done so. */
+    /** Returns the stores of an application, and opens its database if no call has done so. */
     public static DeployedStores of(IdempotencyRuntime runtime) {
         Stores stores = runtime.started().stores();
         return new DeployedStores(

@@ -50,12 +50,12 @@ public class Discovery implements Extension {
     private final Set<Bean<?>> beans = ConcurrentHashMap.newKeySet();
     private final Set<EnabledInterceptor> interceptors = ConcurrentHashMap.newKeySet();
 
-    /** For the container. */
+    /** Creates the extension. Only the container calls this constructor. */
     public Discovery() {
-        // The rest arrives with events.
+        // The extension gets all its state from container events.
     }
 
-    /** All beans of this jar. */
+    /** Returns the classes of all beans in this jar. */
     public static List<Class<?>> libraryBeans() {
         return List.of(
                 OutsideInterceptor.class,
@@ -67,7 +67,10 @@ public class Discovery implements Extension {
                 ContainerTransactions.class);
     }
 
-    /** Other components arrive at {@link #recordComponent}. Weld logs each observer that has no such restriction. */
+    /**
+     * Records each class that has a scope, a stereotype or an interceptor binding. {@link #recordComponent} records the
+     * other components. Without the annotation filter, Weld would log a message about this observer.
+     */
     void recordType(
             @Observes @WithAnnotations({NormalScope.class, Scope.class, Stereotype.class, InterceptorBinding.class})
                     ProcessAnnotatedType<?> found) {
@@ -94,7 +97,10 @@ public class Discovery implements Extension {
         }
     }
 
-    /** By now the container has sorted the interceptors, and reads no more priorities. */
+    /**
+     * Inserts an interceptor into the list of enabled interceptors according to its priority. The container has already
+     * sorted that list, and does not read priorities again.
+     */
     private static void enable(Class<?> interceptor, List<Class<?>> enabled) {
         int priority = interceptor.getAnnotation(Priority.class).value();
         long before = enabled.stream()
@@ -104,7 +110,7 @@ public class Discovery implements Extension {
         if (before < enabled.size()) {
             enabled.add((int) before, interceptor);
         } else {
-            enabled.add(interceptor); // the container's list rejects its size as an index
+            enabled.add(interceptor); // The container's list cannot insert at its end by index.
         }
     }
 
@@ -137,11 +143,14 @@ public class Discovery implements Extension {
         discovered.add(found.getAnnotatedType().getJavaClass());
     }
 
-    /** Before other extensions, which may call an idempotent method. */
+    /**
+     * Hands the discovered components to the runtime. This observer runs before those of other extensions, which may
+     * call an idempotent method.
+     */
     void report(
             @Observes @Priority(Interceptor.Priority.PLATFORM_BEFORE) AfterDeploymentValidation valid,
             BeanManager container) {
-        // They are intercepted, although they are no CDI beans.
+        // Message-driven beans are intercepted, although they are not CDI beans.
         discovered.stream().filter(BeanMethod::isMessageDriven).forEach(intercepted::add);
         Components components = new Components(
                 Set.copyOf(beans), Set.copyOf(intercepted), Set.copyOf(discovered), Set.copyOf(interceptors));

@@ -13,7 +13,10 @@ import jakarta.interceptor.InvocationContext;
 import io.idempotent.Idempotent;
 import org.jspecify.annotations.Nullable;
 
-/** Takes the commit point: inside {@code @Transactional} (PLATFORM_BEFORE + 200), outside {@code @Retry}. */
+/**
+ * Records the outcome of a call in the method's transaction, just before the commit. This interceptor runs inside
+ * {@code @Transactional} (PLATFORM_BEFORE + 200) and outside {@code @Retry}.
+ */
 @Idempotent
 @Interceptor
 @Priority(InsideInterceptor.PRIORITY)
@@ -22,7 +25,7 @@ public class InsideInterceptor implements Serializable {
 
     static final int PRIORITY = Interceptor.Priority.PLATFORM_BEFORE + 210;
 
-    /** As {@link #intercept} for the timers of EJBs. */
+    /** Intercepts the timeout methods of EJB timers in the same way as {@link #intercept}. */
     @AroundTimeout
     @Nullable
     Object interceptTimeout(InvocationContext invocation) throws Exception {

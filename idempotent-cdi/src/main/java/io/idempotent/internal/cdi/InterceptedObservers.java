@@ -25,20 +25,24 @@ import io.idempotent.spi.Binding;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps idempotent observers intercepted. Weld takes an event for a call on {@code this} while a method of the observer's own bean is
- * running, unless a client proxy lies in between. So each event passes the client proxy of {@link IdempotencyRuntime} first. ArC
- * loads no portable extension, and intercepts such events anyway.
+ * Ensures that idempotent observer methods are intercepted. While a method of the observer's own bean is running, Weld
+ * treats an event as a call on {@code this} and skips the interceptors, unless a client proxy lies in between. So each
+ * event is routed through the client proxy of {@link IdempotencyRuntime}. ArC loads no portable extension, and
+ * intercepts such events anyway.
  *
- * <p>It recognises no product, and is wired to a bean, so it is not in the platform package. Products: Weld 5 and 6. Tests:
- * {@code IndirectCallsTest}, {@code ServerSuite.ownEvent}.
+ * <p>This workaround is not in the platform package, because it detects no product and depends on a bean. Products:
+ * Weld 5 and 6. Tests: {@code IndirectCallsTest}, {@code ServerSuite.ownEvent}.
  */
 public class InterceptedObservers implements Extension {
-    /** On some servers the archive of an extension does not see the library's beans, so this one cannot be looked up. */
+    /**
+     * The {@link IdempotencyRuntime} bean, recorded during discovery. It cannot be looked up, because on some servers
+     * the archive of an extension does not see the library's beans.
+     */
     private volatile @Nullable Bean<?> runtime;
 
-    /** For the container. */
+    /** Creates the extension. Only the container calls this constructor. */
     public InterceptedObservers() {
-        // The rest arrives with events.
+        // The extension gets all its state from container events.
     }
 
     void recordRuntime(@Observes ProcessManagedBean<IdempotencyRuntime> found) {
@@ -58,12 +62,12 @@ public class InterceptedObservers implements Extension {
         if (method != null
                 && !observer.isAsync()
                 && Binding.find(method.getJavaMember(), observer.getBeanClass()).isPresent()) {
-            // Not configureObserverMethod, which wraps the observer's exceptions.
+            // configureObserverMethod is not used here, because it would wrap the observer's exceptions.
             found.setObserverMethod(new Rerouted<>(observer, () -> clientProxy(beans)));
         }
     }
 
-    /** The same observer in all but the way of its events. */
+    /** Delegates to an observer, but delivers each event through the client proxy of {@link IdempotencyRuntime}. */
     private record Rerouted<T>(ObserverMethod<T> observer, Supplier<IdempotencyRuntime> runtime)
             implements ObserverMethod<T> {
         @Override

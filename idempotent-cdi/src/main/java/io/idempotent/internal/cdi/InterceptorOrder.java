@@ -21,8 +21,9 @@ import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.tx.ContainerTransactions;
 
 /**
- * Whether all interceptors run, and two of them on both sides of the container's transaction. A disabled one would leave methods
- * unintercepted without a warning; a misplaced one would record a success that does not commit.
+ * Checks that the library's three interceptors are enabled, and that {@code @Transactional} runs between the outer and
+ * the inner one. A disabled interceptor would leave methods unintercepted without a warning. A misplaced interceptor
+ * would record a success that does not commit.
  */
 final class InterceptorOrder {
     private static final String PLACE = "interceptors";
@@ -35,7 +36,9 @@ final class InterceptorOrder {
         return problems(resolved(container));
     }
 
-    /** What the container would run around a method that is idempotent and transactional. */
+    /**
+     * Returns the interceptors, in order, that the container would run around an idempotent and transactional method.
+     */
     private static List<Class<?>> resolved(BeanContainer container) {
         Annotation idempotent = OutsideInterceptor.class.getAnnotation(Idempotent.class);
         Optional<Annotation> transactional = transactional(container);
@@ -44,7 +47,8 @@ final class InterceptorOrder {
                     ? resolved(container, idempotent, transactional.get())
                     : resolved(container, idempotent);
         } catch (IllegalArgumentException unknown) {
-            // ArC takes the annotation for a binding, but does not know it if nothing makes transactions.
+            // ArC accepts @Transactional as a binding, but cannot resolve it if the application has no transaction
+            // support.
             return resolved(container, idempotent);
         }
     }
@@ -55,7 +59,10 @@ final class InterceptorOrder {
                 .toList();
     }
 
-    /** The binding as a method of ours carries it; none if the server has no transactions. */
+    /**
+     * Returns an instance of {@code @Transactional}, taken from a method of {@link ContainerTransactions}. Returns
+     * empty if the server has no transactions.
+     */
     private static Optional<Annotation> transactional(BeanContainer container) {
         try {
             Method method = ContainerTransactions.class.getMethod("required", Callable.class);

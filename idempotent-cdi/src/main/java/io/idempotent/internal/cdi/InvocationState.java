@@ -23,8 +23,8 @@ import io.idempotent.internal.tx.CallingComponent;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What this library's interceptors tell each other about one invocation. If a server attaches an interceptor twice, the
- * second one does nothing. Thread-safe, since what lies between may go on with another thread.
+ * The state that the library's three interceptors share for one invocation. If a server attaches an interceptor twice,
+ * the second instance does nothing. Thread-safe, since an interceptor between them may continue on another thread.
  */
 final class InvocationState {
     private static final String NAME = "io.idempotent.invocation";
@@ -54,8 +54,8 @@ final class InvocationState {
     }
 
     /**
-     * Whether the outermost interceptor is already running around the calling thread. Another thread with the same invocation is
-     * another try, as of a retry after a timeout, and must be intercepted itself.
+     * Returns whether {@link OutsideInterceptor} is already handling this invocation on the calling thread. If another
+     * thread arrives with the same invocation, for example for a retry after a timeout, it must be intercepted again.
      */
     static boolean isUnderWay(InvocationContext invocation) {
         return invocation.getContextData().get(NAME) instanceof InvocationState state
@@ -64,10 +64,10 @@ final class InvocationState {
     }
 
     /**
-     * Goes on from the outermost interceptor.
+     * Continues the invocation from {@link OutsideInterceptor}, and shares the attempt with the inner interceptors.
      *
-     * @param attempt the attempt; empty if the call is part of one that runs around it
-     * @param isAsync whether the result comes later
+     * @param attempt the attempt; empty if the call has none of its own, for example inside an enclosing attempt
+     * @param isAsync whether the method's result arrives after the method has returned
      */
     static @Nullable Object proceed(
             IdempotencyRuntime runtime, InvocationContext invocation, Optional<Attempt> attempt, boolean isAsync)
@@ -84,7 +84,10 @@ final class InvocationState {
         }
     }
 
-    /** Goes on without an attempt: {@link #inside} begins one in each transaction. */
+    /**
+     * Continues an invocation that claims its key in the method's own transaction. There is no attempt yet:
+     * {@link #inside} begins one in each transaction.
+     */
     static @Nullable Object proceedToClaim(IdempotencyRuntime runtime, InvocationContext invocation, Call call)
             throws Exception {
         InvocationState state =
@@ -92,7 +95,7 @@ final class InvocationState {
         return runtime.drivers().sync().aroundOwnClaim(() -> state.proceed(invocation), () -> state.attempt);
     }
 
-    /** Goes on without an attempt: {@link #inside} only applies the rollback rules. */
+    /** Continues an invocation that has no key, and so no attempt. {@link #inside} only applies the rollback rules. */
     static @Nullable Object proceedWithoutKey(
             IdempotencyRuntime runtime, InvocationContext invocation, KeylessRollback call) throws Exception {
         return new InvocationState(runtime, Optional.empty(), Optional.empty(), Optional.of(call), false)
@@ -110,7 +113,7 @@ final class InvocationState {
                 null);
     }
 
-    /** Inside the transaction. */
+    /** Does the work of {@link InsideInterceptor}, inside the method's transaction. */
     @Nullable
     Object inside(InvocationContext invocation) throws Exception {
         if (!isInside.compareAndSet(false, true)) {
@@ -148,7 +151,10 @@ final class InvocationState {
                 : invocation.proceed();
     }
 
-    /** The drivers know stages only. */
+    /**
+     * Passes the rest of the invocation to a driver. Drivers only know {@code CompletionStage}, so a {@code Uni} is
+     * converted.
+     */
     private static @Nullable Object around(InvocationContext invocation, Mutiny.Around driven) throws Exception {
         return Mutiny.returnsUni(invocation.getMethod())
                 ? Unis.around(driven, invocation::proceed)
@@ -156,8 +162,9 @@ final class InvocationState {
     }
 
     /**
-     * The annotations of an EJB promise a transaction. A descriptor can take it away, and Jersey can make the bean as
-     * a plain object. A test that runs the class outside of a server is left alone.
+     * Rejects the call of an EJB method that runs without the transaction that its annotations promise. A deployment
+     * descriptor can remove the transaction, and Jersey can create the bean as a plain object. A test that runs the
+     * class outside a server is not rejected.
      */
     private void requireTransaction(Operation operation) {
         if (!isAsync && runtime.drivers().sync().missesTransaction(operation) && runtime.isInServer()) {
@@ -171,7 +178,7 @@ final class InvocationState {
         }
     }
 
-    /** Around the method itself. */
+    /** Does the work of {@link MethodInterceptor}, directly around the application's method. */
     @Nullable
     Object atMethod(InvocationContext invocation) throws Exception {
         if (attempt.isEmpty() || atMethod == Thread.currentThread()) {

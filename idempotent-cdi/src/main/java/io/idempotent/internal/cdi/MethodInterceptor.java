@@ -14,8 +14,8 @@ import io.idempotent.Idempotent;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Notes that the method itself ran, and whether it returned: a result that an interceptor returned in its place, as a
- * {@code @Fallback}, is no success. So it is the last of all interceptors.
+ * Records whether the application's method itself ran, and whether it returned. A result that an interceptor such as
+ * {@code @Fallback} returns in the method's place is not a success. So this interceptor runs after all others.
  */
 @Idempotent
 @Interceptor
@@ -25,7 +25,7 @@ public class MethodInterceptor implements Serializable {
 
     static final int PRIORITY = Integer.MAX_VALUE;
 
-    /** As {@link #intercept} for the timers of EJBs. */
+    /** Intercepts the timeout methods of EJB timers in the same way as {@link #intercept}. */
     @AroundTimeout
     @Nullable
     Object interceptTimeout(InvocationContext invocation) throws Exception {

@@ -48,8 +48,9 @@ import io.idempotent.spi.PrincipalResolver;
 import io.idempotent.spi.ResultCodec;
 
 /**
- * The operations of this application, of idempotent methods and of programs. A method is resolved at the start, or else at its
- * first call, and is checked then: some servers hide resource classes from the checks at deployment. Thread-safe.
+ * Creates and caches the application's operations, both for annotated methods and for builders. A method is resolved
+ * and checked at startup, or else at its first call, because some servers hide resource classes during deployment.
+ * Thread-safe.
  */
 final class Operations {
     private static final String NOT_TRANSACTIONAL =
@@ -87,7 +88,7 @@ final class Operations {
                 .filter(IdempotentClasses::injectsContext)
                 .isEmpty();
         this.knowsAllClasses = server.bean(IdempotentClasses.class).isPresent();
-        // No reference to the constructor, which would look for JSON-B even if the application needs none.
+        // A constructor reference would load JSON-B even if the application has its own codec, so this is a lambda.
         this.codec = server.bean(ResultCodec.class).orElseGet(() -> new JsonbResultCodec());
         this.callFactory = new CallFactory(server, settings, stores);
         this.responses = application.responses();
@@ -100,42 +101,47 @@ final class Operations {
         this.production = new ProductionCheck(context, server);
     }
 
-    /** A filter hands the requests of this method to its interceptor. */
+    /** Notes that a JAX-RS filter offers the requests for this resource method to the method's interceptor. */
     void offered(Method method) {
         offered.add(method.getName());
     }
 
-    /** Spares other methods a look into the request scope, which throws if there is none. */
+    /**
+     * Returns whether a filter may have offered a request to this method. Other methods can then skip the lookup in the
+     * request scope, which throws if that scope is not active.
+     */
     boolean isOffered(Method method) {
         return offered.contains(method.getName());
     }
 
-    /** On whose behalf calls come. */
     CallFactory callFactory() {
         return callFactory;
     }
 
-    /** The records, if they are in this process only. */
+    /** Returns the in-memory store, if the application uses it. */
     Optional<MemoryStore> memory() {
         return stores.memory();
     }
 
-    /** Those whose attempts can be in doubt. */
+    /** Returns the operations with {@code recovery = RECONCILE}, whose attempts can be in doubt, by name. */
     Map<String, Operation> reconciled() {
         return reconciled;
     }
 
-    /** All that are resolved so far. */
+    /** Returns the operations that have been resolved so far, by name. */
     Map<String, Operation> byName() {
         return byName;
     }
 
-    /** The same, with their declarations. */
+    /** Returns the operations that have been resolved so far, with their declarations. */
     List<DeployedOperation> deployed() {
         return List.copyOf(deployed.values());
     }
 
-    /** A class-level annotation can differ between the bean classes that share an inherited method. */
+    /**
+     * Returns the operation of a method, and resolves it at the first call. The bean class matters, because bean
+     * classes that inherit the same method can have different class-level annotations.
+     */
     Operation of(Method method, Class<?> beanClass) {
         BeanMethod key = new BeanMethod(method, beanClass);
         Operation known = methods.get(key);
@@ -157,7 +163,10 @@ final class Operations {
         return operationOf(asked, definition);
     }
 
-    /** Resolves methods ahead of their first call, warns of records that none of them owns, and returns what is wrong with them. */
+    /**
+     * Resolves the methods before their first call, and returns their errors. Also arranges warnings about stored
+     * records whose operation is gone or has changed its key.
+     */
     List<Problem> prepare(List<BeanMethod> idempotent) {
         List<Problem> all = new ArrayList<>();
         for (BeanMethod method : idempotent) {
@@ -211,18 +220,20 @@ final class Operations {
                 List.of(
                         method.beanClass().getName(),
                         method.method().getDeclaringClass().getName()));
-        // One that needs no key may have the name of one that does.
+        // A helper method of a resource class needs no key, and may share the name of an operation that does. So it is
+        // not registered.
         return method.isHelper()
                 ? operation
                 : noted(new DeployedOperation(operation, method.result(), Optional.of(method)));
     }
 
     /**
-     * An operation without a method. What a program asked for can be had again; the same name for anything else is rejected.
+     * Creates an operation that was defined with a builder. The same definition may be requested again, but a different
+     * definition with the same name is rejected.
      *
-     * @param members what the program says, by the names of the annotation's members
-     * @param result what duplicates get
-     * @param boundary the transaction of the business logic, if the program names it
+     * @param members the declared values, keyed by the attribute names of {@code @Idempotent}
+     * @param result the type of the result that is replayed to duplicates
+     * @param boundary the transaction boundary of the business logic, if the builder has set one
      */
     Operation of(Map<String, Object> members, Type result, Optional<TransactionBoundary> boundary) {
         String place = "operation '" + members.get("name") + "'";
@@ -295,7 +306,7 @@ final class Operations {
             boolean isAsync,
             TransactionRules rules,
             List<String> classes) {
-        // One token runs one operation once, so all that take tokens ask the same store.
+        // All token operations share one store. Otherwise a token would work once per store.
         boolean isDurable = definition.isDurable()
                 || (definition.type() == KeyType.TOKEN && stores.durable().isPresent());
         Warnings warnings = new Warnings(definition.name(), classes);

@@ -38,8 +38,9 @@ import io.idempotent.spi.ServedRequest;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Begins, replays and ends calls, outside {@code @Transactional} (PLATFORM_BEFORE + 200) and MicroProfile Fault
- * Tolerance: one attempt covers all retries, and its end is known when the transaction's is.
+ * The entry point for calls of idempotent methods. It acquires the key and begins an attempt, or replays or rejects a
+ * duplicate. It runs outside {@code @Transactional} (PLATFORM_BEFORE + 200) and MicroProfile Fault Tolerance, so that
+ * one attempt covers all retries, and so that it sees how the method's transaction has ended.
  */
 @Idempotent
 @Interceptor
@@ -53,10 +54,10 @@ public class OutsideInterceptor implements Serializable {
     private final RequestState state;
 
     /**
-     * For the container.
+     * Creates the interceptor. Only the container calls this constructor.
      *
-     * @param runtime the protocol; a client proxy, which can be serialised
-     * @param state the present request's; likewise
+     * @param runtime the library's runtime; a client proxy, which is serializable
+     * @param state the state of the current request; also a client proxy
      */
     @Inject
     public OutsideInterceptor(IdempotencyRuntime runtime, RequestState state) {
@@ -64,7 +65,10 @@ public class OutsideInterceptor implements Serializable {
         this.state = state;
     }
 
-    /** The timers of EJBs call their methods past {@link AroundInvoke}. */
+    /**
+     * Intercepts the timeout methods of EJB timers, which the container calls without {@link AroundInvoke}
+     * interceptors.
+     */
     @AroundTimeout
     @Nullable
     Object interceptTimeout(InvocationContext invocation) throws Exception {
@@ -141,7 +145,9 @@ public class OutsideInterceptor implements Serializable {
                 : Caller.UNKNOWN;
     }
 
-    /** Hands an invocation to a driver. The drivers know stages only. */
+    /**
+     * Hands an invocation to a driver. Drivers only know {@code CompletionStage}, so a {@code Uni} needs an adapter.
+     */
     @FunctionalInterface
     private interface Driving {
         @Nullable
@@ -152,7 +158,10 @@ public class OutsideInterceptor implements Serializable {
         }
     }
 
-    /** A request has one attempt, however often its {@code Uni} is subscribed to. */
+    /**
+     * Drives the call that serves a request. A request has one attempt, no matter how often its {@code Uni} is
+     * subscribed to.
+     */
     private static @Nullable Object forRequest(InvocationContext invocation, Invocation rest, Driving driving)
             throws Exception {
         return Mutiny.returnsUni(invocation.getMethod())
@@ -160,7 +169,7 @@ public class OutsideInterceptor implements Serializable {
                 : driving.drive(rest);
     }
 
-    /** Each subscription to a {@code Uni} is a call of its own. */
+    /** Drives a call that is not tied to a request's attempt. Each subscription to a {@code Uni} is a separate call. */
     private static @Nullable Object forCaller(InvocationContext invocation, Invocation rest, Driving driving)
             throws Exception {
         return Mutiny.returnsUni(invocation.getMethod()) ? Unis.lazy(driving.subscribingTo(rest)) : driving.drive(rest);
@@ -174,7 +183,7 @@ public class OutsideInterceptor implements Serializable {
                 ? RequestState.offered(state, invocation.getMethod())
                 : Optional.empty();
         boolean storesResponses = operation.outcomes().responseFormat().isPresent();
-        // A claim ends with its transaction, so it cannot wait for the response.
+        // The attempt waits for the response, except under CLAIMED: a claim ends with its transaction.
         if (storesResponses
                 && offer.filter(RequestState.Offer::isOpen).isPresent()
                 && operation.definition().durability() != Durability.CLAIMED) {
@@ -197,7 +206,8 @@ public class OutsideInterceptor implements Serializable {
                 ? InvocationState.proceedToClaim(runtime, invocation, call)
                 : forCaller(invocation, rest, adapted -> {
                     if (Mutiny.returnsUni(invocation.getMethod())) {
-                        // A replay never reaches the method, and must not reach another tenant's subscriber.
+                        // Check the tenant now: a replay skips the check at the method, and must not reach another
+                        // tenant's subscriber.
                         callFactory.tenantCheck().requireSame(call);
                     }
                     warnOfReactiveTransaction(operation);
@@ -228,7 +238,7 @@ public class OutsideInterceptor implements Serializable {
         }
     }
 
-    /** The method returns nothing, and gives its response to an argument of its own. */
+    /** Runs a resource method that returns {@code void} and responds through an {@code AsyncResponse} argument. */
     private @Nullable Object suspended(RequestAttempt request, InvocationContext invocation) throws Exception {
         CompletableFuture<@Nullable Object> given = new CompletableFuture<>();
         CompletableFuture<@Nullable Object> recorded = new CompletableFuture<>();

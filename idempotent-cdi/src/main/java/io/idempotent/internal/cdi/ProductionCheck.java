@@ -16,7 +16,10 @@ import io.idempotent.internal.settings.Settings;
 import io.idempotent.internal.settings.SettingsReader;
 import io.idempotent.spi.IdempotencyStore;
 
-/** Repeats the checks of an operation for the stores that {@code idempotent.store=memory} replaces. Thread-safe. */
+/**
+ * Repeats the checks of an operation with the production settings if {@code idempotent.store=memory} is set, so that a
+ * test warns of errors that would only appear in production. Thread-safe.
+ */
 final class ProductionCheck {
     private final DeploymentContext actual;
     private final Optional<DeploymentContext> production;
@@ -26,13 +29,13 @@ final class ProductionCheck {
         this.production = actual.settings().isInMemory() ? production(actual, server) : Optional.empty();
     }
 
-    /** The result is empty if the settings name no other store. */
+    /** Returns the context for checks with the production settings, or empty if those settings name no store. */
     private static Optional<DeploymentContext> production(DeploymentContext test, CdiLookup server) {
         Settings settings = SettingsReader.readForProduction();
         if (settings.datasource().isEmpty() && !settings.redis().isConfigured()) {
             return Optional.empty();
         }
-        // Redis may get its address from the environment, or its client from the application.
+        // Assume that Redis may be there: production may set its address in the environment, or provide a client bean.
         boolean mayHaveRedis = RedissonVersion.isPresent() || server.has(IdempotencyStore.class);
         return Optional.of(
                 new DeploymentContext(settings, mayHaveRedis, test.json(), test.hasHttpModule(), test.reconcilers())

@@ -27,8 +27,8 @@ import io.idempotent.spi.Reservation;
 import io.idempotent.spi.Transition;
 
 /**
- * Keeps secrets as outcomes of calls that happen once: the first node creates one, all others read it. So a
- * secret needs neither a table nor a lock of its own.
+ * Creates secrets that all nodes share. Each secret is stored as the outcome of an idempotent call: the first node
+ * creates it, and all others read it. So a secret needs neither a table nor a lock of its own.
  */
 final class Secrets {
     private static final String OPERATION = "idempotent:secret";
@@ -43,10 +43,10 @@ final class Secrets {
     private final SecureRandom random = new SecureRandom();
 
     /**
-     * Secrets in a store.
+     * Creates an instance for a store.
      *
-     * @param store keeps them
-     * @param pause lets time pass while another node creates one
+     * @param store the store that holds the secrets
+     * @param pause sleeps while another node creates a secret
      */
     Secrets(IdempotencyStore store, Consumer<Duration> pause) {
         this.store = store;
@@ -54,9 +54,9 @@ final class Secrets {
     }
 
     /**
-     * A secret.
+     * Returns the secret with the given name, and creates it if no node has done so.
      *
-     * @param name its name
+     * @param name the name of the secret
      * @return the same bytes on every node
      */
     Bytes secret(String name) {
@@ -96,7 +96,10 @@ final class Secrets {
         return Optional.empty();
     }
 
-    /** Only what is stored counts: on any doubt the store is asked again. */
+    /**
+     * Generates and stores a new secret. Returns empty unless the store confirms the write, so that the caller asks the
+     * store again and never uses a secret that other nodes lack.
+     */
     private Optional<Bytes> created(Hold hold) {
         byte[] secret = new byte[LENGTH];
         random.nextBytes(secret);

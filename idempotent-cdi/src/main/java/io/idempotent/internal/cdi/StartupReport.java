@@ -35,7 +35,10 @@ import org.eclipse.microprofile.config.ConfigProvider;
 
 /** Describes the stores and the operations, for the log and the console. */
 record StartupReport(DeployedApplication application, Settings settings, Stores stores, Operations operations) {
-    /** Logs the summary once the database has passed its checks. Those of tenants are opened on demand, so it does not wait for them. */
+    /**
+     * Logs the summary once the database has passed its checks. With a database per tenant the summary is logged at
+     * once, because those databases are only opened on demand.
+     */
     void logWhenReady(Findings findings) {
         if (!(stores.databases().orElse(null) instanceof OneDatabase)) {
             log(stores.databases()
@@ -46,7 +49,7 @@ record StartupReport(DeployedApplication application, Settings settings, Stores 
         String datasource = settings.datasource().orElseThrow();
         List<String> ofUnits = PersistenceUnits.datasources(application.modules(), ConfigProvider.getConfig());
         ServerLookup server = new CachedLookup(application.server());
-        // Looked up now, while the thread can resolve their names.
+        // Look up the transactions and the datasource now, while the thread can resolve their JNDI names.
         Supplier<Optional<Transaction>> transaction = ServerTransactions.of(server);
         SqlBackend.missingDatasource(server, datasource);
         Callable<Optional<DatabaseLocation>> examine = () -> {

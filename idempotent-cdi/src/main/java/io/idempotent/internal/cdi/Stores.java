@@ -36,7 +36,10 @@ import io.idempotent.spi.IdempotencyStore;
 import io.idempotent.spi.TenantDatabases;
 import io.idempotent.spi.TenantResolver;
 
-/** The stores that the settings name. Deployment checks that each operation has the store that it needs. */
+/**
+ * Creates and holds the stores that the settings name. The deployment checks ensure that each operation has the store
+ * that it needs.
+ */
 final class Stores {
 
     private final CdiLookup server;
@@ -53,10 +56,10 @@ final class Stores {
     private final Optional<IdempotencyStore> volatileStore;
 
     /**
-     * Opens them, the database only if no migration may have to run first.
+     * Opens the stores. The database is opened now only if no migration may have to run first.
      *
-     * @param problems takes why a store cannot be opened
-     * @param resources takes what must be closed, in this order
+     * @param problems collects the reasons why a store cannot be opened
+     * @param resources collects the resources to close at shutdown, in closing order
      */
     Stores(CdiLookup server, Settings settings, List<Problem> problems, List<AutoCloseable> resources) {
         this.server = server;
@@ -81,17 +84,17 @@ final class Stores {
                 .or(this::redis);
     }
 
-    /** Whether there is no store at all. */
+    /** Returns whether the application has no store at all. */
     boolean isEmpty() {
         return durable.isEmpty() && volatileStore.isEmpty();
     }
 
-    /** Makes the database the authoritative store. */
+    /** Returns the store for durable operations, in which the database is authoritative. */
     Optional<IdempotencyStore> durable() {
         return durable;
     }
 
-    /** Keeps records in Redis, in memory, or in the application's own store. */
+    /** Returns the store for operations that are not durable: Redis, memory, or the application's own store. */
     Optional<IdempotencyStore> volatileStore() {
         return volatileStore;
     }
@@ -104,29 +107,32 @@ final class Stores {
         return factory;
     }
 
-    /** Runs something for the database, or for each tenant's, before its first use. */
+    /** Registers a listener that runs before the first use of the database, or of each tenant's database. */
     void whenOpen(Consumer<SqlStore> listener) {
         factory.whenOpen(listener);
     }
 
-    /** An operation for one call of a tenant. */
+    /** Returns the operation with the tenant's own store if each tenant has a database, and otherwise unchanged. */
     Operation forTenant(Operation operation, Optional<String> tenant) {
         return databases.orElse(null) instanceof DatabasePerTenant tenants
                 ? tenants.forTenant(operation, tenant)
                 : operation;
     }
 
-    /** The records, if they are in this process only. */
+    /** Returns the in-memory store, if the application uses it. */
     Optional<MemoryStore> memory() {
         return memory;
     }
 
-    /** The breaker in front of Redis. */
+    /** Returns the Redis store behind its circuit breaker, if the application uses Redis. */
     Optional<CircuitBreaker> redis() {
         return redis;
     }
 
-    /** Secrets belong in the database: access to Redis must not allow signing tokens. */
+    /**
+     * Returns the store for secrets. This is the database if there is one, because access to Redis must not be enough
+     * to sign tokens.
+     */
     IdempotencyStore secrets() {
         return databases
                 .<IdempotencyStore>map(
@@ -162,7 +168,7 @@ final class Stores {
 
     private OneDatabase oneDatabase(String datasource) {
         ServerLookup cached = new CachedLookup(server);
-        // Looked up now, while the thread can resolve its name.
+        // Look up the transactions now, while the thread can resolve their JNDI name. CachedLookup retains the result.
         ServerTransactions.of(cached);
         TenantResolver resolver = server.bean(TenantResolver.class).orElse(Optional::empty);
         return new OneDatabase(
@@ -202,7 +208,10 @@ final class Stores {
         return RedisBackend.ofApplication(server, wanted).or(this::built);
     }
 
-    /** An application may have Redisson for itself, and use the library with a database alone. */
+    /**
+     * Reports that Redisson is too old. This is an error only if the library needs Redis, since an application may use
+     * Redisson for its own purposes and the library with a database alone.
+     */
     private void reportOldRedisson() {
         Problem tooOld = new Problem(
                 Message.OLD_REDISSON,
@@ -226,7 +235,8 @@ final class Stores {
         resources.add(redis);
         resources.add(backend);
         backend.connect(redis::probe);
-        // With a database calls do without Redis, and the breaker has logged why.
+        // This is an error only without a database. With one, calls work without Redis, and the circuit breaker has
+        // logged the cause.
         if (settings.datasource().isEmpty()) {
             probe.misconfiguration()
                     .ifPresent(text -> problem(Message.REDIS_CLUSTER_AS_SINGLE_SERVER, "idempotent.redis", text));

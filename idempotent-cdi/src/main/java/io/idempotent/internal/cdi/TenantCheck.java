@@ -14,8 +14,8 @@ import io.idempotent.spi.TenantResolver;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares the tenant of a call's key with the tenant that its code runs as. If they differ, one tenant's event counts as a duplicate of
- * another's. Code may clear its tenant when it is done. Thread-safe.
+ * Compares the tenant in a call's key with the tenant under which the call's code runs. If they differ, one tenant's
+ * call can count as a duplicate of another tenant's call. Code may clear its tenant when it is done. Thread-safe.
  */
 final class TenantCheck {
 
@@ -27,7 +27,10 @@ final class TenantCheck {
         this.defaultTenant = new DefaultTenant(() -> server.inRequestContext(this::current));
     }
 
-    /** The tenant of the calling thread. Many resolvers throw if there is none. */
+    /**
+     * Returns the tenant of the calling thread. An exception counts as no tenant, since many resolvers throw if none is
+     * set.
+     */
     Optional<String> current() {
         try {
             return resolver.flatMap(TenantResolver::tenant);
@@ -36,7 +39,10 @@ final class TenantCheck {
         }
     }
 
-    /** Runs a method. A tenant that it sets itself shows only afterwards, too late to reject the call. */
+    /**
+     * Runs a method, and checks the tenant before and after it. If the method sets another tenant itself, it is too
+     * late to reject the call, so a warning is logged.
+     */
     @Nullable
     Object around(Call call, Callable<@Nullable Object> method) throws Exception {
         Optional<String> before = current();
@@ -52,7 +58,10 @@ final class TenantCheck {
         return result;
     }
 
-    /** Runs an item of a batch, which can still roll back if the item turns out to have set another tenant. */
+    /**
+     * Runs an item of a batch, and checks the tenant afterwards. If the item has set another tenant, the batch can
+     * still be rolled back.
+     */
     <E> void runItem(Call call, ItemAction<E> work, E item) throws Exception {
         current().ifPresent(defaultTenant::learn);
         work.run(item);
@@ -61,12 +70,18 @@ final class TenantCheck {
         }
     }
 
-    /** A key without a tenant shows that the resolver has no default. */
+    /**
+     * Returns the tenant that the resolver reports after code has cleared its tenant. This is empty if the call's key
+     * has no tenant, which shows that the resolver has no default.
+     */
     private Optional<String> whenCleared(Call call) {
         return call.origin().tenant().flatMap(any -> defaultTenant.get());
     }
 
-    /** The library starts an asynchronous method later than it was called. By then the tenant may be gone. */
+    /**
+     * Rejects the call if its key has a tenant but the thread has none. This can happen because the library starts an
+     * asynchronous method later than it was called.
+     */
     void requireStillSet(Call call) {
         if (call.origin().tenant().isPresent() && current().isEmpty()) {
             call.operation()
@@ -82,7 +97,10 @@ final class TenantCheck {
         current().ifPresent(tenant -> requireSame(call, Set.of(tenant)));
     }
 
-    /** Rejects the call if two tenants differ, and warns if only its key has none. */
+    /**
+     * Rejects the call if the given tenants differ from each other or from the key's tenant. Only logs a warning if the
+     * key has no tenant.
+     */
     void requireSame(Call call, Set<String> tenants) {
         Optional<String> ofKey = call.origin().tenant();
         if (tenants.size() > 1 || (!tenants.isEmpty() && ofKey.isPresent() && !tenants.contains(ofKey.get()))) {

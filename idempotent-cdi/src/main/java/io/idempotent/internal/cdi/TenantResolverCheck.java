@@ -14,7 +14,10 @@ import io.idempotent.internal.settings.Problem;
 import io.idempotent.spi.TenantResolver;
 import org.eclipse.microprofile.config.ConfigProvider;
 
-/** Warns of tenants that JPA separates and the library does not. No error: their keys may be unique across tenants. */
+/**
+ * Warns if JPA separates tenants, but the application has no {@link TenantResolver} to separate their keys. This is not
+ * an error, because the keys may be unique across tenants.
+ */
 final class TenantResolverCheck {
     private TenantResolverCheck() {}
 

@@ -17,10 +17,11 @@ import io.idempotent.internal.sql.admin.SqlOperationNames;
 import io.idempotent.spi.Binding;
 
 /**
- * Warns at startup of recent records whose operation is gone, as after a rename: their retries would run again.
+ * Warns at startup of recent records whose operation no longer exists, for example after a rename. Retries of those
+ * calls would run again.
  *
- * <p>A program can define an operation at any time, so an unknown name proves nothing. A name counts only if it belonged to a
- * method: it has the form of a default name, or its records are marked so.
+ * <p>A builder can define an operation at any time, so an unknown name proves nothing. A name is reported only if it
+ * belonged to an annotated method: it has the form of a default name, or its records are marked as a method's.
  */
 final class UndeployedOperations {
     private static final Pattern DEFAULT_NAME = Pattern.compile(
@@ -28,7 +29,10 @@ final class UndeployedOperations {
 
     private UndeployedOperations() {}
 
-    /** Called before any programmatic operation is defined. Never fails startup. */
+    /**
+     * Warns of each recently used operation that is gone. This runs before any builder defines an operation, and never
+     * fails the startup.
+     */
     static void warn(SqlOperationNames stored, Collection<DeployedOperation> deployed, Findings findings) {
         Set<String> names = deployed.stream().map(DeployedOperation::name).collect(Collectors.toSet());
         stored.markAsMethods(names);

@@ -13,11 +13,14 @@ import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.settings.ServerLookup;
 import io.idempotent.internal.sql.schema.DatabaseLocation;
 
-/** Warns if the records are not where the application's data is. No error: its idempotent methods may write elsewhere. */
+/**
+ * Warns if the library's records are not in the database that holds the application's data. This is not an error,
+ * because the idempotent methods may write to another database than the persistence units.
+ */
 record WrongDatabaseCheck(ServerLookup server, String datasource, DatabaseLocation records) {
     private static final String PLACE = "idempotent.datasource";
 
-    /** Takes the datasources of the persistence units. */
+    /** Returns the warnings, given the datasource names of the application's persistence units. */
     List<Problem> warnings(List<String> ofUnits) {
         List<Problem> warnings = new ArrayList<>();
         if (!ofUnits.isEmpty()
@@ -41,7 +44,10 @@ record WrongDatabaseCheck(ServerLookup server, String datasource, DatabaseLocati
         return warnings;
     }
 
-    /** A name that only its own module resolves is hardly an alias of the default. */
+    /**
+     * Returns whether another datasource points to a different database than the records. A name that cannot be
+     * resolved here belongs to another module, and is assumed not to be an alias of the default datasource.
+     */
     private boolean isElsewhere(String other) {
         return DatabaseLocation.of(server, other)
                 .map(location -> !location.equals(records))

@@ -10,35 +10,39 @@ import java.util.Set;
 import io.idempotent.spi.HttpSettings;
 
 /**
- * The library's settings, read once at start. Their names, defaults, units and consequences are in {@code
- * docs/settings.md}, which a test compares with {@link SettingsReader}.
+ * The library's settings, read once at startup. Their names, defaults, units and consequences are in
+ * {@code docs/settings.md}, which a test compares with {@link SettingsReader}.
  *
- * @param isInMemory whether this process's memory is the store, for tests and first steps
- * @param datasource names the database; empty for none
- * @param schema what to do about our tables
- * @param schemaName the schema that has them; empty to find it
- * @param lease of operations that name none
+ * @param isInMemory whether records are stored in this process's memory, for tests and first steps
+ * @param datasource the name of the datasource for the records; empty if there is no database
+ * @param schema whether the library creates its tables, validates them, or does neither
+ * @param schemaName the database schema that contains the tables; empty to detect it
+ * @param lease the lease of operations that declare none
  * @param shutdownTimeout how long a shutdown waits for running calls
- * @param maxResult how many bytes of a result are stored at most
+ * @param maxResult the maximum size of a stored result, in bytes
  * @param rollback which checked exceptions roll back
- * @param rollsBackErrorStatus whether a returned 5xx, or a status that releases the key, rolls back
- * @param rejectsReusedChildKeys whether a child key binds its call to the payload, even after a failure
+ * @param rollsBackErrorStatus whether the transaction rolls back if the method returns a 5xx, or a status that releases
+ *     the key
+ * @param rejectsReusedChildKeys whether a retry with another payload is rejected after a failed attempt has used a
+ *     child key
  * @param waiting how duplicates wait for a running call
- * @param redis how Redis is used
- * @param sqlRetention how long the database retains a record whose operation names no retention
- * @param maxNested how many calls within a caller's transaction may reserve at once
- * @param reservesInAutoCommit whether a reservation does without {@code REQUIRES_NEW} if the database allows that
+ * @param redis the settings for Redis
+ * @param sqlRetention how long the database retains a record whose operation declares no retention
+ * @param maxNested the maximum number of calls that may take a second connection at once, to reserve a key while their
+ *     caller is in a transaction
+ * @param reservesInAutoCommit whether a key is reserved in auto-commit mode instead of {@code REQUIRES_NEW}, if the
+ *     database allows that
  * @param defersBatchCompletion whether the items of a batch are completed together if the database allows that
- * @param numberBlock how many document numbers are drawn at once
- * @param reconcile how abandoned attempts are looked after
- * @param records what operators can see of keys
+ * @param numberBlock how many document numbers are fetched from the database at once
+ * @param reconcile the settings of the background job that handles abandoned attempts
+ * @param records whether keys are stored and shown in clear text
  * @param encryption the keys that encrypt stored outcomes
  * @param usesMicrometer whether a {@code MeterRegistry} bean gets the metrics
  * @param http how requests with an idempotency key are handled
- * @param replays what is replayed behind the application's providers
+ * @param replays how responses are replayed if the application's JAX-RS providers can change them
  * @param suppressedChecks the checks that the application has turned off
- * @param deprecated the settings that replace a constant
- * @param problems what is wrong with them; each of these counts as its default
+ * @param deprecated the deprecated settings, each of which overrides a built-in value
+ * @param problems the errors in the configuration; an invalid setting gets its default, or false if it is a boolean
  */
 public record Settings(
         boolean isInMemory,
@@ -69,7 +73,7 @@ public record Settings(
         List<Problem> problems) {
 
     /**
-     * What operators can see of keys.
+     * The settings that decide whether operators can see keys in clear text.
      *
      * @param storesKeys whether a record has its key in clear text, beside the digest
      * @param showsKeys whether the records API and the console show that text
@@ -86,28 +90,29 @@ public record Settings(
     public record Replays(boolean isExact, boolean isStrict, Set<String> repeatableProviders) {}
 
     /**
-     * Which checked exceptions roll back a method's own transaction.
+     * The settings that decide which checked exceptions roll back a method's own transaction.
      *
-     * @param onInfrastructure whether an I/O, SQL, messaging, timeout or interruption failure does in any case
+     * @param onInfrastructure whether an I/O, SQL, messaging, timeout or interruption failure rolls back, even if
+     *     {@code onAnyException} is false
      */
     public record Rollback(boolean onAnyException, boolean onInfrastructure) {}
 
     /**
-     * How duplicates wait for a running call.
+     * The settings for duplicates that wait for a running call.
      *
      * @param headerLimit how long a request with a header key waits by default
-     * @param maxCalls how many calls wait at once; empty for a share of the server's threads
+     * @param maxCalls the maximum number of calls that wait at once; empty to use a share of the server's threads
      */
     public record Waiting(Duration headerLimit, Optional<Integer> maxCalls) {}
 
-    /** Whether calls share one connection to each Redis node. */
+    /** Specifies whether calls share one connection to each Redis node. */
     public enum Sharing {
         NEVER,
         IF_SAFE,
         ALWAYS
     }
 
-    /** How Redis is used. */
+    /** The settings for the connection to Redis and for the records in it. */
     public record Redis(
             Optional<String> address,
             Optional<String> configFile,
@@ -121,7 +126,7 @@ public record Settings(
             return address.isPresent() || configFile.isPresent();
         }
 
-        /** Without the address, which may contain a password. */
+        /** Describes the settings without the address, which may contain a password. */
         @Override
         public String toString() {
             return "Redis[configFile=" + configFile + ", keyPrefix=" + keyPrefix + ", timeout=" + timeout
@@ -131,13 +136,13 @@ public record Settings(
     }
 
     /**
-     * How the job works; all durations are positive.
+     * The settings of the background job that reconciles abandoned attempts. All durations are positive.
      *
-     * @param interval from the beginning of one round to that of the next
-     * @param batch how many records are looked at together
-     * @param turn how long one node has to ask about a record before another may
-     * @param pause how long the application is not asked again after the first time that it did not know; doubled each time
-     * @param longestPause how long at most
+     * @param interval the time from the start of one round to the start of the next
+     * @param batch how many records are examined together
+     * @param turn how long one node may take to reconcile a record before another node may try
+     * @param pause the wait before the reconciler is asked again after it first could not decide; it doubles each time
+     * @param longestPause the upper limit of that wait
      */
     public record Reconciling(Duration interval, int batch, Duration turn, Duration pause, Duration longestPause) {}
 }

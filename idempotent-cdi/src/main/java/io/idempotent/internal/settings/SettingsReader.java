@@ -27,16 +27,22 @@ import io.idempotent.spi.HttpSettings;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.ConfigProvider;
 
-/** Reads {@link Settings} and collects everything that is wrong with them. What is no setting is a constant with a reason. */
+/**
+ * Reads {@link Settings} from the configuration, and collects all errors in them. Values that are not configurable are
+ * constants, with a comment that gives the reason.
+ */
 public final class SettingsReader {
     private static final Duration SHORTEST_LEASE = Duration.ofSeconds(1);
     private static final Duration LONGEST_LEASE = Duration.ofDays(1);
     private static final Duration LONGEST = Duration.ofDays(3650);
 
-    /** Large enough that a trip to the database pays, and small enough that no lock lasts. */
+    /**
+     * The number of records that are reconciled together. It is large enough to be worth a round trip to the database,
+     * and small enough to keep locks short.
+     */
     private static final int RECONCILE_BATCH = 100;
 
-    /** In rounds, so that a shorter interval also asks more often. */
+    /** The first pause before a reconciler is asked again, counted in rounds, so that it shrinks with the interval. */
     private static final int FIRST_PAUSE = 3;
 
     private static final int LONGEST_PAUSE = 360;
@@ -45,12 +51,18 @@ public final class SettingsReader {
 
     private static final Pattern SUPPRESSION = Pattern.compile("(.*\\S)\\s*:\\s*(?:IDEMPOTENT-)?(\\d{3})");
 
-    /** As in MicroProfile Config. That takes any other value for false, which would hide a typo. */
+    /**
+     * The values that MicroProfile Config reads as true. It reads any other value as false, which would hide a typo, so
+     * this class also checks the values for false.
+     */
     private static final Set<String> TRUE = Set.of("true", "1", "yes", "y", "on");
 
     private static final Set<String> FALSE = Set.of("false", "0", "no", "n", "off");
 
-    /** What configuration can override, as the end of a setting's name: durations and choices that do not identify a call. */
+    /**
+     * The name suffixes of the properties that override an attribute of {@link Idempotent}. Only durations and enums
+     * that do not identify a call can be overridden.
+     */
     private static final List<String> OVERRIDES = Arrays.stream(Idempotent.class.getDeclaredMethods())
             .filter(member -> member.getReturnType().isEnum() || member.getReturnType() == String.class)
             .map(Method::getName)
@@ -77,12 +89,18 @@ public final class SettingsReader {
         return LEVELS.indexOf(level) >= LEVELS.indexOf(release);
     }
 
-    /** Reads from MicroProfile Config. An empty value counts as none: some servers reject it when it is injected. */
+    /**
+     * Reads the settings from MicroProfile Config. An empty value counts as not set, because some servers reject an
+     * empty value on injection.
+     */
     public static Settings read(Config config) {
         return read(name -> ByteOrderMarks.value(config, name));
     }
 
-    /** Reads what a test's settings become without the memory store, and with those of the profile {@code prod}. */
+    /**
+     * Reads the settings that a test would have in production: without the memory store, and with the values of the
+     * profile {@code prod}.
+     */
     public static Settings readForProduction() {
         return read(name -> name.equals("idempotent.store")
                 ? Optional.empty()
@@ -90,8 +108,9 @@ public final class SettingsReader {
     }
 
     /**
-     * What is configured under the names of this library and changes nothing, as with a letter wrong. Environment variables can
-     * be listed with points for all that is no letter.
+     * Returns the configured names that look like settings of this library but have no effect, for example because of a
+     * typo. Hyphens and dots count as equal, because an environment variable can be listed with a dot for every
+     * separator.
      */
     public static List<String> unknown(Config config) {
         Set<String> known = new HashSet<>();
@@ -108,7 +127,7 @@ public final class SettingsReader {
                 .toList();
     }
 
-    /** A single value of MicroProfile Config. */
+    /** Returns one value from MicroProfile Config. */
     public static Optional<String> value(String name) {
         return ByteOrderMarks.value(ConfigProvider.getConfig(), name);
     }
@@ -128,7 +147,8 @@ public final class SettingsReader {
         DeprecatedSettings deprecated = DeprecatedSettings.read(this::text);
         return new Settings(
                 isInMemory,
-                // A test sets the store and keeps the rest of what the application is configured with.
+                // The memory store overrides the datasource, so that a test can leave the rest of the configuration as
+                // it is.
                 text("idempotent.datasource").filter(name -> !isInMemory),
                 SchemaMode.valueOf(choice("idempotent.schema", List.of("create", "validate", "none"))
                         .toUpperCase(Locale.ROOT)),
@@ -266,7 +286,10 @@ public final class SettingsReader {
         return Set.copyOf(all);
     }
 
-    /** After a first entry {@code none}, the keys only decrypt. */
+    /**
+     * Reads the encryption keys. The first key encrypts. If the first entry is {@code none}, the keys are only used to
+     * decrypt.
+     */
     private EncryptionKeys encryptionKeys(String name) {
         List<String> all = entries(name);
         boolean encrypts = all.isEmpty() || !all.get(0).strip().equalsIgnoreCase("none");
@@ -286,7 +309,7 @@ public final class SettingsReader {
         return text(name).map(all -> List.of(all.split(",", -1))).orElse(List.of());
     }
 
-    /** What is reported shows no part of a secret. */
+    /** Parses entries of the form {@code id:secret}. An error message never shows any part of a secret. */
     private Map<String, Bytes> namedKeys(String name, List<String> entries) {
         Map<String, Bytes> keys = new LinkedHashMap<>();
         for (String entry : entries) {
@@ -326,7 +349,7 @@ public final class SettingsReader {
         return source.apply(name).map(String::strip).filter(value -> !value.isEmpty());
     }
 
-    /** The first one is the default. */
+    /** Reads a setting that must have one of the allowed values. The first allowed value is the default. */
     private String choice(String name, List<String> allowed) {
         String value = text(name).orElse(allowed.get(0)).toLowerCase(Locale.ROOT);
         if (allowed.contains(value)) {
