@@ -8,6 +8,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 
+import io.idempotent.it.Patience;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 
 /** PostgreSQL with the durability and the memory of a small production server. */
@@ -74,6 +75,24 @@ final class PostgresUnderTest extends DatabaseUnderTest {
         execute("", "ALTER SYSTEM SET commit_siblings = 0");
         execute("", "ALTER SYSTEM SET commit_delay = " + delay.toNanos() / 1000);
         execute("", "SELECT pg_reload_conf()");
+    }
+
+    /** Returns how often the library's records were updated. It waits until no pool is connected, because sessions report their counts late. */
+    long updatedRecords(String database) throws SQLException {
+        if (!Patience.of(Duration.ofSeconds(30)).until(() -> hasNoClients(database))) {
+            throw new IllegalStateException("Clients are still connected to " + database);
+        }
+        return number(database, "SELECT n_tup_upd FROM pg_stat_user_tables WHERE relname = 'idempotency_reservation'");
+    }
+
+    private boolean hasNoClients(String database) {
+        String clients =
+                "SELECT count(*) FROM pg_stat_activity WHERE backend_type = 'client backend' AND datname = '%s'";
+        try {
+            return number("", clients.formatted(database)) == 0;
+        } catch (SQLException failure) {
+            throw new IllegalStateException(failure);
+        }
     }
 
     @Override

@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.it.bench;
 
-import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -17,22 +16,14 @@ import java.util.Map;
 
 import io.idempotent.it.ChildProcess;
 import io.idempotent.it.Desk;
-import io.idempotent.it.Patience;
-import io.idempotent.it.PayaraMicro;
 import io.idempotent.it.Payment;
 import io.idempotent.it.matrix.Jdk;
-import io.idempotent.testing.Loopback;
 
 /** End to end: the sample on Payara Micro, a booking whose key is reserved or claimed against its unguarded twin. */
 final class ServerPart implements Part {
     private static final int CONNECTIONS = 64;
     private static final int MOST_SAMPLES = 1_000_000;
     private static final int SLICES = 6;
-    private static final Duration LIMIT = Duration.ofSeconds(30);
-    private static final Duration START_LIMIT = Duration.ofMinutes(4);
-
-    /** What the demonstration saves start-up time with, and what would make the server slow here. */
-    private static final String ONE_COMPILER = "-XX:TieredStopAtLevel=1";
 
     /** The same booking. */
     private enum Way {
@@ -54,59 +45,22 @@ final class ServerPart implements Part {
     @Override
     public void run(Setting setting) throws Exception {
         Path directory = Files.createDirectories(setting.directory().resolve("server-" + System.nanoTime()));
-        try (RedisUnderTest redis = RedisUnderTest.start(directory)) {
-            int port = Loopback.freePort();
-            try (ChildProcess server = start(redis, directory, port)) {
-                URI address = awaited(URI.create("http://" + Loopback.HOST + ":" + port + "/"), server);
-                HttpClient client = HttpClient.newBuilder()
-                        .version(HttpClient.Version.HTTP_1_1)
-                        .build();
-                measure(setting.report(), client, address, seconds(setting.length()));
-                profile(setting.report(), client, address, server, directory.resolve("claimed.jfr"));
-            }
+        Path war = Path.of(System.getProperty("sample.war")).toAbsolutePath();
+        try (RedisUnderTest redis = RedisUnderTest.start(directory);
+                PayaraUnderTest server = PayaraUnderTest.start(
+                        directory,
+                        List.of("--deploy", war.toString(), "--contextroot", "/"),
+                        Map.of("IDEMPOTENT_REDIS_ADDRESS", redis.address()))) {
+            server.await("api/ledger");
+            HttpClient client =
+                    HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+            measure(setting.report(), client, server.address(), seconds(setting.length()));
+            profile(setting.report(), client, server.address(), server.process(), directory.resolve("claimed.jfr"));
         }
     }
 
     private static int seconds(Length length) {
         return length.isFull() ? Integer.getInteger("bench.server-seconds", 36) : 6;
-    }
-
-    private static ChildProcess start(RedisUnderTest redis, Path directory, int port) {
-        Path jar = Path.of(System.getProperty("payara.jar")).toAbsolutePath();
-        Path war = Path.of(System.getProperty("sample.war")).toAbsolutePath();
-        List<String> command = new ArrayList<>(PayaraMicro.command(
-                Path.of(System.getProperty("java.home")),
-                jar,
-                directory,
-                port,
-                List.of("--deploy", war.toString(), "--contextroot", "/")));
-        command.remove(ONE_COMPILER);
-        ProcessBuilder program = new ProcessBuilder(command).directory(directory.toFile());
-        program.environment().put("IDEMPOTENT_REDIS_ADDRESS", redis.address());
-        return ChildProcess.start(program, directory.resolve("payara.log"));
-    }
-
-    private static URI awaited(URI address, ChildProcess server) {
-        HttpClient client = HttpClient.newHttpClient();
-        HttpRequest look = HttpRequest.newBuilder(address.resolve("api/ledger"))
-                .timeout(LIMIT)
-                .build();
-        boolean answers = Patience.of(START_LIMIT).until(() -> server.isAlive() && answers(client, look));
-        if (!answers) {
-            throw new IllegalStateException("Payara Micro did not start:\n" + server.lastLines(40));
-        }
-        return address;
-    }
-
-    private static boolean answers(HttpClient client, HttpRequest look) {
-        try {
-            return client.send(look, HttpResponse.BodyHandlers.discarding()).statusCode() == 200;
-        } catch (IOException notYet) {
-            return false;
-        } catch (InterruptedException stopped) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException(stopped);
-        }
     }
 
     private static void measure(Report report, HttpClient client, URI address, int seconds) throws Exception {
@@ -145,7 +99,7 @@ final class ServerPart implements Part {
                 .run((caller, number) -> {
                     String body = Payment.fresh().json();
                     HttpRequest request = HttpRequest.newBuilder(path)
-                            .timeout(LIMIT)
+                            .timeout(PayaraUnderTest.REQUEST_TIMEOUT)
                             .header("Content-Type", "application/json")
                             .header("X-Signature", Desk.signature("bench", body))
                             .POST(HttpRequest.BodyPublishers.ofString(body))
