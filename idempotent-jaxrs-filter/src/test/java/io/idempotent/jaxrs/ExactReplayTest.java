@@ -168,6 +168,21 @@ class ExactReplayTest implements HiddenFieldCases.Client {
         assertThat(retry(path, failing, "ann")).contains("answer-gone");
     }
 
+    /** The result is stored in the background once that transaction has committed, so the response can come first. */
+    @ParameterizedTest
+    @ValueSource(strings = {"laterHeader", "laterArgument"})
+    void asynchronousResponse_isReplayed_ifTheMethodStartedInItsCallersTransaction(String method) {
+        String path = "receipts/leased/" + method;
+        for (int round = 0; round < 10; round++) {
+            String key = fresh();
+            Map<String, String> headers =
+                    Map.of(TestLogin.HEADER, "ann", "Idempotency-Key", key, Cuts.OuterTransaction.HEADER, "commit");
+
+            assertThat(post(path, headers).join().statusCode()).isEqualTo(200);
+            assertThat(retry(path, key, "ann")).isEqualTo(RECEIPT);
+        }
+    }
+
     /** Each duplicate blocks for five seconds, so the second one ends after twice the lease. */
     @ParameterizedTest
     @CsvSource({"header, argument", "laterHeader, laterArgument"})
@@ -237,6 +252,7 @@ class ExactReplayTest implements HiddenFieldCases.Client {
                                         Receipts.Leased.class,
                                         Receipts.Cors.class,
                                         Receipts.DeclaredCors.class,
+                                        Cuts.OuterTransaction.class,
                                         TestLogin.class))
                         .toArray(Class<?>[]::new));
         database = server.bean(Database.class);

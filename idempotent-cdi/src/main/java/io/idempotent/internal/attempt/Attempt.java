@@ -2,6 +2,8 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.attempt;
 
+import io.idempotent.internal.state.ResponseState;
+import io.idempotent.internal.state.StoreState;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -105,6 +107,22 @@ public final class Attempt {
 
     AwaitedResponse awaitedResponse() {
         return awaitedResponse;
+    }
+
+    /**
+     * Runs a task that reports the request's response. The task waits if the outcome of an asynchronous method has yet to be
+     * stored: that happens in the background after its caller's transaction has committed, and the response can come first.
+     */
+    public void whenOutcomeIsStored(Runnable report) {
+        AttemptState now = state;
+        boolean isPending = now.result() instanceof ResultState.Serialized
+                && !(now.store() instanceof StoreState.Finished)
+                && !(now.response() instanceof ResponseState.Awaited);
+        if (isPending) {
+            awaitedResponse.afterAttempt(report);
+        } else {
+            report.run();
+        }
     }
 
     public OutcomeFormat outcomes() {

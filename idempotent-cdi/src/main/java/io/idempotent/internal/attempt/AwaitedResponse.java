@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.attempt;
 
+import java.util.concurrent.CompletableFuture;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Optional;
@@ -31,6 +32,7 @@ final class AwaitedResponse {
     private final ReentrantLock writing = new ReentrantLock();
     private final AtomicBoolean hasEnded = new AtomicBoolean();
     private final AtomicLong writtenAt;
+    private final CompletableFuture<@Nullable Void> finished = new CompletableFuture<>();
 
     /** The final outcome, if it could not be written because the store was unavailable. */
     private final AtomicReference<@Nullable Bytes> unstored = new AtomicReference<>();
@@ -40,6 +42,16 @@ final class AwaitedResponse {
         this.hold = hold;
         this.ticker = ticker;
         this.writtenAt = new AtomicLong(startedAt);
+    }
+
+    /** Reports that the attempt has finished, and runs the tasks that have waited for that. */
+    void attemptFinished() {
+        finished.complete(null);
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // The task logs a response that it cannot store.
+    void afterAttempt(Runnable task) {
+        finished.thenRun(task);
     }
 
     /** Stops the renewals, and runs the given task, which stores the response or records that none was sent. */

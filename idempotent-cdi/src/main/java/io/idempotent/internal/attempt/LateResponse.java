@@ -38,7 +38,7 @@ public final class LateResponse implements PendingAnswer {
 
     @Override
     public void answered(PendingAnswer.Kind kind, Optional<Bytes> content) {
-        end(content);
+        attempt.whenOutcomeIsStored(() -> end(content));
     }
 
     @Override

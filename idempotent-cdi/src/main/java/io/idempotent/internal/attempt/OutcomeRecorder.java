@@ -177,6 +177,7 @@ public final class OutcomeRecorder {
                 case FINISH -> {
                     responses.follow(attempt);
                     finish(attempt, decision.event().orElseThrow());
+                    attempt.awaitedResponse().attemptFinished();
                     return decision;
                 }
                 case AMEND -> {

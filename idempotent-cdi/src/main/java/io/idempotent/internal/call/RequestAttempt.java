@@ -84,7 +84,7 @@ public final class RequestAttempt implements PendingAnswer {
         Response response = new Response(Optional.of(kind), content);
         CompletionStage<?> end = recorded.get();
         if (end == null) {
-            responded(response);
+            attempt.whenOutcomeIsStored(() -> responded(response));
         } else {
             end.thenRun(() -> responded(response));
         }
