@@ -11,7 +11,10 @@ import java.util.function.Consumer;
 import io.idempotent.spi.Bytes;
 import org.jspecify.annotations.Nullable;
 
-/** Passes a body on and keeps a copy, also if the client has gone: it will retry. */
+/**
+ * Forwards a response body to the client and retains a copy of it. Copying continues after the client has disconnected,
+ * because that client will retry and needs the stored body.
+ */
 final class BodyCopy extends OutputStream {
     private final ByteArrayOutputStream copy = new ByteArrayOutputStream();
     private final OutputStream client;
@@ -27,7 +30,7 @@ final class BodyCopy extends OutputStream {
         this.whole = whole;
     }
 
-    /** Something that is passed on. */
+    /** A write or a flush on the client's stream. */
     @FunctionalInterface
     private interface Step {
         void run() throws IOException;
@@ -73,7 +76,10 @@ final class BodyCopy extends OutputStream {
         return isOver;
     }
 
-    /** The client can see the end of a response only after this. */
+    /**
+     * Hands the finished copy to its consumer, once, and then throws any earlier failure of the client's stream. This
+     * runs before that stream is closed, so the client cannot see the end of the response earlier.
+     */
     void end() throws IOException {
         if (!isOver) {
             isOver = true;

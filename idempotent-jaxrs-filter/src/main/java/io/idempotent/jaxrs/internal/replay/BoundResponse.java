@@ -13,8 +13,9 @@ import io.idempotent.jaxrs.internal.replay.ReplayPolicy.Rebuild;
 import io.idempotent.spi.Bytes;
 
 /**
- * A response that only its first caller gets as it is, with all that is needed to rebuild one for another caller. Exact replay
- * stores it in place of a {@link StoredResponse}, whose versions it continues:
+ * The record content of exact replay: a response that is replayed unchanged only to its first caller, together with the
+ * data needed to rebuild a response for another caller. It is stored in place of a {@link StoredResponse}, and its
+ * format version follows the versions of that class:
  *
  * <pre>
  *   byte    format version, 3
@@ -26,12 +27,15 @@ import io.idempotent.spi.Bytes;
  *   int, then the draft; 0 if there is none
  * </pre>
  *
- * @param caller the tag of the first caller, see {@link Recipient#exact}
- * @param rebuild when another caller gets a rebuilt response
- * @param entityDigest the digest of the entity as it was written before any filter, for {@link Rebuild#IF_ENTITY_IS_EQUAL}
+ * @param caller the digest that identifies the first caller, see {@link Recipient#exact}
+ * @param rebuild the condition under which another caller gets a rebuilt response
+ * @param entityDigest the digest of the entity as it was written before any filter, for
+ *     {@link Rebuild#IF_ENTITY_IS_EQUAL}
  * @param entityType the tag by which {@link EntityRestorer} finds the class of the draft's entity
- * @param sent the response that the first caller got; empty while the draft stands in for it
- * @param draft the method's response before any filter; empty if the record has the method's result instead
+ * @param sent the response that the first caller got; empty if only the draft is stored, which the first caller then
+ *     gets
+ * @param draft the method's response before any filter; empty if there is none, for example because the record has the
+ *     method's result instead
  */
 record BoundResponse(
         String caller,
@@ -42,14 +46,17 @@ record BoundResponse(
         Optional<StoredResponse> draft) {
     private static final int VERSION = 3;
 
-    /** Returns the draft if a Java caller may have it: the filters are declared, or have left its body as it was. */
+    /**
+     * Returns the draft (the response before any filter) for Java code that calls the method directly. Returns empty if
+     * an undeclared provider could have hidden data, unless the sent body equals the draft's body.
+     */
     Optional<StoredResponse> forJavaCaller() {
         return draft.filter(unfiltered -> rebuild != Rebuild.IF_RESPONSE_IS_EQUAL
                 || sent.map(StoredResponse::body).equals(Optional.of(unfiltered.body())));
     }
 
     /** Returns the bytes to store, or nothing if a header is too long. */
-    @SuppressWarnings("EnumOrdinal") // The format says so, and its test pins the ordinals.
+    @SuppressWarnings("EnumOrdinal") // The format stores the ordinal, and its test pins the ordinals.
     Optional<Bytes> write() {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (DataOutputStream out = new DataOutputStream(bytes)) {
@@ -72,7 +79,7 @@ record BoundResponse(
         out.write(content.toArray());
     }
 
-    /** Returns nothing for content of another version, and for damaged content. */
+    /** Parses stored bytes. Returns empty if they have another format version or are damaged. */
     static Optional<BoundResponse> read(Bytes content) {
         if (content.length() == 0 || content.byteAt(0) != VERSION) {
             return Optional.empty();

@@ -34,26 +34,29 @@ final class ComparedReplay implements ResponseHooks {
     private volatile @Nullable Rebuilt rebuilt;
     private volatile Stage stage = Stage.NEW;
 
-    /** The stream that the filters have left, which ends in the buffer. */
+    /** The entity stream after the response filters have wrapped it. Whatever is written to it ends in the buffer. */
     private volatile OutputStream wrapped = buffer;
 
     /**
-     * Holds the response as it was before the filters.
+     * Holds the rebuilt response, and what was noted about it before the response filters ran.
      *
-     * @param client the runtime's own stream
+     * @param client the runtime's own stream to the client
      * @param ownHeaders the names of the headers that the method has set
      */
     private record Rebuilt(ContainerResponseContext response, OutputStream client, Set<String> ownHeaders) {}
 
     private enum Stage {
         NEW,
-        /** The runtime has the buffer in place of its own stream. */
+        /** The response filters are running, and the buffer has replaced the runtime's stream to the client. */
         DIVERTED,
-        /** The runtime has its own stream back, and the body is diverted when the interceptors begin. */
+        /** The filters have finished, and the runtime has its own stream back until the writer interceptors begin. */
         FILTERED,
-        /** No provider can wrap the stream, and the runtime's writer must find the runtime's own. */
+        /**
+         * No provider has wrapped the stream or still can, so the buffer was removed: a direct writer needs the
+         * runtime's own stream.
+         */
         UNWRAPPED,
-        /** The response has been sent or rejected. A further response reports an error, and is left alone. */
+        /** The comparison has ended. Any further response of this request reports an error, and is not compared. */
         OVER
     }
 
@@ -107,7 +110,7 @@ final class ComparedReplay implements ResponseHooks {
         context.setOutputStream(wrapped);
         try {
             context.proceed();
-            // A wrapper can hold bytes back until it is closed.
+            // A stream wrapper such as gzip can hold bytes back until it is closed.
             context.getOutputStream().close();
         } finally {
             if (direct.isEmpty()) {
@@ -123,7 +126,10 @@ final class ComparedReplay implements ResponseHooks {
         }
     }
 
-    /** A direct writer ends the response as soon as it has closed its stream, so the comparison happens in {@code close}. */
+    /**
+     * Buffers and compares the body of a direct writer (see {@link DirectWriters}). Such a writer ends the response as
+     * soon as it has closed its stream, so the comparison happens in {@code close}.
+     */
     @Override
     public void aroundWriter(WriterInterceptorContext context) throws IOException {
         if (stage != Stage.UNWRAPPED) {
@@ -163,7 +169,9 @@ final class ComparedReplay implements ResponseHooks {
         }
     }
 
-    /** Gives the runtime its own stream back, in which it may have to send an error. */
+    /**
+     * Ends the comparison, and gives the runtime its own stream back, because it may have to send an error response.
+     */
     private void end() {
         if (stage == Stage.DIVERTED) {
             direct.ifPresentOrElse(

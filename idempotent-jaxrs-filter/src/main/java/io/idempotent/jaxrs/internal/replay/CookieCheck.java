@@ -23,14 +23,17 @@ final class CookieCheck {
         this.attempts = attempts;
     }
 
-    /** Checks a response that is about to be stored, before any filter: a filter sets its own cookies again for a replay. */
+    /**
+     * Warns if a response that is about to be stored sets a cookie. This must run before the response filters, because
+     * a filter's cookies are not lost: the filter sets them again for a replay.
+     */
     void check(ContainerResponseContext response) {
         if (!response.getHeaders().containsKey(HttpHeaders.SET_COOKIE) || isChecked.getAndSet(true) || !isReplayed()) {
             return;
         }
         List<String> names =
                 ResponseHeaders.texts(response.getHeaders()).getOrDefault(HttpHeaders.SET_COOKIE, List.of()).stream()
-                        // A line without a name is all value, which must not be logged.
+                        // Only the cookie's name is logged. A line without '=' is all value, which may be secret.
                         .map(line -> "'"
                                 + line.substring(0, Math.max(0, line.split(";", -1)[0].indexOf('=')))
                                         .strip() + "'")

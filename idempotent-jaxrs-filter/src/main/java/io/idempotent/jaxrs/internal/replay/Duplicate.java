@@ -19,7 +19,10 @@ import io.idempotent.jaxrs.internal.replay.ReplayPolicy.Reply;
 import io.idempotent.spi.Beginning;
 import org.jspecify.annotations.Nullable;
 
-/** Serves a request whose method does not run. It reads the record, and carries out what {@link ReplayPolicy} decides. */
+/**
+ * Serves a duplicate: a request whose key was used before, so that its method does not run. This class reads the stored
+ * record, and carries out what {@link ReplayPolicy} decides.
+ */
 final class Duplicate {
     private final RequestFacts facts;
     private final ReplayPolicy policy;
@@ -28,11 +31,12 @@ final class Duplicate {
     private final Consumer<Function<ContainerResponseContext, Optional<ResponseHooks>>> onResponse;
 
     /**
-     * Describes what the record holds for this caller.
+     * Describes what the stored record holds for the current caller.
      *
-     * @param response what the replay is built from; empty if it is built from the stored outcome
-     * @param sent the response that a rebuilt one must equal
-     * @param entity the entity that a rebuilt response has, if it is known
+     * @param response the stored response that the replay is built from; empty if it is built from the method's stored
+     *     result or exception
+     * @param sent the response that the first caller got, which a rebuilt response must equal
+     * @param entity the entity of the rebuilt response, if it is known
      */
     private record Finding(
             Found found, Optional<StoredResponse> response, Optional<StoredResponse> sent, Optional<Object> entity) {
@@ -41,7 +45,12 @@ final class Duplicate {
         }
     }
 
-    /** Takes the record, and the receiver of what must happen when the runtime shows the replay to the filters. */
+    /**
+     * Prepares the replay of a stored record.
+     *
+     * @param onResponse receives the function that creates the {@link ResponseHooks} when the replay reaches the
+     *     response filters
+     */
     Duplicate(
             RequestFacts facts,
             Beginning stored,
@@ -53,7 +62,10 @@ final class Duplicate {
         this.onResponse = onResponse;
     }
 
-    /** Returns what the method would return, or a response if the key came with the request. */
+    /**
+     * Returns the value that replaces the method's result, or a complete response if the key is in a request header.
+     * Throws an {@link IdempotencyException} if this caller gets no replay.
+     */
     @Nullable
     Object replay() {
         Finding finding = find();
@@ -97,8 +109,9 @@ final class Duplicate {
     }
 
     /**
-     * Rebuilds the response, and lets a {@link ComparedReplay} hold it back. A stored exception is mapped here, because a runtime maps
-     * only one exception for each request, and the rejection may have to be that one.
+     * Rebuilds the response for another caller, and installs a {@link ComparedReplay} that sends it only if it equals
+     * the sent response. A stored exception is mapped to its response here, because a runtime maps only one exception
+     * per request, and that mapping may be needed for the rejection.
      */
     private @Nullable Object compared(Finding finding) {
         Optional<ResponseHooks> comparison =
@@ -136,7 +149,7 @@ final class Duplicate {
     private Finding findIn(StoredResponse response) {
         Found found;
         if (response.tag().isEmpty()) {
-            // A method that has been changed to return an entity has no use for its earlier responses.
+            // If the method was changed to return an entity, responses stored before the change do not fit it.
             found = policy.storesResults() ? Found.FOREIGN_RESPONSE : Found.RESPONSE;
         } else if (response.isFinished() || policy.storesResults()) {
             found = facts.recipient().has(response.tag().get()) ? Found.RESPONSE : Found.FOREIGN_RESPONSE;
@@ -165,7 +178,10 @@ final class Duplicate {
                 .orElseGet(() -> new Finding(Found.NO_OUTCOME, Optional.empty()));
     }
 
-    /** A filter recognises what it has to hide by the entity's class, so the entity must be restored as an object. */
+    /**
+     * Decides what another caller gets from the draft, which is the stored response before any filter. The entity must
+     * be restored as an object first, because a filter recognises the data to hide by the entity's class.
+     */
     private Finding fromDraft(BoundResponse bound, StoredResponse draft) {
         if (draft.entity() != StoredResponse.Entity.OBJECT) {
             return forAnotherCaller(bound, Optional.of(draft), Optional.empty(), true);
@@ -195,7 +211,10 @@ final class Duplicate {
         return new Finding(found, draft, bound.sent(), entity);
     }
 
-    /** The filters see the stored outcome, since they may cast it. The sent response replaces it after them. */
+    /**
+     * Replays the sent response for a method whose result is stored. The response filters first see the stored result,
+     * because they may cast the entity. The sent response replaces it after them.
+     */
     private @Nullable Object inPlaceOfOutcome(StoredResponse sent) {
         Replay replay = replayOf(Optional.of(sent), null);
         onResponse.accept(made -> {
@@ -216,7 +235,7 @@ final class Duplicate {
                 facts.direct());
     }
 
-    /** Logs IDEMPOTENT-481 once, and returns the rejection. */
+    /** Returns the {@code answer-gone} rejection, and logs its reason as IDEMPOTENT-481, once per method. */
     private IdempotencyException withheld(Finding finding) {
         String text = "a duplicate gets answer-gone, because no response was sent to its caller, and ";
         if (finding.found() == Found.COMPARABLE_OUTCOME || finding.found() == Found.NO_OUTCOME) {

@@ -31,12 +31,12 @@ import io.idempotent.spi.ResultCodec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns stored bodies back into the objects that they were written from, for response filters that look at the entity's type. No
- * record names a class, so a replay needs the declared type, or one that the method has returned on this node or
- * mentions in its code. Thread-safe.
+ * Deserializes stored bodies back into entity objects, for response filters that look at the entity's type. A record
+ * contains only a digest of the type's name, its tag. So the type must be the method's declared type, a type that the
+ * method has returned on this node, or one that its code mentions. Thread-safe.
  */
 final class EntityRestorer {
-    /** By their tags. */
+    /** The entity types that are known on this node, by the digest of their name. */
     private final Map<String, Type> types = new ConcurrentHashMap<>();
 
     private final Resource resource;
@@ -47,12 +47,12 @@ final class EntityRestorer {
         this.attempts = attempts;
     }
 
-    /** Created at its first use, since few applications need it. */
+    /** Holds the JSON codec, which is created at its first use because few applications need it. */
     private static final class Values {
         static final ResultCodec JSON = ResultCodec.json();
     }
 
-    /** A list whose type was erased. */
+    /** The type {@code List<element>}, for a list entity whose generic type was erased. */
     private record ListOf(Class<?> element) implements ParameterizedType {
         @Override
         public Type[] getActualTypeArguments() {
@@ -75,7 +75,10 @@ final class EntityRestorer {
         }
     }
 
-    /** A response that filters have yet to see, tagged with its entity's type; empty if a replay could not show them an equal one. */
+    /**
+     * Returns the unfiltered response, tagged with the type of its entity. Returns empty if its body cannot be
+     * deserialized into an equal entity, which the filters of a replay would need.
+     */
     Optional<StoredResponse> restorable(StoredResponse stored, Object entity, Type declared, EntityWriter runtime) {
         String tag = remember(entity, declared);
         return readAs(stored, type(entity, declared), runtime, read -> EntityGraph.areEqual(entity, read))
@@ -107,7 +110,7 @@ final class EntityRestorer {
         return StoredResponse.tagOf("type " + type.getTypeName());
     }
 
-    /** The entity with its type, if it can be read without a loss. */
+    /** Deserializes the entity of a stored response. Returns empty if its type is unknown or data would be lost. */
     Optional<GenericEntity<Object>> read(StoredResponse stored, Type declared, EntityWriter runtime) {
         stored.tag()
                 .filter(tag -> !tag.equals(tag(declared)) && !types.containsKey(tag))
@@ -126,7 +129,10 @@ final class EntityRestorer {
                 .findFirst();
     }
 
-    /** After a restart, the method has returned nothing yet. */
+    /**
+     * Searches the classes that the resource method's code mentions for the type with this tag, and remembers it. This
+     * is needed after a restart, when the method has not returned any entity yet.
+     */
     private void find(String tag) {
         Class<?> owner = resource.method().getDeclaringClass();
         Stream.concat(
@@ -181,7 +187,10 @@ final class EntityRestorer {
                         new ByteArrayInputStream(stored.body().toArray()));
     }
 
-    /** For an immutable class that is only meant to be written, and whose constructor takes its fields. */
+    /**
+     * Deserializes JSON through a constructor that takes all fields of the class. This serves immutable classes that
+     * were only designed to be serialized.
+     */
     private static Object byConstructor(StoredResponse stored, Class<?> type) throws ReflectiveOperationException {
         List<Field> fields = EntityGraph.fields(type).toList();
         Constructor<?> constructor =

@@ -22,16 +22,17 @@ import io.idempotent.jaxrs.internal.provider.EntityGraph;
 import io.idempotent.spi.Bytes;
 
 /**
- * Writes the entity of one request aside, as the runtime would, and leaves no trace. A writer of the application can use up what it
- * writes, or a view that was chosen for the request. So it is left to the runtime, which calls it once.
+ * Serializes a response entity into memory with the JAX-RS runtime's own writer, without affecting the real response.
+ * The application's writers are never called here: they could consume the entity, or a view that was chosen for the
+ * request, so only the runtime calls them, once.
  */
 record EntityWriter(
         Providers providers, Optional<DirectWriters> direct, Resource resource, JacksonViews views, int maxBody) {
 
-    /** Any object, which a writer for all objects takes. */
+    /** A probe class. A writer that accepts it is a general serializer, which accepts any object. */
     private record Anything() {}
 
-    @SuppressWarnings("unchecked") // The writer is asked for by the entity's own class.
+    @SuppressWarnings("unchecked") // The writer is looked up by the entity's own class.
     Optional<MessageBodyWriter<Object>> find(Object entity, Type type, MediaType mediaType) {
         return direct.isPresent()
                 ? direct.get().writer(entity.getClass(), type, resource.annotations(), mediaType)
@@ -39,7 +40,7 @@ record EntityWriter(
                         (Class<Object>) entity.getClass(), type, resource.annotations(), mediaType));
     }
 
-    /** The body; empty if it is too large, or only the runtime can write it. */
+    /** Returns the serialized entity, or empty if it is too large or can only be written when the response is sent. */
     Optional<Bytes> write(Object entity, Type type, MediaType mediaType, MultivaluedMap<String, Object> headers) {
         Map<Class<?>, Object> chosen = views.current();
         try {
@@ -57,14 +58,17 @@ record EntityWriter(
             }
             return Optional.of(Bytes.of(body.toByteArray()));
         } catch (IOException | RuntimeException | StackOverflowError | LinkageError unwritable) {
-            // The runtime will say so when it writes the response, or it knows more then.
+            // The runtime reports the failure when it writes the real response, or succeeds with its fuller context.
             return Optional.empty();
         } finally {
             views.restore(chosen);
         }
     }
 
-    /** A subclass that only has a constructor configures the runtime's writer. */
+    /**
+     * Returns whether a writer belongs to the runtime. An application's subclass without methods counts, too, because
+     * its constructor only configures the runtime's writer.
+     */
     private static boolean isOfRuntime(Object writer) {
         return Runtimes.applicationClasses(writer.getClass()).allMatch(type -> type.getDeclaredMethods().length == 0);
     }
@@ -79,7 +83,7 @@ record EntityWriter(
                         && !EntityGraph.isWrittenOnce(entity));
     }
 
-    /** A body up to a limit. */
+    /** A buffer that throws an exception when its content would exceed a limit. */
     private static final class LimitedBody extends ByteArrayOutputStream {
         private final int limit;
 

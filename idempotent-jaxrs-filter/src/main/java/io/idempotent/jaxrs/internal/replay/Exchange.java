@@ -24,7 +24,10 @@ public final class Exchange implements ServedRequest {
     private final FirstRequest first;
     private final Consumer<PendingAnswer> onBegin;
 
-    /** Creates the hooks for the first response that the runtime shows. A second response reports an error of the first. */
+    /**
+     * Creates the hooks when the request's first response reaches the filters. It is used only once, because a second
+     * response of the same request only reports an error in sending the first.
+     */
     private final AtomicReference<@Nullable Function<ContainerResponseContext, Optional<ResponseHooks>>> onResponse =
             new AtomicReference<>();
 
@@ -58,7 +61,10 @@ public final class Exchange implements ServedRequest {
         return true;
     }
 
-    /** Returns what the method would return, or a response if the key came with the request. */
+    /**
+     * Replays a stored record. Returns the value that replaces the method's result, or a complete response if the key
+     * is in a request header.
+     */
     @Override
     public @Nullable Object replay(Beginning stored) {
         return new Duplicate(facts, stored, onResponse::set).replay();

@@ -33,29 +33,37 @@ final class FirstRequest {
     private volatile @Nullable Ending ending;
     private volatile Optional<StoredResponse> draft = Optional.empty();
 
-    /** The tag of the type of the draft's entity. It is only set if a response may be rebuilt for another caller. */
+    /**
+     * The digest of the name of the draft's entity type. It is only set if a response may be rebuilt for another
+     * caller.
+     */
     private volatile String entityType = "";
 
     /**
-     * Describes how the method has ended.
+     * Describes how the resource method has ended.
      *
-     * @param resultDigest the digest of a stored result as the runtime writes it, if the policy compares that
+     * @param resultDigest the digest of the serialized result, if another caller's result must be compared with it;
+     *     otherwise an empty string
      */
     private record Ending(Route route, boolean isThrown, String resultDigest) {}
 
-    /** Takes the task that runs when nothing reads the request any more. */
+    /**
+     * Creates the handler of one request.
+     *
+     * @param onEnd runs when nothing reads the request any more
+     */
     FirstRequest(RequestFacts facts, Runnable onEnd) {
         this.facts = facts;
         this.policy = facts.policy();
         this.onEnd = onEnd;
     }
 
-    // Before the commit.
+    // The following methods run before the commit.
 
-    /** Decides what is stored of the outcome that the method has just returned or thrown. */
+    /** Decides what is stored of the outcome, which is the result or exception with which the method has just ended. */
     Storage ended(Object outcome) {
         Route route = facts.path().of(outcome);
-        // Without any provider, the sent response already is the result as the runtime writes it.
+        // Without any provider no digest is needed, because the sent body already is the serialized result.
         boolean comparesResult = policy.storesResults()
                 && policy.audience(route) == Audience.CALLER
                 && policy.rebuild(route) == Rebuild.IF_ENTITY_IS_EQUAL
@@ -67,7 +75,7 @@ final class FirstRequest {
         return policy.storage(route);
     }
 
-    /** Stores only the sent response, because the result that the method has just returned cannot be restored. */
+    /** Makes this request store only the sent response, because the method's result could not be read back. */
     void withholdOutcome() {
         ending = new Ending(new Route(Filtering.DEPENDS_ON_METHOD, Code.UNDECLARED, Code.UNDECLARED), false, "");
         draft = Optional.empty();
@@ -92,7 +100,7 @@ final class FirstRequest {
     }
 
     private Amendment amendment(Ending known) {
-        // The record has a listed exception itself, and needs no draft of its response.
+        // A listed exception is stored itself, so a replay needs no draft of its response.
         return policy.amendment(
                 known.route(),
                 known.isThrown()
@@ -100,7 +108,7 @@ final class FirstRequest {
                         : draft.map(facts.renderer()::quality).orElse(Draft.MISSING));
     }
 
-    /** Renders the draft, and returns what the commit stores of it. */
+    /** Renders the draft (the response before any filter), and returns the bytes that the commit stores. */
     Optional<Bytes> render(@Nullable Object result) {
         draft = withholdsOutcome() ? Optional.empty() : facts.renderer().rendered(result);
         Ending known = ending;
@@ -108,7 +116,7 @@ final class FirstRequest {
             return draft.flatMap(StoredResponse::write);
         }
         entityType = facts.renderer().typeTag(result);
-        // No later statement may come that binds the response to its caller.
+        // The statement that stores the sent response may not run, so the commit itself must name the caller.
         boolean isBoundNow =
                 amendment(known) != Amendment.ALWAYS && policy.rebuild(known.route()) == Rebuild.IF_ENTITY_IS_EQUAL;
         return isBoundNow ? bound(known, Optional.empty()).write() : draft.flatMap(StoredResponse::write);
@@ -124,9 +132,12 @@ final class FirstRequest {
                 draft);
     }
 
-    // After the commit.
+    // The following methods run after the commit.
 
-    /** Returns the hooks that copy the response and report it, or nothing if the attempt has no use for it. */
+    /**
+     * Returns the hooks that copy the response while it is sent and pass the copy to the pending attempt. Returns empty
+     * if the stored result is enough for a replay.
+     */
     Optional<ResponseHooks> observe(ContainerResponseContext response, PendingAnswer pending) {
         Ending seen = ending;
         boolean isSeen = seen != null || draft.isPresent();
@@ -141,7 +152,7 @@ final class FirstRequest {
         }
         Audience audience = policy.audience(known.route());
         if (audience != Audience.EVERYONE) {
-            // The thread that writes the body may not know the caller.
+            // Identify the caller now, because the thread that writes the body may have no security context.
             facts.recipient();
         }
         if (!isSeen && audience == Audience.CALLER && policy.storage(known.route()) != Storage.RESPONSE) {
@@ -168,8 +179,8 @@ final class FirstRequest {
     }
 
     /**
-     * Classifies a response whose outcome the library has not been shown: that of a null result, of an exception that is not
-     * listed, or of a resource without interceptors.
+     * Classifies a response for which {@link #ended} was not called. That happens for a null result, for an exception
+     * that is not listed for replay, and for a resource without interceptors.
      */
     private Ending unseen(ContainerResponseContext response) {
         Route route = policy.storesResults() || (policy.isExact() && draft.isPresent())
@@ -186,7 +197,10 @@ final class FirstRequest {
                 .build();
     }
 
-    /** Returns nothing to retain what the commit has stored, and zero bytes if that must not be replayed any more. */
+    /**
+     * Returns the bytes that replace what the commit has stored. An empty {@code Optional} leaves the record as it is,
+     * and zero bytes mean that the record must not be replayed any more.
+     */
     private Optional<Bytes> content(Ending known, Amendment amendment, Sent sent) {
         if (amendment == Amendment.NEVER) {
             return Optional.empty();
@@ -213,7 +227,10 @@ final class FirstRequest {
         };
     }
 
-    /** Returns whether a replay of the draft would equal the sent response. Direct writers do not complete its content type. */
+    /**
+     * Returns whether a replay of the draft would equal the sent response. With {@link DirectWriters} the content types
+     * must be exactly equal, because that runtime does not add parameters such as the charset to a replay.
+     */
     private boolean isDraft(StoredResponse sent) {
         return draft.filter(stored -> stored.tag().isEmpty()
                         && stored.isSentAs(sent)

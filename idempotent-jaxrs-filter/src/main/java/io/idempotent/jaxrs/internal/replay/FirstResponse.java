@@ -27,8 +27,9 @@ import io.idempotent.spi.Bytes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The response to a request whose method runs, from the method to the last byte. A runtime can show a second response to a
- * request: it reports an error on the way to the client, and does not count.
+ * Copies the response of a request whose method has run, while the response passes the providers, and reports the copy
+ * to a listener. The runtime can pass a second response of the same request through the filters. That response reports
+ * an error in sending the first, and is not stored.
  */
 final class FirstResponse implements ResponseHooks {
     private final Expected expected;
@@ -43,14 +44,16 @@ final class FirstResponse implements ResponseHooks {
     private volatile int ownStatus;
 
     /**
-     * What is known before the method runs.
+     * Describes what to copy, as far as that is known before the response filters run.
      *
-     * @param resource the method
+     * @param resource the resource method
      * @param acceptable the content types that the client accepts
-     * @param maxBody how many bytes are stored at most
-     * @param copiesWire whether the body is also copied behind the application's stream wrappers
-     * @param replaysResult whether a replay shows the filters the unfiltered result, from which they could make headers
-     * @param isExact whether the filters' headers are stored, too, and the listener learns at once that a filter has thrown
+     * @param maxBody the maximum number of body bytes to store
+     * @param copiesWire whether the body is also copied after it has passed the application's stream wrappers
+     * @param replaysResult whether the filters of a replay see the unfiltered result, from which they could derive
+     *     headers
+     * @param isExact whether the filters' headers are stored, too, and the listener learns at once that a filter has
+     *     thrown
      */
     record Expected(
             Resource resource,
@@ -60,14 +63,14 @@ final class FirstResponse implements ResponseHooks {
             boolean replaysResult,
             boolean isExact) {}
 
-    /** What became of the response. */
+    /** Reports whether the response was written to the client, and whether it could be copied. */
     sealed interface Sent {
         record Copied(StoredResponse response) implements Sent {}
 
-        /** It was too large, or went past the copy. */
+        /** The response was not copied, because it was too large or its body bypassed the copying stream. */
         record Uncopied() implements Sent {}
 
-        /** It could not be written. */
+        /** The response could not be sent, for example because a filter or writer has thrown. */
         record Failed() implements Sent {}
 
         static Sent of(Optional<StoredResponse> copy) {
@@ -76,9 +79,9 @@ final class FirstResponse implements ResponseHooks {
     }
 
     /**
-     * Observes a response.
+     * Creates the hooks for one response.
      *
-     * @param listener receives its status and its copy, once
+     * @param listener receives the response's status and its copy, once
      * @param end runs when nothing reads the request any more
      */
     FirstResponse(Expected expected, Optional<DirectWriters> direct, BiConsumer<Integer, Sent> listener, Runnable end) {
@@ -88,7 +91,10 @@ final class FirstResponse implements ResponseHooks {
         this.end = end;
     }
 
-    /** As the method, or an exception mapper, made it; before all filters. */
+    /**
+     * Notes the status and header names that the method or an exception mapper has set, before any response filter
+     * runs. If required, it also installs the stream that copies the body.
+     */
     @Override
     public void beforeFilters(ContainerResponseContext response) {
         if (responses.incrementAndGet() == 1) {
@@ -105,7 +111,10 @@ final class FirstResponse implements ResponseHooks {
         }
     }
 
-    /** As the application's filters have left it. A runtime's string headers can be a copy from before a filter removed one. */
+    /**
+     * Records the status and headers as the application's filters have left them. It does not use
+     * {@code getStringHeaders()}, which can be a stale copy that still has a header that a filter has removed.
+     */
     @Override
     public void afterFilters(ContainerResponseContext response) {
 
@@ -155,7 +164,7 @@ final class FirstResponse implements ResponseHooks {
             context.proceed();
             return;
         }
-        // An interceptor can write the body itself, without the runtime's writer.
+        // Record the head now, because an interceptor can write the body itself and never call the writer.
         StoredResponse.Entity entity = StoredResponse.Entity.of(context.getEntity());
         copy.written(Optional.of(head.with(type(context, entity), entity, Bytes.empty())));
         try {
@@ -168,7 +177,7 @@ final class FirstResponse implements ResponseHooks {
         }
     }
 
-    /** Lets the runtime write the body and copies it, as it is before gzip and the like. */
+    /** Lets the runtime write the body, and copies the bytes before stream wrappers such as gzip change them. */
     @Override
     public void aroundWriter(WriterInterceptorContext context) throws IOException {
         StoredResponse head = unwritten.getAndSet(null);
@@ -214,7 +223,7 @@ final class FirstResponse implements ResponseHooks {
     }
 
     private StoredResponse.Type type(WriterInterceptorContext context, StoredResponse.Entity entity) {
-        // An interceptor can change one of the two: the header is what is sent.
+        // An interceptor can change the header or the media type alone. The header wins, because it is sent.
         List<String> label = ResponseHeaders.texts(context.getHeaders()).get(HttpHeaders.CONTENT_TYPE);
         if (label != null) {
             return new StoredResponse.Type(label.get(0), false);

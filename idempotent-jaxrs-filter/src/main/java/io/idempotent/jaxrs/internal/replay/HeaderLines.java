@@ -17,8 +17,9 @@ import java.util.TreeSet;
 import io.idempotent.jaxrs.internal.replay.StoredResponse.Header;
 
 /**
- * The headers of a stored response. Earlier releases read at most 100 lines. So the lines from the 100th on are packed, in Base64,
- * into one header that those releases never replay: they send the response with its first 99 lines.
+ * Writes and reads the headers of a stored response. Earlier releases read at most 100 header lines. If there are more,
+ * the lines from the 100th on are packed in Base64 into one header that those releases never replay, so they send the
+ * response with its first 99 lines.
  */
 final class HeaderLines {
     private static final int READ_BY_EARLIER_RELEASES = 100;
@@ -54,7 +55,10 @@ final class HeaderLines {
         return plain;
     }
 
-    /** The first line of each name, beginning with those like {@code Location}. The lines of one name keep their order. */
+    /**
+     * Sorts the first line of each header name to the front, beginning with headers that describe the body, such as
+     * {@code Location}. The lines of one name stay in their order.
+     */
     private static List<Header> mostImportantFirst(List<Header> headers) {
         Set<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
         List<Header> ordered = new ArrayList<>();

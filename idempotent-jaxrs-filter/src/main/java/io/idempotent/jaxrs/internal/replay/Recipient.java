@@ -17,14 +17,18 @@ import io.idempotent.jaxrs.internal.replay.ReplayPolicy.Audience;
 import io.idempotent.spi.Attempts;
 
 /**
- * The caller of a request, as the tags of stored responses name it.
+ * Identifies the caller of a request by digests, called tags. A stored response contains such a tag if only that caller
+ * may get it. For a caller with a name, all three tags are the digest of that name.
  *
- * @param principal the tag of its name
- * @param client the tag of its name, or for an anonymous caller that of its query and most of its headers
- * @param exact the tag of its name, or for an anonymous caller that of its path, its query and all its headers
+ * @param principal the tag that all anonymous callers share
+ * @param client the tag that tells anonymous callers apart by their query and most of their headers
+ * @param exact the tag that tells anonymous callers apart by their path, their query and all their headers
  */
 record Recipient(String principal, String client, String exact) {
-    /** Without exact replay, these headers do not tell callers apart: they change between retries, or negotiate the format. */
+    /**
+     * Matches the headers that change between retries or negotiate the format. Without exact replay, they are ignored
+     * when anonymous callers are compared.
+     */
     private static final Pattern PER_ATTEMPT = Pattern.compile(
             "host|date|via|te|expect|connection|keep-alive|upgrade|http2-settings|transfer-encoding|user-agent|b3"
                     + "|baggage|forwarded|x-real-ip|x-forwarded-(for|host|port|proto|server)|cf-(ray|connecting-ip)"
@@ -38,7 +42,7 @@ record Recipient(String principal, String client, String exact) {
         if (!name.orElse("").isEmpty()) {
             return new Recipient(principal, principal, principal);
         }
-        // Any other header can be what the application tells its callers apart by.
+        // The caller has no name. The application may identify it by any header, so the headers identify it here.
         Map<String, List<String>> lasting = new TreeMap<>(headers);
         URI url = request.getUriInfo().getRequestUri();
         String exact = StoredResponse.tagOf("request " + url.getRawPath() + "?" + url.getRawQuery() + " " + lasting);
@@ -47,7 +51,10 @@ record Recipient(String principal, String client, String exact) {
         return new Recipient(name.isPresent() ? principal : client, client, exact);
     }
 
-    /** Returns "" for an anonymous caller, and nothing for a user without a name, who is not one of those. */
+    /**
+     * Returns the caller's name, or "" for an anonymous caller. Returns empty for an authenticated user without a name,
+     * who must not be taken for an anonymous caller.
+     */
     private static Optional<String> name(ContainerRequestContext request, String operation, Attempts attempts) {
         try {
             return Optional.of(attempts.sender(

@@ -17,8 +17,8 @@ import io.idempotent.spi.PendingAnswer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores {@link Response}s that a reconciler has found out, or that a resource method returns to Java code: there is no request, and
- * no runtime to write them. So only strings and bytes can be stored of them.
+ * Stores {@link Response}s that come from a reconciler, or that a resource method returns to Java code. Without an HTTP
+ * request there is no runtime to serialize an entity, so the entity must be a string or a byte array.
  */
 @ApplicationScoped
 public class ReconciledResponses implements AnswerFormat {

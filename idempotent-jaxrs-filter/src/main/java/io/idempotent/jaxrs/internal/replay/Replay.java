@@ -40,13 +40,14 @@ import io.idempotent.spi.KeyedOperation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The response to a duplicate, made from what was stored of the first one. The application's response filters and writer
- * interceptors see it like any other response; what they have changed the first time is put back behind them.
+ * Builds the response to a duplicate from the stored record. The application's response filters and writer interceptors
+ * see it like any other response. If the stored response has passed them before, this class restores it after they have
+ * run, so that their changes apply only once.
  */
 final class Replay implements ResponseHooks {
     static final String HEADER = "Idempotent-Replayed";
 
-    /** Looked up once: that takes longer than to read a response. */
+    /** The JSON provider is cached, because looking it up takes longer than parsing a response. */
     static final JsonProvider JSON = JsonProvider.provider();
 
     private final Resource resource;
@@ -63,15 +64,15 @@ final class Replay implements ResponseHooks {
     private volatile boolean isRestored;
 
     /**
-     * A response from what was stored.
+     * Builds the replay from a stored response or a stored result.
      *
-     * @param operation its operation
+     * @param operation the idempotent operation
      * @param stored the stored response
-     * @param result the stored result, if there is no response
+     * @param result the stored result, which is used if there is no stored response
      * @param resource the method that gave the first response
      * @param acceptable the content types that the client accepts now
-     * @param writing how the runtime writes entities; empty if it is not there
-     * @throws IdempotencyException if nothing can be made of it
+     * @param writing the runtime's means of serializing entities; empty if they are not available
+     * @throws IdempotencyException if the filters need the entity as an object and it cannot be restored
      */
     Replay(
             KeyedOperation operation,
@@ -95,7 +96,10 @@ final class Replay implements ResponseHooks {
         return response;
     }
 
-    /** Takes the place of the response that the runtime has made of what the method's interceptor returned. */
+    /**
+     * Copies this replay's status and headers, and its entity unless {@code keepsEntity} is set, into the response that
+     * the runtime has built from the return value of the method's interceptor.
+     */
     void replace(ContainerResponseContext made, boolean keepsEntity) {
         made.setStatus(response.getStatus());
         if (!keepsEntity) {
@@ -104,7 +108,10 @@ final class Replay implements ResponseHooks {
         made.getHeaders().putAll(response.getHeaders());
     }
 
-    /** For the caller of a method. The entity is a string or bytes, and a type that nothing had named is left to the runtime. */
+    /**
+     * Builds the replay for Java code that calls the resource method directly. The entity is a string or a byte array.
+     * If the application did not set a content type for such an entity, the replay has none either.
+     */
     static Response withoutRequest(StoredResponse recorded) {
         Response.ResponseBuilder builder = head(recorded).header(HEADER, "true");
         recorded.type()
@@ -114,7 +121,10 @@ final class Replay implements ResponseHooks {
                 .build();
     }
 
-    /** What must never be replayed is left out here too: a record can be tampered with. */
+    /**
+     * Returns a builder with the stored status and headers, except those that filters set. Headers that must never be
+     * replayed are removed again here, because someone may have tampered with the record.
+     */
     private static Response.ResponseBuilder head(StoredResponse recorded) {
         Response.ResponseBuilder builder = Response.status(recorded.status());
         recorded.headers().stream()
@@ -130,7 +140,10 @@ final class Replay implements ResponseHooks {
         return builder.entity(entity, resource.annotations()).build();
     }
 
-    /** What nothing had named is not named now if the runtime comes to the same type: it labels it in its own way. */
+    /**
+     * Returns the content type to set on the replay. Returns empty if the runtime chose the stored type and will choose
+     * it again, because each runtime writes the header in its own way.
+     */
     private Optional<MediaType> type(StoredResponse recorded) {
         Optional<MediaType> type =
                 recorded.type().map(StoredResponse.Type::text).map(MediaType::valueOf);
@@ -142,7 +155,10 @@ final class Replay implements ResponseHooks {
         return type.filter(named -> !isChosenAgain);
     }
 
-    /** A filter that wraps a response, or counts what is in it, needs more than bytes. */
+    /**
+     * Returns the entity that the response filters see: the restored object, else the parsed JSON, else the raw body. A
+     * filter that wraps the entity or counts its elements needs more than bytes.
+     */
     private Object forFilters(StoredResponse recorded) {
         boolean isUnfiltered = !recorded.isFinished() && recorded.entity() == StoredResponse.Entity.OBJECT;
         Optional<GenericEntity<Object>> restored = writing.filter(runtime -> isUnfiltered)
@@ -152,7 +168,7 @@ final class Replay implements ResponseHooks {
             return restored.get();
         }
         if (isUnfiltered && recorded.tag().isPresent()) {
-            // A filter would not recognise what it has to hide.
+            // Without the entity's class, a filter would not recognise the data that it has to hide.
             throw IdempotencyException.of(Refusal.ANSWER_GONE, operation);
         }
         return recorded.isJson()
@@ -160,7 +176,10 @@ final class Replay implements ResponseHooks {
                 : body(recorded);
     }
 
-    /** Some runtimes ask for a writer before they ask interceptors. */
+    /**
+     * Returns whether the runtime has a JSON writer for the entity. Some runtimes require one before they call the
+     * interceptors that would substitute the stored bytes.
+     */
     private boolean isWritable(Object entity) {
         return writing.map(runtime -> runtime.writer()
                         .find(entity, entity.getClass(), MediaType.APPLICATION_JSON_TYPE)
@@ -188,7 +207,7 @@ final class Replay implements ResponseHooks {
         }
     }
 
-    /** As every JSON provider writes it. */
+    /** Converts a JSON value into maps, lists and simple values, which every JSON serializer can write. */
     private static @Nullable Object plain(JsonValue value) {
         if (value instanceof JsonObject object) {
             Map<String, @Nullable Object> members = new LinkedHashMap<>();
@@ -209,7 +228,10 @@ final class Replay implements ResponseHooks {
         return value == JsonValue.NULL ? null : value == JsonValue.TRUE;
     }
 
-    /** Before the application's filters: some runtimes have labelled the response by now. */
+    /**
+     * Saves the content type, headers and entity before the application's filters can change them, and marks the
+     * response as a replay. Some runtimes have already set the content type at this point.
+     */
     @Override
     public void beforeFilters(ContainerResponseContext given) {
         label = Optional.ofNullable(given.getMediaType());
@@ -217,7 +239,7 @@ final class Replay implements ResponseHooks {
         unfiltered = given.getEntity();
         given.getHeaders().putSingle(HEADER, "true");
         if (isVerbatim() && client == null) {
-            // A wrapper can write as soon as it is created, as that of gzip does.
+            // Discard what the filters' stream wrappers write: gzip, for example, writes as soon as it is created.
             client = direct.map(DirectWriters::connection).orElseGet(given::getEntityStream);
             given.setEntityStream(new ByteArrayOutputStream());
         }
@@ -269,15 +291,16 @@ final class Replay implements ResponseHooks {
     }
 
     /**
-     * A response that the application's layers are done with is written as it was stored, whatever its interceptors put around
-     * the entity now. Another one is written as it was stored if they change nothing, so that no value is spelled anew.
+     * Substitutes the stored bytes for the entity. A response that was stored after the filters always gets them,
+     * whatever the interceptors do to the entity now. A response that was stored before the filters gets them if no
+     * provider has changed the entity, so that serializing it again cannot change the notation of a value.
      */
     @Override
     public void aroundWriter(WriterInterceptorContext context) throws IOException {
         if (stored.filter(recorded -> recorded.isFinished() || isUnchanged(recorded, context.getEntity()))
                 .isPresent()) {
             Quarkus.replaceEntity(context, stored.orElseThrow().body().toArray());
-            // No writer uses up a view that a filter has set, and the thread's next request must not get it.
+            // Clear any view that a filter has set. No writer consumes it, so the thread's next request would get it.
             writing.ifPresent(runtime -> runtime.writer().views().restore(Map.of()));
         }
         if (stored.filter(StoredResponse::isFinished).isPresent()) {
@@ -296,7 +319,10 @@ final class Replay implements ResponseHooks {
         }
     }
 
-    /** A filter can change an entity in place, or choose a view for it. So the runtime writes one that was restored. */
+    /**
+     * Returns whether the entity is still the parsed JSON of the stored body. An entity that was restored as an object
+     * never counts as unchanged, because a filter can modify it in place or choose a view for it.
+     */
     private boolean isUnchanged(StoredResponse recorded, Object entity) {
         return recorded.entity() == StoredResponse.Entity.OBJECT
                 && !isRestored
@@ -304,7 +330,7 @@ final class Replay implements ResponseHooks {
                 && parsed(recorded).filter(entity::equals).isPresent();
     }
 
-    /** What a reconciler has found out goes through the runtime as if the method had returned it. */
+    /** Builds the response for a stored result, such as a reconciler's, as if the method had just returned it. */
     private Response returned(@Nullable Object result, Type type) {
         if (result == null) {
             return Response.noContent().build();

@@ -19,33 +19,33 @@ import io.idempotent.jaxrs.ReplayAuthorizer;
 import io.idempotent.jaxrs.internal.platform.Quarkus;
 
 /**
- * Whether a caller may still have a response. Some servers check what a resource declares where it is called, and a duplicate
- * does not call it.
+ * Checks whether the current caller may get a replay. Some servers enforce security annotations such as
+ * {@code @RolesAllowed} only when the method is invoked, which does not happen for a duplicate.
  */
 final class ReplayAccessCheck {
     private final Optional<ReplayAuthorizer> authorizer;
 
     /**
-     * A check.
+     * Creates the check.
      *
-     * @param authorizer what the application says itself
+     * @param authorizer the application's additional check, if it has one
      */
     ReplayAccessCheck(Optional<ReplayAuthorizer> authorizer) {
         this.authorizer = authorizer;
     }
 
-    /** The check with the application's authorizer, if it has one. */
+    /** Creates the check with the application's {@link ReplayAuthorizer} bean, if there is one. */
     static ReplayAccessCheck ofApplication() {
         Instance<ReplayAuthorizer> found = CDI.current().select(ReplayAuthorizer.class, Any.Literal.INSTANCE);
         return new ReplayAccessCheck(found.isUnsatisfied() ? Optional.empty() : Optional.of(found.get()));
     }
 
     /**
-     * Whether the caller may have a response of a method.
+     * Returns whether the security annotations and the application's authorizer allow the caller a replay.
      *
-     * @param request the caller's
-     * @param resource the method
-     * @return false for 403
+     * @param request the caller's request
+     * @param resource the resource method
+     * @return false if the request must be rejected with 403
      */
     boolean allows(ContainerRequestContext request, Resource resource) {
         return resource.securedBy()
@@ -74,7 +74,10 @@ final class ReplayAccessCheck {
                                 .anyMatch(role -> isIn(role, caller)));
     }
 
-    /** Every authenticated caller has the role {@code **}; not every runtime says so. */
+    /**
+     * Returns whether the caller has a role. Every authenticated caller has the role {@code **}, but not every runtime
+     * reports that.
+     */
     private static boolean isIn(String role, SecurityContext caller) {
         return role.equals("**") ? caller.getUserPrincipal() != null : caller.isUserInRole(role);
     }

@@ -4,15 +4,16 @@ package io.idempotent.jaxrs.internal.replay;
 
 /**
  * Decides what is stored of a request, and what a duplicate gets. It is a pure function: {@link FirstRequest} and
- * {@link Duplicate} supply the facts and carry out the decisions.
+ * {@link Duplicate} supply the facts and carry out the decisions. The package documentation defines the terms.
  *
  * @param isExact the setting {@code idempotent.http.exact-replay}
  * @param isStrict the setting {@code idempotent.http.strict-replay}
- * @param storesResults whether the operation stores the method's result, which the runtime writes anew for each caller
- * @param keys who can send the request's key
+ * @param storesResults whether the operation stores the method's result, which the runtime serializes again for each
+ *     caller
+ * @param keys which callers can send the request's key
  */
 record ReplayPolicy(boolean isExact, boolean isStrict, boolean storesResults, Keys keys) {
-    /** Says who can send the key of a request. */
+    /** Describes which callers can send the same key and so reach the same record. */
     enum Keys {
         /** The key is in a header, and belongs to one authenticated caller. */
         OF_CALLER,
@@ -22,108 +23,138 @@ record ReplayPolicy(boolean isExact, boolean isStrict, boolean storesResults, Ke
         SHARED
     }
 
-    /** Says what the analysis expects of the code between the method's outcome and the client. */
+    /**
+     * Describes whether the providers would hide the same data in a replay, according to the analysis of their code.
+     */
     enum Filtering {
-        /** The outcome is null or a bare status, so it has nothing that could be hidden. */
+        /** The method's result is null or a response with only a status, so it has nothing that could be hidden. */
         NOTHING_TO_HIDE,
         /** Every provider seems to hide the same data again in a replay. */
         REPEATABLE,
-        /** A provider may depend on the method, which does not run for a replay. */
+        /** A provider may read state that the method sets, and the method does not run for a replay. */
         OPAQUE,
-        /** A provider is known to depend on the method, or the result cannot be restored. */
+        /** A provider is known to depend on the method having run, or the stored result could not be read back. */
         DEPENDS_ON_METHOD
     }
 
-    /** Says whether the application has code in some place. This is a fact, and needs no analysis. */
+    /**
+     * Describes whether the providers or the entity have application code, and whether that code is declared
+     * repeatable. Unlike {@link Filtering}, this needs no analysis of class files.
+     */
     enum Code {
         NONE,
-        /** All of that code is declared with {@code @RepeatableProvider}. */
+        /**
+         * The application has such code, and all of it is declared repeatable, for example with
+         * {@code @RepeatableProvider}.
+         */
         DECLARED,
         UNDECLARED
     }
 
     /**
-     * Describes the code between the outcome of one request and its client.
+     * Describes the application code that a method's result or exception passes on its way to the client.
      *
      * @param providers the filters, interceptors, writers and exception mappers
      * @param entity the getters of the entity, and the serializers that its annotations name
      */
     record Route(Filtering filtering, Code providers, Code entity) {}
 
-    /** Says what a record gets. */
+    /** Describes what is stored: the method's outcome (its result or exception), the sent response, or both. */
     enum Storage {
-        /** The commit stores the outcome, and a replay filters it again. */
+        /** The commit stores the method's outcome, and a replay passes it through the providers again. */
         OUTCOME,
-        /** The sent response follows the outcome, which then serves only those who cannot have that response. */
+        /**
+         * The commit stores the method's outcome, and a later statement stores the sent response. The outcome then
+         * serves only callers who may not get that response.
+         */
         OUTCOME_THEN_RESPONSE,
-        /** The sent response follows the outcome, which only serves to compare a rebuilt response with the sent one. */
+        /**
+         * The commit stores the method's outcome, and a later statement stores the sent response. The outcome is only
+         * used to rebuild a response that is compared with the sent one.
+         */
         RESTRICTED_OUTCOME_THEN_RESPONSE,
         /** Only the sent response is stored. */
         RESPONSE
     }
 
-    /** Says how well a replay can be built from what the commit has stored. */
+    /** Describes whether a replay can be built from the draft, the unfiltered response that the commit stores. */
     enum Draft {
-        /** Every node can build the response from it. */
+        /** Every node can build a replay from the draft. */
         COMPLETE,
         /** The filters need the entity as an object, and a node that has not run the method may not find its class. */
         NEEDS_CLASS,
-        /** The entity cannot be written before it is sent. */
+        /** There is no draft, because the entity can only be serialized while the response is sent. */
         MISSING
     }
 
-    /** Says when one more statement stores the sent response. */
+    /** Describes when one more statement, after the commit, stores the response that was sent. */
     enum Amendment {
         NEVER,
         IF_DIFFERENT,
-        /** Duplicates wait for that statement. */
+        /** The sent response is always stored, and duplicates wait until it is. */
         ALWAYS
     }
 
-    /** Says who gets the sent response. */
+    /** Describes which callers get a replay of the response exactly as it was sent. */
     enum Audience {
-        /** Whoever has the key gets it. */
+        /** Every caller with the key gets the sent response. */
         EVERYONE,
-        /** The same principal gets it, and all anonymous callers count as one. */
+        /** Only the same principal gets the sent response. All anonymous callers count as one principal. */
         PRINCIPAL,
-        /** The same principal gets it, and anonymous callers are told apart by some of their headers. */
+        /**
+         * Only the same principal gets the sent response. Anonymous callers are told apart by their query and by the
+         * headers that do not change between retries.
+         */
         CLIENT,
-        /** The same principal gets it, or an anonymous request with the same URL and headers. See {@link BoundResponse}. */
+        /**
+         * Only the same principal, or an anonymous request with the same URL and headers, gets the sent response. Other
+         * callers may get a rebuilt response, see {@link BoundResponse}.
+         */
         CALLER
     }
 
-    /** Says when a caller outside {@link Audience#CALLER} gets a rebuilt response. */
+    /** Describes when a caller other than the first gets a response that is rebuilt from the stored outcome. */
     enum Rebuild {
-        /** Everything is declared repeatable. */
+        /**
+         * Another caller always gets a rebuilt response, because all application code involved is declared repeatable.
+         */
         ALWAYS,
-        /** The providers are declared, so it is enough that the entity is written as it was for the first caller. */
+        /**
+         * The providers are declared repeatable but the entity is not, so it must serialize as it did for the first
+         * caller.
+         */
         IF_ENTITY_IS_EQUAL,
         /** The rebuilt response must equal the sent one. */
         IF_RESPONSE_IS_EQUAL
     }
 
-    /** Says what a duplicate finds in its record. */
+    /** Describes what the stored record offers to the caller of a duplicate. */
     enum Found {
-        /** This caller is in the audience of the stored response. */
+        /** The record has a response that this caller may get as it is. */
         RESPONSE,
-        /** The response was sent to another caller, without exact replay. */
+        /** The record has a response that was sent to another caller, and was stored without exact replay. */
         FOREIGN_RESPONSE,
-        /** There is an outcome whose providers are all repeatable. */
+        /** The record has the method's outcome, which can safely pass the providers again. */
         REPEATABLE_OUTCOME,
-        /** There is only an outcome, and it has an opaque provider. */
+        /** The record has only the method's outcome, and a provider may not hide the same data again in a replay. */
         OPAQUE_OUTCOME,
-        /** The response was sent to another caller, and one can be rebuilt to compare it with. */
+        /** The response was sent to another caller, and a new response can be rebuilt and compared with it. */
         COMPARABLE_OUTCOME,
-        /** The response was sent to another caller, and none can be rebuilt. */
+        /**
+         * The response was sent to another caller, and the record has too little to rebuild and check a new response.
+         */
         NO_OUTCOME
     }
 
-    /** Says what a duplicate gets. */
+    /** Describes the response that a duplicate gets. */
     enum Reply {
         STORED_RESPONSE,
-        /** The outcome passes the providers again. */
+        /** The method's stored outcome passes the providers again, and the resulting response is sent. */
         FILTERED_OUTCOME,
-        /** The outcome passes the providers again, and the response is sent only if it equals the stored one. */
+        /**
+         * The method's stored outcome passes the providers again, and the response is sent only if it equals the first
+         * response.
+         */
         COMPARED_OUTCOME,
         GONE,
         FORBIDDEN
@@ -134,7 +165,8 @@ record ReplayPolicy(boolean isExact, boolean isStrict, boolean storesResults, Ke
     }
 
     Storage storage(Route route) {
-        // A response is rendered once, at the commit, but a stored result passes its getters in every replay.
+        // The entity's getters only matter for a stored result, which every replay serializes again. A stored response
+        // is serialized once, at the commit.
         boolean canChange =
                 route.providers() == Code.UNDECLARED || (storesResults && route.entity() == Code.UNDECLARED);
         Storage ifStrict =
@@ -171,7 +203,7 @@ record ReplayPolicy(boolean isExact, boolean isStrict, boolean storesResults, Ke
         if (!sharesKeys() || storage == Storage.OUTCOME || (!isStrict && !storesResults)) {
             return Audience.EVERYONE;
         }
-        // Release 1.0.0 gave such a response to every anonymous retry.
+        // Release 1.0.0 replayed such a response to every anonymous caller, and PRINCIPAL stays compatible with it.
         return !isStrict && storage == Storage.RESPONSE ? Audience.PRINCIPAL : Audience.CLIENT;
     }
 
@@ -187,12 +219,18 @@ record ReplayPolicy(boolean isExact, boolean isStrict, boolean storesResults, Ke
         };
     }
 
-    /** Under a key in a header, the getters count as a part of the method, whose response belongs to whoever has the key. */
+    /**
+     * Returns whether the entity's getters could return other data for another caller. If the key is in a header, the
+     * getters count as a part of the method, whose response belongs to whoever has the key.
+     */
     private boolean entityMayDiffer(Route route) {
         return sharesKeys() && route.entity() == Code.UNDECLARED;
     }
 
-    /** The record decides, and not {@link #isExact}: nodes with and without that setting can share a store. */
+    /**
+     * Decides what a duplicate gets. This depends on what the record holds and not on {@link #isExact}, because nodes
+     * with and without that setting can share a store.
+     */
     Reply reply(boolean isAuthorized, Found found) {
         if (!isAuthorized) {
             return Reply.FORBIDDEN;

@@ -26,7 +26,7 @@ final class RequestFacts {
     private final ResultRenderer renderer;
     private volatile @Nullable Recipient recipient;
 
-    /** Reads the request. The flag {@code isAnonymous} only counts for a key in a header. */
+    /** Collects the facts of a request. The flag {@code isAnonymous} is ignored unless the key is in a header. */
     RequestFacts(
             ContainerRequestContext request,
             KeyedOperation operation,
@@ -48,7 +48,7 @@ final class RequestFacts {
         this.acceptable = request.getAcceptableMediaTypes();
         this.renderer = pipeline.renderer(request, operation, statuses, direct);
         if (policy.keys() != Keys.OF_CALLER && pipeline.resource().isAsynchronous() && direct.isEmpty()) {
-            // The thread that responds may not know the caller.
+            // Identify the caller now, because the thread that responds may have no security context.
             this.recipient = Recipient.of(request, path.headers(), operation.name(), pipeline.attempts());
         }
     }

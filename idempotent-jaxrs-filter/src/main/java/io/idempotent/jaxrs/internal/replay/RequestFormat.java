@@ -16,7 +16,10 @@ import io.idempotent.spi.Bytes;
 import io.idempotent.spi.PendingAnswer;
 import org.jspecify.annotations.Nullable;
 
-/** Shows the core how the response to one request is stored. */
+/**
+ * The {@link AnswerFormat} through which the core module stores the response of one request. It delegates to the
+ * request's {@link FirstRequest}, {@link ResultRenderer} and {@link ResponsePath}.
+ */
 record RequestFormat(FirstRequest first, ResultRenderer renderer, ResponsePath path) implements AnswerFormat {
     @Override
     public boolean awaitsResponse(Object outcome) {

@@ -29,7 +29,9 @@ import jakarta.ws.rs.core.Response;
 import io.idempotent.jaxrs.internal.platform.GeneratedClasses;
 import io.idempotent.jaxrs.internal.platform.Quarkus;
 
-/** A resource method, as the class that serves the request and everything above it describe it. Immutable. */
+/**
+ * Describes a resource method, including the annotations that it inherits from superclasses and interfaces. Immutable.
+ */
 public final class Resource {
     private static final Set<String> SAFE = Set.of("GET", "HEAD", "OPTIONS");
 
@@ -56,9 +58,9 @@ public final class Resource {
     }
 
     /**
-     * The resource that a runtime names.
+     * Describes the resource method that a JAX-RS runtime reports.
      *
-     * @param named its method, which can be one of a generated subclass or of an interface
+     * @param named the reported method, which can belong to a generated subclass or to an interface
      * @param type the class that serves the request
      */
     public static Resource of(Method named, Class<?> type) {
@@ -70,37 +72,37 @@ public final class Resource {
     }
 
     /**
-     * The method.
+     * Returns the resource method as the application has written it.
      *
-     * @return as it is written, in the lowest class that has it
+     * @return the declaration in the most specific class that is not generated
      */
     public Method method() {
         return method;
     }
 
     /**
-     * The class that serves the request.
+     * Returns the class that serves the request.
      *
-     * @return the class, which can be generated
+     * @return the class, which can be a generated subclass or proxy
      */
     public Class<?> type() {
         return type;
     }
 
     /**
-     * The method wherever it is written: JAX-RS may be told of it in any of these places.
+     * Returns all declarations of the method, because JAX-RS annotations can be on any of them.
      *
-     * @return from the lowest class up, then on interfaces
+     * @return the declarations in classes, the most specific first, and then those in interfaces
      */
     public Stream<Method> declarations() {
         return hierarchy(type).flatMap(owner -> declared(owner, method).stream());
     }
 
     /**
-     * The classes that were written, from the lowest one, then their interfaces.
+     * Returns a class, its superclasses and then their interfaces, leaving out generated classes.
      *
-     * @param start the lowest one, or one that is generated from it
-     * @return the classes, each once
+     * @param start the most specific class, which may be generated
+     * @return the types, each once
      */
     public static Stream<Class<?>> hierarchy(Class<?> start) {
         List<Class<?>> classes = new ArrayList<>();
@@ -122,7 +124,7 @@ public final class Resource {
         }
     }
 
-    /** The method of a class that is the given one, overrides it or is overridden by it. */
+    /** Returns the method that a class declares and that is the given method, overrides it or is overridden by it. */
     private static Optional<Method> declared(Class<?> type, Method method) {
         return Arrays.stream(type.getDeclaredMethods())
                 .filter(other -> !other.isBridge() && other.getName().equals(method.getName()))
@@ -132,7 +134,7 @@ public final class Resource {
                 .findFirst();
     }
 
-    /** Whether a method overrides one whose parameters have open types. */
+    /** Returns whether {@code special} overrides a method with generic parameters, as a bridge method shows. */
     private static boolean isBridged(Method special, Method general) {
         return Arrays.stream(special.getDeclaringClass().getDeclaredMethods())
                 .anyMatch(bridge -> bridge.isBridge()
@@ -140,15 +142,18 @@ public final class Resource {
                         && Arrays.equals(bridge.getParameterTypes(), general.getParameterTypes()));
     }
 
-    /** Where rights can be declared, the closest first: the method, then the classes that have it. */
+    /**
+     * Returns the places that can have security annotations, the closest first: the method, its class and the
+     * superclasses.
+     */
     Stream<AnnotatedElement> securedBy() {
         return Stream.concat(Stream.of(method), hierarchy(type).filter(owner -> !owner.isInterface()));
     }
 
     /**
-     * The HTTP method, if its requests need a key.
+     * Returns the HTTP method of this resource method, if such requests need a key.
      *
-     * @return empty for a safe method and for a sub-resource locator
+     * @return the name, such as POST; empty for a safe HTTP method and for a sub-resource locator
      */
     public Optional<String> unsafeHttpMethod() {
         return declarations()
@@ -161,24 +166,26 @@ public final class Resource {
     }
 
     /**
-     * Whether an HTTP method neither needs nor uses a key.
+     * Returns whether an HTTP method is safe, so that its requests neither need nor use a key.
      *
-     * @param httpMethod its name
+     * @param httpMethod the name of the HTTP method
      * @return true for GET, HEAD and OPTIONS
      */
     public static boolean isSafe(String httpMethod) {
         return SAFE.contains(httpMethod);
     }
 
-    /** Those of the method and of what it overrides; not to be changed. */
+    /**
+     * Returns the annotations of the method and of the methods that it overrides. Callers must not modify the array.
+     */
     Annotation[] annotations() {
         return annotations;
     }
 
     /**
-     * When the response is known.
+     * Returns whether the method is asynchronous.
      *
-     * @return whether the method returns before
+     * @return true if the method can return before its response is known
      */
     public boolean isAsynchronous() {
         return isAsynchronous;
@@ -199,12 +206,12 @@ public final class Resource {
         return result() != void.class && result() != Void.class;
     }
 
-    /** Whether it returns a response, now or later. */
+    /** Returns whether the method's result is a response and not an entity, directly or inside an asynchronous type. */
     boolean returnsResponse() {
         return result() == Response.class || Quarkus.isRestResponse(result());
     }
 
-    /** The same, or its operation must resolve a type variable to know. */
+    /** Returns whether the method's result is a response, or is a type variable that could stand for a response. */
     public boolean mayReturnResponse() {
         return returnsResponse() || result() instanceof TypeVariable<?>;
     }
@@ -216,17 +223,17 @@ public final class Resource {
                 : declared;
     }
 
-    /** Whether every runtime comes to the same type, time and again, without being told. */
+    /** Returns whether every runtime reliably chooses the same content type if the response sets none. */
     boolean isCertain(List<MediaType> types, StoredResponse.Entity entity) {
         return types.size() == 1 && (entity == StoredResponse.Entity.TEXT || !produced.isEmpty());
     }
 
     /**
-     * The content types of a response that names none itself: one if that is certain, else the likeliest first. Runtimes
-     * choose differently if several are equally good.
+     * Returns the content types that the runtime may choose for a response that sets none, the likeliest first. There
+     * are several if they are equally acceptable, because runtimes then choose differently.
      *
-     * @param acceptable what the client accepts
-     * @param entity what the body is written from
+     * @param acceptable the content types that the client accepts
+     * @param entity the kind of the response's entity
      * @return concrete types, at least one
      */
     List<MediaType> types(List<MediaType> acceptable, StoredResponse.Entity entity) {
@@ -274,7 +281,10 @@ public final class Resource {
         }
     }
 
-    /** On the method or what it overrides, else on the class or what it extends. */
+    /**
+     * Returns the types of the closest {@code @Produces}: on the method or one that it overrides, else on its class or
+     * a supertype.
+     */
     private List<MediaType> produced() {
         return Stream.concat(declarations(), hierarchy(type).map(AnnotatedElement.class::cast))
                 .flatMap(place -> Optional.ofNullable(place.getAnnotation(Produces.class)).stream())

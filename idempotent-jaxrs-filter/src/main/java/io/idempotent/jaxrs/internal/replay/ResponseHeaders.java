@@ -19,7 +19,8 @@ import jakarta.ws.rs.ext.RuntimeDelegate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which headers of a method's response are stored: all but those that belong to one caller, one connection or one moment.
+ * Selects, copies and compares the headers of responses. All headers of a method are stored, except those that belong
+ * to one caller, one connection or one moment.
  */
 final class ResponseHeaders {
     private static final Set<String> NEVER = Set.of(
@@ -30,7 +31,7 @@ final class ResponseHeaders {
             "baggage",
             "connection",
             "content-length",
-            // Stored separately.
+            // The content type is stored in a field of its own.
             "content-type",
             "cookie",
             "csrf-token",
@@ -67,7 +68,10 @@ final class ResponseHeaders {
     private static final List<String> NEVER_BEGINNING =
             List.of("access-control-", "proxy-", "ratelimit", "x-b3-", "x-rate-limit", "x-ratelimit");
 
-    /** They say something of the body, or where it is: a filter or an interceptor may make them of an object that is gone. */
+    /**
+     * The headers that describe the body or its location. They are stored even if a filter or an interceptor adds them,
+     * because it may derive them from an entity object that a replay does not have.
+     */
     private static final Set<String> OF_BODY = Set.of(
             "content-digest",
             "content-disposition",
@@ -85,18 +89,23 @@ final class ResponseHeaders {
 
     private ResponseHeaders() {}
 
-    /** Whether a header may be stored, and replayed. */
+    /** Returns whether a header may be stored and replayed. */
     static boolean isStored(String name) {
         String lower = name.toLowerCase(Locale.ROOT);
         return !NEVER.contains(lower) && NEVER_BEGINNING.stream().noneMatch(lower::startsWith);
     }
 
-    /** Whether a header is stored also if a filter has added it: another time it may come to another value. */
+    /**
+     * Returns whether a header describes the body or its location. Such a header is stored even if a filter has added
+     * it, because the filter might compute another value for a replay.
+     */
     static boolean isOfBody(String name) {
         return OF_BODY.contains(name.toLowerCase(Locale.ROOT));
     }
 
-    /** As they are sent. */
+    /**
+     * Returns the headers with their values converted to the strings that are sent. The map ignores the case of names.
+     */
     static Map<String, List<String>> texts(Map<String, List<Object>> headers) {
         Map<String, List<String>> texts = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         headers.forEach((name, values) ->
@@ -104,7 +113,7 @@ final class ResponseHeaders {
         return texts;
     }
 
-    @SuppressWarnings("unchecked") // The delegate is asked for by the value's own class.
+    @SuppressWarnings("unchecked") // The delegate is looked up by the value's own class.
     private static String text(@Nullable Object value) {
         if (value == null) {
             return "";
@@ -114,21 +123,21 @@ final class ResponseHeaders {
                 .orElseGet(value::toString);
     }
 
-    /** Those that say something of the body. */
+    /** Returns only the headers that describe the body or its location, such as {@code ETag}. */
     static Map<String, List<Object>> ofBody(Map<String, List<Object>> headers) {
         return headers.entrySet().stream()
                 .filter(header -> isOfBody(header.getKey()))
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
-    /** What has been added since, or has another value. */
+    /** Returns the headers in {@code now} that are missing from {@code before} or have another value there. */
     static Map<String, List<String>> changed(Map<String, List<Object>> before, Map<String, List<Object>> now) {
         Map<String, List<Object>> changed = new HashMap<>(now);
         changed.entrySet().removeAll(before.entrySet());
         return texts(changed);
     }
 
-    /** As they are now; the runtime changes its own. */
+    /** Returns a snapshot of the headers, because the runtime goes on changing its own map. */
     static Map<String, List<Object>> copied(Map<String, List<Object>> headers) {
         Map<String, List<Object>> copy = new HashMap<>();
         headers.forEach((name, values) -> copy.put(name, new ArrayList<>(values)));
@@ -158,7 +167,10 @@ final class ResponseHeaders {
         }
     }
 
-    /** Returns whether a header describes how one response travels, or marks a replay. A filter sets it anew each time. */
+    /**
+     * Returns whether a header describes the transfer of one response, such as {@code Content-Encoding}, or marks a
+     * replay. Filters set such a header again for each response.
+     */
     static boolean isOfTransfer(String name) {
         return OF_TRANSFER.matcher(name).matches();
     }

@@ -7,17 +7,20 @@ import java.io.IOException;
 import jakarta.ws.rs.container.ContainerResponseContext;
 import jakarta.ws.rs.ext.WriterInterceptorContext;
 
-/** Follows one response through the application's providers. Its methods are called in the order in which they stand. */
+/**
+ * Callbacks that follow one response through the application's providers. They are called in the order of their
+ * declaration.
+ */
 sealed interface ResponseHooks permits ComparedReplay, FirstResponse, Replay {
     /** Runs before all response filters. */
     void beforeFilters(ContainerResponseContext response);
 
-    /** Runs after them. */
+    /** Runs after all response filters. */
     void afterFilters(ContainerResponseContext response);
 
     /** Runs around all writer interceptors. */
     void aroundInterceptors(WriterInterceptorContext context) throws IOException;
 
-    /** Runs inside them. */
+    /** Runs inside all writer interceptors, directly around the message body writer. */
     void aroundWriter(WriterInterceptorContext context) throws IOException;
 }

@@ -33,7 +33,10 @@ import io.idempotent.jaxrs.internal.replay.ReplayPolicy.Filtering;
 import io.idempotent.jaxrs.internal.replay.ReplayPolicy.Route;
 import org.jspecify.annotations.Nullable;
 
-/** Finds out what lies between the outcome of one request and its client. It is created before the method runs. */
+/**
+ * Finds out which application code the result or exception of one request passes on its way to the client, and
+ * describes it as a {@link Route}. It is created before the method runs, so that it can detect what the method changes.
+ */
 final class ResponsePath {
     private final ContainerRequestContext request;
     private final ResponsePipeline pipeline;
@@ -66,12 +69,12 @@ final class ResponsePath {
         return copy;
     }
 
-    /** Returns the request's headers as they were before the method. */
+    /** Returns the request's headers as they were before the method ran. */
     Map<String, List<String>> headers() {
         return headers;
     }
 
-    /** Returns the route of what the method has just returned or thrown. */
+    /** Describes the application code that the method's result or exception will pass on its way to the client. */
     Route of(Object outcome) {
         if (isEmpty(outcome)) {
             return ofNothing();
@@ -81,19 +84,20 @@ final class ResponsePath {
         }
         Code providers = code(providers(outcome));
         Object entity = outcome instanceof Throwable ? null : entity(outcome);
-        // Looking through the entity takes time, and the policy asks for its code only in these cases.
+        // Walking the entity's object graph takes time, and the policy needs the result only in these cases.
         boolean isAsked = policy.sharesKeys() || providers == Code.DECLARED;
         return new Route(
                 filtering(outcome), providers, entity != null && isAsked ? code(chain.codeIn(entity)) : Code.NONE);
     }
 
-    /** Returns the route of a null result, or of a bare status. */
+    /** Describes the application code that a null result, or a response with only a status, will pass. */
     Route ofNothing() {
         return new Route(Filtering.NOTHING_TO_HIDE, code(chain.filters().toList()), Code.NONE);
     }
 
     /**
-     * Returns the route of a response that the runtime has made of an outcome which the library has not seen.
+     * Describes the application code that a response will pass, if the library has not seen the result or exception
+     * from which the runtime built that response.
      *
      * @param response supplies a copy of that response
      */
@@ -143,12 +147,12 @@ final class ResponsePath {
         }
         List<ClassifiedProvider> writing = writing(outcome);
         if (!chain.isOpaque(writing)) {
-            // A repeatable provider may read the request's headers, which the method can change.
+            // A repeatable provider may read the request's headers, so it counts as opaque if they have changed.
             return chain.all().findAny().isEmpty() || headers.equals(headersOf(request))
                     ? Filtering.REPEATABLE
                     : Filtering.OPAQUE;
         }
-        // Serializing the outcome for the commit would use up what the first response needs.
+        // A serializer that changes state, for example by clearing a flag, must not run for the commit as well.
         boolean isWrittenOnce = writing.stream()
                 .anyMatch(writer ->
                         writer.has(Trait.CHANGES_STATE) && !MessageBodyWriter.class.isAssignableFrom(writer.type()));
@@ -157,12 +161,18 @@ final class ResponsePath {
                 : Filtering.OPAQUE;
     }
 
-    /** Whether a stored outcome would pass an opaque provider. */
+    /**
+     * Returns whether a stored result or exception would pass an opaque provider, which may not hide the same data
+     * again.
+     */
     boolean isOpaqueFor(@Nullable Object outcome) {
         return outcome != null && !isEmpty(outcome) && chain.isOpaque(writing(outcome));
     }
 
-    /** A stream cannot be stored with the commit, so its request is in progress until it has been sent. */
+    /**
+     * Returns whether a synchronous method has returned a stream as its response body. A stream cannot be stored with
+     * the commit, so the request counts as in progress until the stream has been sent.
+     */
     boolean isStreamed(Object outcome) {
         Object entity = entity(outcome);
         return (entity instanceof StreamingOutput || entity instanceof InputStream)
@@ -179,7 +189,7 @@ final class ResponsePath {
                 .anyMatch(provider -> provider.has(Trait.READS_STATE));
     }
 
-    /** A bare status has nothing to hide. */
+    /** Returns whether the outcome is a response without an entity or headers, which has nothing to hide. */
     private static boolean isEmpty(Object outcome) {
         return Quarkus.standardResponse(outcome) instanceof Response response
                 && response.getEntity() == null
@@ -207,7 +217,10 @@ final class ResponsePath {
         return named == null ? pipeline.resource().producedTypes() : List.of(named);
     }
 
-    /** Returns a task for another thread, which runs with this thread's views and known thread-locals. */
+    /**
+     * Wraps a task so that another thread runs it with this thread's serializer views, and with this thread's values of
+     * the thread-locals that the providers are known to use.
+     */
     Runnable movedTo(Runnable task) {
         Set<ThreadLocal<?>> locals = chain.threadLocals().collect(Collectors.toCollection(HashSet::new));
         endpoint.analysis().ifPresent(analysis -> locals.addAll(analysis.threadLocals()));
@@ -227,7 +240,7 @@ final class ResponsePath {
             try {
                 task.run();
             } finally {
-                // A flag that a provider has used up must not come back to the thread that set it.
+                // If the task ran on the original thread, do not restore a flag that a provider has just cleared.
                 if (Thread.currentThread() != source || before != value) {
                     local.set(before);
                 }

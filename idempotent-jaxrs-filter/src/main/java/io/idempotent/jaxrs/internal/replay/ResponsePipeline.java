@@ -37,15 +37,19 @@ import io.idempotent.spi.PendingAnswer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The responses of one resource method. They pass by here before and after the application's response filters, and
- * outside and inside its writer interceptors. Their {@link Exchange} travels in a property of the request, since the
- * request scope is gone if another thread responds. Thread-safe.
+ * Intercepts the responses of one resource method at four points: before and after the application's response filters,
+ * and outside and inside its writer interceptors. At each point it calls the {@link ResponseHooks} of the request's
+ * {@link Exchange}. The exchange is held in a request property, because the request scope is not active if another
+ * thread responds. Thread-safe.
  */
 public final class ResponsePipeline {
-    /** Holds the {@link Exchange}. */
+    /** The name of the request property that holds the {@link Exchange}. */
     public static final String PROPERTY = "io.idempotent.jaxrs.answer";
 
-    /** Runtimes may subtract priorities, so this is not the highest number of all. */
+    /**
+     * The priority of the providers that run closest to the resource method. It is not {@code Integer.MAX_VALUE},
+     * because a runtime that compares priorities by subtraction would overflow.
+     */
     public static final int INNERMOST = Integer.MAX_VALUE / 2;
 
     private static final int OUTERMOST = -1;
@@ -60,7 +64,10 @@ public final class ResponsePipeline {
     private final EntityRestorer restorer;
     private volatile @Nullable Endpoint endpoint;
 
-    /** What the method's first request finds, when all providers are registered. */
+    /**
+     * Holds the settings, providers and checks of the resource method. Its first request creates them, because only
+     * then are all providers registered.
+     */
     record Endpoint(
             boolean isExact,
             boolean isStrict,
@@ -72,10 +79,10 @@ public final class ResponsePipeline {
             CookieCheck cookies) {}
 
     /**
-     * Prepares the responses of a method.
+     * Creates the pipeline of a resource method.
      *
      * @param providers finds the runtime's writers
-     * @param configuration has the method's providers
+     * @param configuration the JAX-RS configuration that lists the method's providers
      */
     public ResponsePipeline(
             Resource resource,
@@ -109,7 +116,10 @@ public final class ResponsePipeline {
         return maxBody;
     }
 
-    /** Lets the responses pass by here, and logs the opaque providers that are known so far. */
+    /**
+     * Registers the pipeline's filters and interceptors for the method, and logs the opaque providers that are known so
+     * far.
+     */
     public void register(FeatureContext context, @Nullable Configuration global) {
         context.register(new BeforeFilters());
         context.register(new AfterFilters());
@@ -127,9 +137,9 @@ public final class ResponsePipeline {
     }
 
     /**
-     * Opens the exchange of a request. It must be called in a request filter.
+     * Creates the {@link Exchange} of a request and attaches it to the request. It must be called in a request filter.
      *
-     * @param statuses what statuses mean for its key
+     * @param statuses decides which response statuses complete or release the request's key
      * @param isAnonymous whether the key is in a header, and the caller has no name
      * @param onBegin receives the attempt before the method runs
      * @param onEnd runs when nothing reads the request any more
@@ -171,7 +181,11 @@ public final class ResponsePipeline {
         return known;
     }
 
-    /** Its verdict counts only behind an opaque provider, to which any filter can pass state. */
+    /**
+     * Creates the analysis of whether the resource method changes state that providers read. Its result only matters if
+     * a provider is opaque. It covers every filter that reads state, because any filter can pass state on to that
+     * provider.
+     */
     private MethodAnalysis analysis(ProviderChain chain) {
         List<Class<?>> writers = chain.writers()
                 .filter(writer -> writer.has(Trait.OPAQUE))

@@ -6,23 +6,29 @@ import java.util.Set;
 
 import io.idempotent.spi.PendingAnswer.Kind;
 
-/** What a status says of the request. */
+/**
+ * Decides what a response status means for the request's key, for example whether the response is stored or the key is
+ * released. Each constant is the rule for one kind of request.
+ */
 public enum ResponseStatus {
-    /** A retry is the same request in all that the method is known to read. */
+    /** The rule for a request whose retries are compared with it in everything that the method is known to read. */
     OF_COMPARED_REQUEST,
 
     /**
-     * Anyone can send the key, and a retry may differ in what the method checks. So a 400 may reject a wrong signature, and must
-     * not take the key of the real delivery.
+     * The rule for a request whose key anyone can send, and whose retry may differ in something that the method checks.
+     * A 400 releases the key: it may have rejected a forged signature, and must not block the real request.
      */
     OF_UNVERIFIED_REQUEST,
 
-    /** Only a success uses a token up: a form with a mistake is fixed and sent again. */
+    /**
+     * The rule for a one-time token. Only a success uses the token up, so that a user can correct a form and send it
+     * again.
+     */
     OF_TOKEN;
 
     /**
-     * The request was not processed, and the client is asked to send it again. 307 and 308 are not listed: applications also send
-     * them after the work is done, which would then run twice.
+     * The statuses that mean that the request was not processed and should be sent again. 307 and 308 are not listed,
+     * because applications also send them after the work is done, which would then run twice.
      */
     private static final Set<Integer> NOT_DONE = Set.of(401, 403, 408, 421, 425, 429);
 
@@ -35,7 +41,10 @@ public enum ResponseStatus {
         return kind == Kind.SUCCESS || kind == Kind.LISTED || (kind == Kind.REFUSAL && isOutcome);
     }
 
-    /** After an error of the server, an operation that reconciles is in doubt, also under a token. */
+    /**
+     * Classifies a response status. Under a token, a 5xx is not treated like a 4xx, because an operation that
+     * reconciles must be in doubt after a server error.
+     */
     Kind kind(int status, Set<Integer> replayStatuses) {
         if (this == OF_TOKEN && status >= 400) {
             return status >= 500 ? Kind.UNAVAILABLE : Kind.NOT_DONE;

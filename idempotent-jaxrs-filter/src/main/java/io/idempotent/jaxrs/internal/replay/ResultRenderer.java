@@ -26,14 +26,15 @@ import io.idempotent.spi.PendingAnswer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes the response to one request from what its method returns, before the method's transaction commits. What is sent in the end
- * takes its place if it differs. If a replay of it could reveal what the application hides, there is none until it is sent.
+ * Renders a method's result as a {@link StoredResponse} before the method's transaction commits. This draft has not
+ * passed any filter, and the sent response may replace it later. No draft is rendered if its replay could reveal data
+ * that the application hides.
  *
- * @param types the content types that a response can have which names none, the likeliest first
- * @param writing how the runtime writes entities; empty if it is not there
- * @param maxBody how many bytes of a body are stored at most
- * @param statuses what statuses mean for the request's key
- * @param isEmptyCertain whether a response to which the method gives nothing has the status 204
+ * @param types returns the possible content types of a response that sets none, the likeliest first
+ * @param writing the runtime's means of serializing entities; empty if they are not available
+ * @param maxBody the maximum number of body bytes to store
+ * @param statuses decides what a status means for the request's key
+ * @param isEmptyCertain whether the runtime is certain to send 204 if the method has no result
  */
 record ResultRenderer(
         Function<StoredResponse.Entity, List<MediaType>> types,
@@ -45,13 +46,13 @@ record ResultRenderer(
         implements AnswerFormat {
 
     /**
-     * How a runtime writes entities.
+     * Holds the objects that serialize and deserialize entities as the JAX-RS runtime does.
      *
      * @param declared the type of an entity that is not in a {@link Response}
      */
     record Writing(EntityWriter writer, Type declared, ProviderChain chain, EntityRestorer restorer) {}
 
-    /** An entity, and the type that the application says it has. */
+    /** An entity together with its declared generic type. */
     private record Source(Object entity, Type type) {
         static Source of(Object entity, Type declared) {
             return entity instanceof GenericEntity<?> generic
@@ -91,7 +92,10 @@ record ResultRenderer(
                         : render(result);
     }
 
-    /** A runtime's annotations can give a plain result another status, and headers. */
+    /**
+     * Returns the status and headers for a result that is not a {@code Response}. A runtime's own annotations on the
+     * method can replace the usual status and add headers.
+     */
     private StoredResponse head(int usualStatus) {
         return writing.map(Writing::writer)
                 .flatMap(writer -> writer.direct()
@@ -111,7 +115,10 @@ record ResultRenderer(
                 .map(Replay::withoutRequest);
     }
 
-    /** Returns whether every node can build a replay from a draft. */
+    /**
+     * Returns {@code COMPLETE} if every node can build a replay from the draft, or {@code NEEDS_CLASS} if a replay
+     * needs an entity class other than the method's declared type.
+     */
     Draft quality(StoredResponse draft) {
         return draft.tag().isEmpty()
                         || draft.tag().equals(writing.map(runtime -> EntityRestorer.tag(runtime.declared())))
@@ -185,7 +192,7 @@ record ResultRenderer(
     private Optional<StoredResponse> render(StoredResponse head, Source source, Optional<MediaType> named) {
         boolean isInspected = hasFilter(Trait.INSPECTS_ENTITY) || isPreparedByFilter(source);
         boolean isFiltered = isInspected || hasFilter(Trait.REPLACES_ENTITY);
-        // The runtime would write a restored entity without this thread's view.
+        // Render no draft: a replay would serialize the restored entity without the view that this thread has set.
         if (isFiltered && !writing.orElseThrow().writer().views().current().isEmpty()) {
             return Optional.empty();
         }
@@ -203,7 +210,7 @@ record ResultRenderer(
         Writing runtime = writing.orElseThrow();
         return rendered.flatMap(stored ->
                         runtime.restorer().restorable(stored, source.entity(), source.type(), runtime.writer()))
-                // An envelope can also take the parsed JSON.
+                // A filter that only wraps the entity in an envelope can also work with the parsed JSON.
                 .or(() -> rendered.filter(stored -> !isInspected && stored.isJson()));
     }
 
@@ -211,7 +218,10 @@ record ResultRenderer(
         return writing.filter(runtime -> runtime.chain().hasFilter(trait)).isPresent();
     }
 
-    /** Whether a filter may yet set what a serializer reads, so that a replay must write the entity anew. */
+    /**
+     * Returns whether a response filter may set state that a serializer reads. A replay must then serialize the entity
+     * again, after the filters.
+     */
     private boolean isPreparedByFilter(Source source) {
         return hasFilter(Trait.READS_STATE)
                 && writing.orElseThrow().chain().writing(source.entity(), List.of()).stream()

@@ -18,7 +18,10 @@ import io.idempotent.jaxrs.internal.platform.Quarkus;
 import io.idempotent.spi.Attempts;
 import io.idempotent.spi.Binding;
 
-/** Warns with IDEMPOTENT-300 if one user can get a response that was built for another: all callers share a key from the arguments. */
+/**
+ * Warns with IDEMPOTENT-300 if one user can get a response that was built for another. That can happen if the key comes
+ * from the method's arguments, because all callers then share it.
+ */
 public final class SharedResponseCheck {
     private final Resource resource;
     private final Attempts attempts;
@@ -29,7 +32,7 @@ public final class SharedResponseCheck {
         this.attempts = attempts;
     }
 
-    /** For a method whose annotations require authentication. */
+    /** Runs the check at deployment, if the method's annotations require authentication. */
     public void atDeployment() {
         boolean isProtected = resource.securedBy()
                 .takeWhile(place -> !place.isAnnotationPresent(PermitAll.class))
@@ -41,7 +44,10 @@ public final class SharedResponseCheck {
         }
     }
 
-    /** Deployment cannot see that a filter, web.xml or the server's configuration requires authentication. */
+    /**
+     * Runs the check at the first replay to an authenticated caller. Deployment cannot see that a filter, web.xml or
+     * the server's configuration requires authentication.
+     */
     public void atReplay(ContainerRequestContext request) {
         if (!isChecked.get() && isAuthenticated(request) && isChecked.compareAndSet(false, true)) {
             warnIfShared();

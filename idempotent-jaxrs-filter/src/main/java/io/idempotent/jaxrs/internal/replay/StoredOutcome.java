@@ -7,7 +7,7 @@ import io.idempotent.jaxrs.internal.platform.Reflection;
 import io.idempotent.spi.Beginning;
 import org.jspecify.annotations.Nullable;
 
-/** What the method returned or threw the first time, as it was read from the record. */
+/** The result that the method returned or the exception that it threw on its first run, as read from the record. */
 sealed interface StoredOutcome {
     record Result(@Nullable Object value) implements StoredOutcome {}
 
@@ -24,12 +24,12 @@ sealed interface StoredOutcome {
     @Nullable
     Object value();
 
-    /** Whether the record has no readable outcome beside its response. */
+    /** Returns whether the record has no usable result or exception: the result is null, or reading it was rejected. */
     default boolean isMissing() {
         return value() == null || value() instanceof IdempotencyException;
     }
 
-    /** Ends as the method did, so that the application's mappers see a listed exception again. */
+    /** Returns the stored result, or throws the stored exception so that the application's mappers see it again. */
     default @Nullable Object get() {
         if (this instanceof Thrown thrown) {
             throw Reflection.<RuntimeException>rethrown(thrown.value());

@@ -33,7 +33,7 @@ import io.idempotent.spi.Bytes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A response as it is stored, in every store alike.
+ * An HTTP response in the binary format that all stores use. The format is:
  *
  * <pre>
  *   byte    format version, 2
@@ -46,29 +46,38 @@ import org.jspecify.annotations.Nullable;
  *   int, then the body
  * </pre>
  *
- * Strings are as {@link DataOutputStream#writeUTF} writes them. What is stored is data: nothing in it names a class, and what
- * makes no sense is no response.
+ * <p>Strings are encoded by {@link DataOutputStream#writeUTF}. The format contains only data and names no class. Bytes
+ * that are not a valid response are rejected when they are read.
  *
- * <p>A header {@code Idempotent-Replayed}, which no release replays, holds a tag: a digest of what a replay requires. That is the
- * entity's type if filters have yet to see the response, or else the only caller who may have it. Three more
- * notes have names that no release replays: {@link #VERBATIM}, {@link #SENT_HEADERS} and {@link #FILTER_HEADERS}.
+ * <p>A stored header {@code Idempotent-Replayed}, which no release replays, holds the <em>tag</em>: a digest of what a
+ * replay requires. If the response has not passed the filters yet, the tag identifies the entity's type. Otherwise it
+ * identifies the only caller who may get the response. Three more internal headers, called notes, have names that no
+ * release replays: {@link #VERBATIM}, {@link #SENT_HEADERS} and {@link #FILTER_HEADERS}.
  *
- * @param status the status
+ * @param status the HTTP status
  * @param type the content type, if it is known
  * @param headers the headers that are stored, without the content type
- * @param entity what the body was written from
+ * @param entity the kind of entity that the body was written from
  * @param body the body, before any content encoding
- * @param isFinished whether the application's response filters have made it what it is; else they are still to be asked
+ * @param isFinished whether the response has already passed the application's response filters
  */
 public record StoredResponse(
         int status, Optional<Type> type, List<Header> headers, Entity entity, Bytes body, boolean isFinished) {
-    /** Marks a body that was copied behind the application's stream wrappers, and must not pass them again. */
+    /**
+     * The internal header that marks a body which was copied after the application's stream wrappers, and must not pass
+     * them again.
+     */
     static final String VERBATIM = "Proxy-Idempotent-Verbatim";
 
-    /** Lists the names of all headers that the application's filters left in the response. */
+    /**
+     * The internal header that lists the names of all headers that the response had after the application's filters.
+     */
     static final String SENT_HEADERS = "Proxy-Idempotent-Headers";
 
-    /** Lists the stored headers that the application's filters have added. A replay gets one only if no filter adds it again. */
+    /**
+     * The internal header that lists the stored headers which the application's filters have added. A replay gets such
+     * a header only if no filter adds it again.
+     */
     static final String FILTER_HEADERS = "Proxy-Idempotent-Filter-Headers";
 
     private static final int VERSION = 2;
@@ -76,28 +85,30 @@ public record StoredResponse(
     private static final int OPEN = 2;
     private static final int PACKED = 4;
 
-    /** Runtimes read these again while they write them. */
+    /** The headers that runtimes parse as URLs when they send a response, so their stored values must be valid URLs. */
     private static final List<String> URL_HEADERS = List.of("location", "content-location");
 
-    /** What stands in URLs that people write, and in none that can be read. */
+    /**
+     * Matches the characters that people write in URLs, but that {@link URI} rejects unless they are percent-encoded.
+     */
     private static final Pattern NOT_IN_URLS = Pattern.compile("[ \"<>\\\\^`{|}]");
 
     private static final String TOKEN_MARKS = "!#$%&'*+-.^_`|~";
 
-    /** Keeps a copy. */
+    /** Copies the list of headers, so that the record is immutable. */
     public StoredResponse {
         headers = List.copyOf(headers);
     }
 
-    /** What a body is written from: filters and runtimes treat each in its own way. */
+    /** The kind of entity that a body was written from. Filters and runtimes treat each kind differently. */
     public enum Entity {
         /** There is no body. */
         NONE,
-        /** Bytes, or what hands bytes out. */
+        /** The entity is a byte array, a stream or a file. */
         BYTES,
-        /** A string. */
+        /** The entity is a string. */
         TEXT,
-        /** Any other object. */
+        /** The entity is any other object, which a serializer writes. */
         OBJECT;
 
         static Entity of(@Nullable Object entity) {
@@ -117,16 +128,20 @@ public record StoredResponse(
     }
 
     /**
-     * A content type.
+     * The content type of a stored response.
      *
-     * @param text as a header has it
-     * @param isOpen whether nothing had named it when the response was stored, so that the runtime labels it in its own way
+     * @param text the value of the {@code Content-Type} header
+     * @param isOpen whether the application had set no content type when the response was stored, so that the runtime
+     *     chooses and formats it
      */
     public record Type(String text, boolean isOpen) {}
 
     /** One line of a header. */
     public record Header(String name, String value) {
-        /** As it is stored: some runtimes send a URL unread, and none reads it again like that. */
+        /**
+         * Creates a header line for storage, and percent-encodes illegal characters in a URL. Some runtimes send such a
+         * URL without parsing it, but none could parse it for a replay.
+         */
         static Header sent(String name, String value) {
             return new Header(
                     name,
@@ -142,7 +157,10 @@ public record StoredResponse(
             return URL_HEADERS.contains(name.toLowerCase(Locale.ROOT));
         }
 
-        /** As a method gives it to the application's filters. */
+        /**
+         * Returns the value in the type that filters expect from a resource method: a {@link URI} for a URL, else a
+         * string.
+         */
         Object typed() {
             return isUrl(name) ? URI.create(value) : value;
         }
@@ -164,8 +182,8 @@ public record StoredResponse(
     }
 
     /**
-     * Whether a runtime has sent this response without a change that counts: it completes URLs and labels, and does so
-     * again on a duplicate.
+     * Returns whether the sent response equals this one, apart from completed URLs and content type parameters. The
+     * runtime adds those again to a replay.
      */
     boolean isSentAs(StoredResponse sent) {
         return status == sent.status
@@ -179,7 +197,7 @@ public record StoredResponse(
         return type.text().replaceAll(" *;.*", "").toLowerCase(Locale.ROOT);
     }
 
-    /** That of a string; UTF-8 if the type names none. */
+    /** Returns the charset of a content type, or UTF-8 if the type has none or an unknown one. */
     static Charset charset(MediaType type) {
         String name = type.getParameters().get(MediaType.CHARSET_PARAMETER);
         try {
@@ -194,10 +212,10 @@ public record StoredResponse(
     }
 
     /**
-     * With what the writer of its body has said in headers, such as a file's name or the boundary of its parts. A writer that
-     * repeats the type it was given names none.
+     * Returns a copy with the headers that the body's writer has set, such as a file name or a multipart boundary. If
+     * the writer has only repeated the content type that it was given, the stored type stays as it is.
      *
-     * @param written by their names, in any case
+     * @param written the writer's headers, in a map that ignores the case of names
      */
     StoredResponse with(Map<String, List<String>> written) {
         Optional<Type> completed = Optional.ofNullable(written.get(HttpHeaders.CONTENT_TYPE))
@@ -274,8 +292,8 @@ public record StoredResponse(
         return new StoredResponse(status, type, headers, entity, body, true);
     }
 
-    /** The bytes; empty if a header is too long for them. */
-    @SuppressWarnings("EnumOrdinal") // the format says so, and its test
+    /** Returns this response in its storage format, or empty if a header is too long for that format. */
+    @SuppressWarnings("EnumOrdinal") // The format stores the ordinal, and its test pins the ordinals.
     public Optional<Bytes> write() {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream(body.length() + 64);
         try (DataOutputStream out = new DataOutputStream(bytes)) {
@@ -295,7 +313,7 @@ public record StoredResponse(
         return Optional.of(Bytes.of(bytes.toByteArray()));
     }
 
-    /** The response; empty if the bytes make no sense. */
+    /** Parses a response from its storage format. Returns empty if the bytes are not a valid response. */
     static Optional<StoredResponse> read(Bytes content) {
         try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(content.toArray()))) {
             Optional<StoredResponse> response = switch (in.readByte()) {
@@ -324,7 +342,8 @@ public record StoredResponse(
     }
 
     /**
-     * Version 1 is read but no longer written. The release that wrote it passed every replay through the application's filters.
+     * Parses format version 1, which only an earlier release writes. That release passed every replay through the
+     * application's filters, so the response counts as unfiltered.
      *
      * <pre>
      *   short   status
@@ -354,8 +373,8 @@ public record StoredResponse(
     }
 
     /**
-     * What was tampered with, or was written by another runtime, can be anything: it would fail in the runtime that writes
-     * it, or be more headers than one.
+     * Returns whether the status, content type and headers are valid HTTP. A record that was tampered with or written
+     * by another runtime could otherwise make the runtime fail, or inject additional headers.
      */
     boolean canBeSent() {
         return status >= 200
@@ -372,7 +391,7 @@ public record StoredResponse(
         try {
             MediaType type = MediaType.valueOf(text);
             return !type.isWildcardType() && !type.isWildcardSubtype();
-        } catch (RuntimeException unreadable) { // Runtimes do not agree on which.
+        } catch (RuntimeException unreadable) { // Each runtime throws a different exception for a malformed media type.
             return false;
         }
     }
@@ -388,7 +407,10 @@ public record StoredResponse(
         return character < 0x7f && (Character.isLetterOrDigit(character) || TOKEN_MARKS.indexOf(character) >= 0);
     }
 
-    /** Beyond ASCII all are allowed: applications write the bytes of UTF-8 as characters, for names of files. */
+    /**
+     * Returns whether a header value is free of control characters other than tab. Characters beyond ASCII are allowed,
+     * because applications write the UTF-8 bytes of file names as characters.
+     */
     private static boolean isValue(String value) {
         return value.chars().noneMatch(character -> (character < ' ' && character != '\t') || character == 0x7f);
     }

@@ -16,8 +16,9 @@ import jakarta.ws.rs.core.Response;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A suspended response that is recorded before it is sent. It ends the work of its method, also if the client had its response
- * before: from a timeout, which says nothing of that work.
+ * Wraps the {@link AsyncResponse} of a method, so that its response is stored before it is sent. Resuming it ends the
+ * method's attempt, even if the client has already got a timeout response. A response from a timeout handler goes only
+ * to the client, because it says nothing about the method's work.
  */
 final class WatchedResponse implements AsyncResponse {
     private final AsyncResponse client;

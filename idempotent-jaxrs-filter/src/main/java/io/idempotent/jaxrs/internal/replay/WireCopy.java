@@ -20,7 +20,10 @@ import jakarta.ws.rs.ext.WriterInterceptorContext;
 import io.idempotent.jaxrs.internal.platform.Jersey;
 import io.idempotent.spi.Bytes;
 
-/** Copies a body behind the application's stream wrappers, which can mask what the writer has written. */
+/**
+ * Copies a response body after it has passed the application's stream wrappers, because a wrapper can mask data that
+ * the writer has written.
+ */
 final class WireCopy {
     private final BodyCopy stream;
     private final int limit;
@@ -36,7 +39,7 @@ final class WireCopy {
         return stream;
     }
 
-    /** Takes the response as it was before the wrappers, or nothing if that could not be copied. */
+    /** Receives the response as it was before the stream wrappers, or empty if it could not be copied. */
     void written(Optional<StoredResponse> response) {
         written = response;
     }
@@ -72,7 +75,10 @@ final class WireCopy {
         });
     }
 
-    /** A body that the wrappers have only compressed is stored as usual, so that a retry can choose its encoding. */
+    /**
+     * Returns the response to store. If the wrappers have changed more than the compression, it has their output and is
+     * marked as verbatim. Otherwise it has the writer's output, so that a retry can choose its own encoding.
+     */
     private StoredResponse asSent(
             StoredResponse inner, Bytes outer, Map<String, List<Object>> before, Map<String, List<Object>> headers) {
         List<String> encoding = ResponseHeaders.texts(headers).getOrDefault(HttpHeaders.CONTENT_ENCODING, List.of());
@@ -80,7 +86,7 @@ final class WireCopy {
         if (outer.equals(inner.body()) || decoded.equals(Optional.of(inner.body()))) {
             return inner;
         }
-        // The interceptors will not run for a replay.
+        // The interceptors will not run for a verbatim replay, so the headers that they have set are stored, too.
         Map<String, List<String>> added = ResponseHeaders.changed(before, headers);
         added.put(HttpHeaders.CONTENT_ENCODING, decoded.isPresent() ? List.of() : encoding);
         return inner.with(inner.type().orElseThrow(), inner.entity(), decoded.orElse(outer))
