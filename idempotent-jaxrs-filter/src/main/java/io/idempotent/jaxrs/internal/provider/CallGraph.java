@@ -19,7 +19,10 @@ import java.util.stream.Stream;
 import io.idempotent.jaxrs.internal.platform.Runtimes;
 import io.idempotent.spi.Attempts.Member;
 
-/** Follows some methods of a class through the application's code, in any package, and collects where they leave it. */
+/**
+ * Follows the calls from selected methods of a class through the application's class files, in any package. It collects
+ * the fields that this code uses, its calls into the platform, and the calls that cannot be followed.
+ */
 final class CallGraph {
     private static final int MOST_METHODS = 2000;
 
@@ -56,7 +59,9 @@ final class CallGraph {
         }
     }
 
-    /** Whether all class files could be read to the end. */
+    /**
+     * Returns whether all class files were readable, and the search ended before its limit on the number of methods.
+     */
     boolean isComplete() {
         return unknown.stream().noneMatch(member -> member.name().isEmpty());
     }
@@ -92,7 +97,10 @@ final class CallGraph {
         }
     }
 
-    /** A serializer calls the getters, for example those of an envelope. */
+    /**
+     * Returns whether platform code may call a method: it overrides a platform method, or it is a getter, which a
+     * serializer calls.
+     */
     private static boolean isCallback(Class<?> type, Member method) {
         return method.name().matches("(get|is)[A-Z].*")
                 || methods(type)

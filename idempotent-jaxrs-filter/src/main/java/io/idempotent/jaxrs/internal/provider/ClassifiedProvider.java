@@ -7,17 +7,17 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A provider, serializer or entity class of the application, with what it can do to a response.
+ * A provider, serializer or entity class of the application, together with what it can do to a response.
  *
  * @param isDeclared whether the application has declared the class repeatable; the traits come from the analysis
- * @param threadLocals the static fields with thread-locals that it reaches
- * @param called the names of the application's methods that it calls, which an entity's class can override
+ * @param threadLocals the static {@code ThreadLocal} fields that the class's code uses
+ * @param called the names of the application's methods that the class calls, which an entity's class can override
  */
 public record ClassifiedProvider(
         Class<?> type, boolean isDeclared, Set<Trait> traits, List<Field> threadLocals, Set<String> called) {
-    /** What a provider can do. */
+    /** An ability of a provider that the analysis of its class files has found. */
     public enum Trait {
-        /** It can hide something, may depend on the resource method for that, and is not declared repeatable. */
+        /** The provider can hide data, may depend on the resource method for that, and is not declared repeatable. */
         OPAQUE,
 
         READS_STATE,

@@ -28,7 +28,7 @@ public final class Classifier {
     private final Map<Key, ClassifiedProvider> classified = new ConcurrentHashMap<>();
     private final Set<Class<?>> reported = ConcurrentHashMap.newKeySet();
 
-    /** The role decides which methods of a class run for a response. */
+    /** The part that a class plays in a response. It decides which methods of the class are analysed. */
     enum Role {
         FILTER,
         WRITER,
@@ -43,9 +43,9 @@ public final class Classifier {
     }
 
     /**
-     * Classifies a class, unless it belongs to the runtime or to this library.
+     * Classifies a class. The stream is empty if the class belongs to the runtime or to this library.
      *
-     * @param called the methods that providers call, if it is an entity
+     * @param called for an entity class, the names of the methods that providers call
      */
     Stream<ClassifiedProvider> classify(Class<?> provider, Role role, Set<String> called) {
         return Runtimes.applicationClasses(provider)
@@ -88,7 +88,7 @@ public final class Classifier {
                 || declared.contains(name(type).replace('$', '.'));
     }
 
-    /** A lambda has the name of the class in which it is written. */
+    /** Returns the name of a class, or for a lambda the name of the class in which it is written. */
     static String name(Class<?> type) {
         return type.getName().replaceFirst("\\$\\$Lambda.*", "");
     }

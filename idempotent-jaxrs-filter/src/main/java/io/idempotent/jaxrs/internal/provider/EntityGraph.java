@@ -32,7 +32,7 @@ import jakarta.ws.rs.core.StreamingOutput;
 import io.idempotent.jaxrs.internal.platform.Runtimes;
 import org.jspecify.annotations.Nullable;
 
-/** Looks into an entity by its fields, so that no getter runs and no lazy relation is loaded. */
+/** Inspects and compares entities through their fields, so that no getter runs and no lazy relation is loaded. */
 public final class EntityGraph {
     private static final Map<Class<?>, List<Field>> FIELDS = new ConcurrentHashMap<>();
 
@@ -80,7 +80,9 @@ public final class EntityGraph {
                                         && !Modifier.isStatic(method.getModifiers())));
     }
 
-    /** Whether a write would use up the entity or a part of it. */
+    /**
+     * Returns whether an entity can be serialized only once, because it is or contains a stream, iterator or the like.
+     */
     public static boolean isWrittenOnce(Object entity) {
         return entity instanceof AutoCloseable
                 || entity instanceof StreamingOutput
@@ -99,7 +101,7 @@ public final class EntityGraph {
                                 .anyMatch(part -> hasStream(part, seen)));
     }
 
-    /** Whether a filter would find the same classes and values in both. */
+    /** Returns whether two entities have the same classes and field values, so that a filter cannot tell them apart. */
     public static boolean areEqual(@Nullable Object first, @Nullable Object second) {
         if (first == null || second == null || first == second) {
             return first == second;
@@ -130,7 +132,10 @@ public final class EntityGraph {
                 && IntStream.range(0, ones.size()).allMatch(i -> areEqual(ones.get(i), others.get(i)));
     }
 
-    /** Agrees with {@link #areEqual}, which the application's own {@code hashCode} need not. */
+    /**
+     * Returns a hash code that is consistent with {@link #areEqual}, which the application's own {@code hashCode} need
+     * not be.
+     */
     private static int hash(@Nullable Object value) {
         if (value == null) {
             return 0;
@@ -142,7 +147,7 @@ public final class EntityGraph {
         }
         Optional<List<@Nullable Object>> parts = parts(value);
         if (parts.isEmpty()) {
-            // The collections of JPA would load their elements.
+            // Do not call hashCode() on other objects, because a JPA collection would load its elements.
             boolean isValue = isOfJdk(value.getClass()) || value instanceof JsonValue;
             return isValue ? Arrays.deepHashCode(new Object[] {value}) : System.identityHashCode(value);
         }
@@ -156,7 +161,10 @@ public final class EntityGraph {
         return Long.hashCode((first * 1_000_003L + second) * 0x9E3779B97F4A7C15L);
     }
 
-    /** Empty for a single value, and for the collections and proxies of JPA, which lead to a whole session. */
+    /**
+     * Returns the elements or field values of an object. Returns empty for a simple value, and for a collection that is
+     * not the JDK's, because the fields of a JPA collection lead to a whole persistence session.
+     */
     private static Optional<List<@Nullable Object>> parts(Object value) {
         Class<?> type = value.getClass();
         List<@Nullable Object> parts = new ArrayList<>();
@@ -179,7 +187,10 @@ public final class EntityGraph {
         return Optional.of(parts);
     }
 
-    /** Without those that a compiler or a JPA provider has added. */
+    /**
+     * Returns the instance fields of a class and its superclasses, except those that a compiler or JPA provider has
+     * added.
+     */
     public static Stream<Field> fields(Class<?> start) {
         return FIELDS.computeIfAbsent(start, type -> declaredFields(type).toList()).stream();
     }
@@ -192,7 +203,9 @@ public final class EntityGraph {
                         && !field.getName().startsWith("_persistence_"));
     }
 
-    /** What cannot be read equals nothing. */
+    /**
+     * Returns the value of a field. If the field is inaccessible, it returns a new object, which equals no other value.
+     */
     public static @Nullable Object read(Field field, Object owner) {
         try {
             return field.trySetAccessible() ? field.get(owner) : new Object();

@@ -23,7 +23,7 @@ import io.idempotent.jaxrs.internal.platform.Runtimes;
 import io.idempotent.jaxrs.internal.provider.ClassifiedProvider.Trait;
 import io.idempotent.jaxrs.internal.provider.Classifier.Role;
 
-/** The application's code that runs between one resource method and its client. Thread-safe. */
+/** Holds the application's classified providers that run between one resource method and its client. Thread-safe. */
 public final class ProviderChain {
     private final Classifier classifier;
     private final List<ClassifiedProvider> filters;
@@ -31,9 +31,9 @@ public final class ProviderChain {
     private final Map<Class<?>, List<ClassifiedProvider>> byEntity = new ConcurrentHashMap<>();
 
     /**
-     * Classifies the providers of a method.
+     * Classifies the providers of a resource method.
      *
-     * @param annotations those of the method and its class
+     * @param annotations the annotations of the method and its class
      */
     public ProviderChain(Classifier classifier, RegisteredProviders registered, List<Annotation> annotations) {
         this.classifier = classifier;
@@ -71,7 +71,7 @@ public final class ProviderChain {
     /**
      * Returns the writers, serializers and entity classes that can take part in writing an entity.
      *
-     * @param types the media types that it can get; empty for any
+     * @param types the media types that the entity can get; empty for any
      */
     public List<ClassifiedProvider> writing(Object entity, List<MediaType> types) {
         boolean isReplaced = hasFilter(Trait.REPLACES_ENTITY);
@@ -102,8 +102,9 @@ public final class ProviderChain {
     }
 
     /**
-     * Returns the classes of an entity and its parts that have methods or annotated fields, and the serializers that their annotations name. A
-     * collection whose elements cannot be seen stands for those elements.
+     * Returns the classes of an entity and its parts that have methods or annotated fields, and the serializers that
+     * their annotations name. If the elements of a collection cannot be inspected, the collection's class is listed
+     * instead.
      */
     public List<ClassifiedProvider> codeIn(Object entity) {
         try {
@@ -133,13 +134,13 @@ public final class ProviderChain {
                 entity.getClass(), false, Set.of(Trait.OPAQUE, Trait.READS_STATE), List.of(), Set.of());
     }
 
-    /** Returns what can take part in writing the response of an exception mapper. */
+    /** Returns an exception mapper together with all writers, since any of them may write the mapper's response. */
     public List<ClassifiedProvider> mapping(Class<?> mapper) {
         return Stream.concat(writers(), classifier.classify(mapper, Role.WRITER, Set.of()))
                 .toList();
     }
 
-    /** Whether a filter or one of these writers is opaque. The class of an entity is logged when it is first seen. */
+    /** Returns whether any filter or one of the given writers is opaque, and logs each opaque class the first time. */
     public boolean isOpaque(List<ClassifiedProvider> writing) {
         List<ClassifiedProvider> opaque = Stream.concat(filters(), writing.stream())
                 .filter(provider -> provider.has(Trait.OPAQUE))
@@ -166,7 +167,7 @@ public final class ProviderChain {
 
     private static boolean takes(Class<?> writer, Object entity, List<MediaType> types) {
         if (!MessageBodyWriter.class.isAssignableFrom(writer)) {
-            // It configures a serializer, which strings and bytes do not pass.
+            // This provider configures a serializer, and strings and byte arrays are written without one.
             return !(entity instanceof String || entity instanceof byte[]);
         }
         return produces(writer, types)
@@ -186,7 +187,10 @@ public final class ProviderChain {
                         .anyMatch(value -> types.stream().anyMatch(MediaType.valueOf(value.strip())::isCompatible));
     }
 
-    /** Returns the static thread-locals that the providers and the serializers so far are known to reach. */
+    /**
+     * Returns the static thread-locals that the providers use, or that the entity classes and serializers seen so far
+     * use.
+     */
     public Stream<ThreadLocal<?>> threadLocals() {
         return Stream.concat(all(), byEntity.values().stream().flatMap(List::stream))
                 .flatMap(provider -> provider.threadLocals().stream())

@@ -9,9 +9,15 @@ import java.util.stream.Stream;
 
 import io.idempotent.spi.Attempts.Member;
 
-/** Tells what the code of a provider or serializer can do. Whatever is not listed as harmless counts against it. */
+/**
+ * Derives from a {@link CallGraph} what the code of a provider or serializer can do. Any call that is not listed as
+ * harmless is assumed to be unsafe.
+ */
 record ProviderCode(CallGraph code) {
-    /** The dots of these patterns also match the slashes of a descriptor. */
+    /**
+     * Matches the context types through which a provider reaches the response. The unescaped dots in this and the
+     * following patterns also match the slashes of a method descriptor.
+     */
     static final String RESPONSE_CONTEXT = ".*(ContainerResponseContext|InterceptorContext).*";
 
     private static final String VALUE = "java.(lang.(String|CharSequence|Number|Long|Integer|Short|Byte|Double|Float"
@@ -29,7 +35,7 @@ record ProviderCode(CallGraph code) {
     private static final String LOOKUP =
             ".*#((get|has)(Propert|Attribute|Session).*|invoke|newInstance|forName|getContextResolver|register)";
 
-    /** Whether it can change what the client gets, other than by adding headers. */
+    /** Returns whether the provider can change what the client gets, other than by adding headers. */
     boolean canHide() {
         return reachesEntity()
                 || wrapsStream()
@@ -50,7 +56,10 @@ record ProviderCode(CallGraph code) {
                 || calls("jakarta.ws.rs.*#register");
     }
 
-    /** Generic code that cannot be followed may get the response, too. */
+    /**
+     * Returns whether the provider may hand the response or its entity to code that the analysis cannot follow,
+     * including code with generic parameters.
+     */
     boolean passesResponseOn() {
         return passesContextOn()
                 || code.unknown.stream()
@@ -66,7 +75,10 @@ record ProviderCode(CallGraph code) {
         return passesResponseOn() || calls(RESPONSE_CONTEXT + "#setEntity");
     }
 
-    /** Whether it can tell the entity from its parsed JSON, so that a replay must show it an equal object. */
+    /**
+     * Returns whether the provider can tell the entity from its parsed JSON, so that a replay must show it an equal
+     * object.
+     */
     boolean inspectsEntity() {
         boolean looksInside = !code.unknown.isEmpty()
                 || code.testedTypes.stream().anyMatch(type -> !type.matches(STATELESS + "|\\[B|java.io.\\w+"))
@@ -81,7 +93,10 @@ record ProviderCode(CallGraph code) {
                 || (calls(RESPONSE_CONTEXT + "#[gs]etEntity") && (looksInside || rewrites || passesResponseOn()));
     }
 
-    /** Whether it can change the written bytes. The JDK's compression hides nothing. */
+    /**
+     * Returns whether the provider can change the written bytes. The JDK's compression does not count, as it hides
+     * nothing.
+     */
     boolean wrapsStream() {
         boolean onlyCompresses = calls("java.util.zip.\\w+#<init>")
                 && code.unknown.isEmpty()
@@ -89,7 +104,7 @@ record ProviderCode(CallGraph code) {
         return passesResponseOn() || (calls(RESPONSE_CONTEXT + "#[gs]et(Entity|Output)Stream") && !onlyCompresses);
     }
 
-    /** Whether a provider reads anything but request, response and constants. */
+    /** Returns whether the provider reads anything other than the request, the response and constants. */
     boolean readsState() {
         return !code.unknown.isEmpty()
                 || readsStaticState()
@@ -98,7 +113,10 @@ record ProviderCode(CallGraph code) {
                                 field -> field.getDeclaringClass().isAssignableFrom(code.start) && !isConstant(field));
     }
 
-    /** The same for the getters of an entity, whose own fields are data. */
+    /**
+     * Returns whether the code reads state outside its own instance fields, such as a mutable static field. This is the
+     * test for an entity's getters, because an entity's own fields are data.
+     */
     boolean readsStaticState() {
         return !code.isComplete()
                 || calls(LOOKUP)
@@ -111,7 +129,7 @@ record ProviderCode(CallGraph code) {
         return Modifier.isStatic(field.getModifiers()) || (owner.isEnum() && !owner.isAssignableFrom(code.start));
     }
 
-    /** Whether running it once more could use up a flag. */
+    /** Returns whether the code modifies a thread-local or similar state, so that an extra run could clear a flag. */
     boolean changesState() {
         return calls(".*(ThreadLocal|Atomic\\w+|Injector|MDC)#(set|put|remove|clear|getAnd\\w+|compareAndSet)");
     }
@@ -133,7 +151,10 @@ record ProviderCode(CallGraph code) {
                 || (isFinal && isImmutableCollection(field));
     }
 
-    /** The field is not read, because that would initialize its class early. */
+    /**
+     * Returns whether a static field is an immutable collection of simple values, judging by its class's static
+     * initializer. The field is not read, because that would initialize its class early.
+     */
     private boolean isImmutableCollection(Field field) {
         return Modifier.isStatic(field.getModifiers())
                 && field.getGenericType().getTypeName().matches("java.util.(List|Set|Map)<((" + VALUE + ")(, )?)+>")
