@@ -4,7 +4,7 @@ package io.idempotent.jaxrs.internal.platform;
 
 import java.io.IOException;
 
-/** The servlet container stopped reading a body at the limit. */
+/** Signals that the servlet container stopped reading a request body because it exceeded the library's size limit. */
 public final class BodyTooLargeException extends IOException {
     private static final long serialVersionUID = 1L;
 

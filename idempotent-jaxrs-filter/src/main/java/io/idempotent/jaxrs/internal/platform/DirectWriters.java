@@ -17,20 +17,24 @@ import jakarta.ws.rs.ext.MessageBodyWriter;
 import jakarta.ws.rs.ext.WriterInterceptor;
 
 /**
- * The response to one request of Quarkus REST. If a method has any {@link WriterInterceptor}, Quarkus calls a writer's
- * {@code writeTo} instead of its {@code writeResponse}, and only the latter knows {@code @SecureField}, views and custom
- * mappers. So this library registers no interceptor there, and calls writers as Quarkus would.
+ * Gives access to the writers and the response of one Quarkus REST request. If a method has any
+ * {@link WriterInterceptor}, Quarkus calls a writer's {@code writeTo} instead of its {@code writeResponse}, and only
+ * the latter supports {@code @SecureField}, views and custom mappers. So this library registers no interceptor on
+ * Quarkus, and calls writers as Quarkus would. A writer whose {@code writeResponse} is called is a <em>direct
+ * writer</em>.
  *
  * <p>Quarkus is an optional dependency. Other runtimes load this interface, but never {@link QuarkusResponse}.
  */
 @Workaround(product = "Quarkus REST", versions = "3.33", test = "ServerSuite#sameResponses")
 public interface DirectWriters {
-    /** Whether an object of the JAX-RS API is one of Quarkus. */
+    /** Returns whether Quarkus REST implements the given JAX-RS object, such as a request context. */
     static boolean areUsedBy(Object standard) {
         return standard.getClass().getName().startsWith("org.jboss.resteasy.reactive.server.");
     }
 
-    /** Must be called in a filter. It returns nothing on other runtimes. */
+    /**
+     * Returns the instance for a request, or empty on runtimes other than Quarkus REST. It must be called in a filter.
+     */
     static Optional<DirectWriters> of(ContainerRequestContext request) {
         return areUsedBy(request) ? Optional.of(QuarkusResponse.of(request)) : Optional.empty();
     }
@@ -43,22 +47,28 @@ public interface DirectWriters {
     /** Returns the method's response filters and writer interceptors. */
     Stream<Class<?>> filters();
 
-    /** Runs two interceptors around the application's own, and leaves the choice of the writer's method as it is. */
+    /**
+     * Adds two interceptors to this response, outside and inside the application's own. Unlike registered interceptors,
+     * they do not make Quarkus switch from {@code writeResponse} to {@code writeTo}.
+     */
     void intercept(WriterInterceptor outermost, WriterInterceptor innermost);
 
-    /** Lets this response pass none of the application's interceptors. */
+    /** Makes this response skip all writer interceptors of the application. */
     void skipInterceptors();
 
     /** Returns a stream to the client that is opened at its first use. */
     OutputStream connection();
 
-    /** Removes a stream that no provider can wrap any more, because it would rule out {@code writeResponse}. */
+    /**
+     * Removes the given stream from the response if no provider has wrapped it or still can, and returns whether it
+     * did. With a custom stream, Quarkus would not call {@code writeResponse}.
+     */
     boolean removeIfUnwrapped(OutputStream stream);
 
     /** Removes any stream that has been set for this response, so that Quarkus opens its own. */
     void resetStream();
 
-    /** Returns a content type as Quarkus sends it if it has chosen it: text gets a charset. */
+    /** Returns a content type as Quarkus sends it after content negotiation, which adds a charset to text types. */
     MediaType label(MediaType chosen);
 
     /** Returns the entity type of a method that does not return a {@code Response}. */
@@ -67,14 +77,17 @@ public interface DirectWriters {
     /** Returns the status and headers that annotations such as {@code @ResponseStatus} give to a plain result. */
     Response head(int usualStatus, Method method);
 
-    /** Whether Quarkus would call its {@code writeResponse}. */
+    /** Returns whether Quarkus would call the writer's {@code writeResponse} instead of its {@code writeTo}. */
     boolean writesDirectly(Object writer);
 
     /** Returns the writer that Quarkus would choose. */
     Optional<MessageBodyWriter<Object>> writer(
             Class<?> entity, Type generic, Annotation[] annotations, MediaType mediaType);
 
-    /** Writes an entity aside. Nothing reaches the client: a writer that needs more than the stream fails. */
+    /**
+     * Serializes an entity into {@code body} with a direct writer. Nothing reaches the client, so a writer fails if it
+     * needs more of the connection than a stream.
+     */
     void write(MessageBodyWriter<Object> writer, Object entity, Type generic, MediaType mediaType, OutputStream body)
             throws IOException;
 }

@@ -26,7 +26,10 @@ import jakarta.inject.Scope;
  */
 @Workaround(product = "WildFly, GlassFish", versions = "39.0, 7.0", test = "WildFlyIT#defaultEarLayout")
 public class EarRoot implements Extension {
-    /** All beans of this jar. By name, since they cannot be loaded before the core jar is visible. */
+    /**
+     * The class names of all beans of this jar. They are strings because the classes cannot be loaded before the core
+     * jar is visible.
+     */
     public static final List<String> BEANS = Stream.of(
                     "CurrentRequest",
                     "IdempotencyExceptionMapper",
@@ -45,7 +48,10 @@ public class EarRoot implements Extension {
 
     private final Set<Class<?>> discovered = ConcurrentHashMap.newKeySet();
 
-    /** For the container, which creates it with the class loader of a module that sees both jars. */
+    /**
+     * Makes the core jar visible to this jar if it is not yet. The container calls this constructor with the context
+     * class loader of a module that sees both jars.
+     */
     public EarRoot() {
         try {
             Class.forName(CORE, false, EarRoot.class.getClassLoader());
@@ -55,8 +61,9 @@ public class EarRoot implements Extension {
     }
 
     /**
-     * Does what a {@code Class-Path} in this jar's manifest would do. That entry would have to name the file as the EAR plugin renames it,
-     * so compilers and servers would warn of it in every other application.
+     * Adds the core jar's module to the dependencies of this jar's module, as a {@code Class-Path} in the manifest
+     * would. Such an entry would have to name the file as the EAR plugin renames it, so compilers and servers would
+     * warn about it in every other application.
      */
     private static void linkToCore() {
         try {
@@ -97,7 +104,7 @@ public class EarRoot implements Extension {
 
     void addBeans(@Observes AfterTypeDiscovery types, BeanManager container) throws ClassNotFoundException {
         if (discovered.stream().anyMatch(type -> type.getClassLoader() != EarRoot.class.getClassLoader())) {
-            return; // a WAR has its own copy
+            return; // A WAR has its own copy of this jar.
         }
         for (String name : BEANS) {
             Class<?> type = Class.forName(name, false, EarRoot.class.getClassLoader());

@@ -10,14 +10,17 @@ import org.eclipse.microprofile.config.spi.ConfigSource;
 import org.eclipse.microprofile.config.spi.ConfigSourceProvider;
 import org.jspecify.annotations.Nullable;
 
-/** From a jar in the root of an EAR, WildFly shows a WAR the services, but not the properties file that enables the OpenAPI filter. */
+/**
+ * Supplies the setting that enables the OpenAPI filter if this jar is in the root of an EAR. WildFly then lets a WAR
+ * see the jar's service files, but not its microprofile-config.properties.
+ */
 @Workaround(product = "WildFly", versions = "39.0", test = "WildFlyIT#defaultEarLayout")
 public final class EarRootSettings implements ConfigSourceProvider {
-    /** As in this jar's microprofile-config.properties. */
+    /** The same settings as in this jar's microprofile-config.properties. */
     private static final Map<String, String> SETTINGS =
             Map.of(ConfigSource.CONFIG_ORDINAL, "10", "mp.openapi.filter", "io.idempotent.jaxrs.OpenApiFilter");
 
-    /** For the service loader. */
+    /** Creates the provider. The service loader calls this constructor. */
     public EarRootSettings() {
         // Nothing to initialize.
     }

@@ -8,19 +8,19 @@ import java.lang.reflect.Method;
 import jakarta.ws.rs.container.ContainerRequestContext;
 
 /**
- * Moves a request of Quarkus REST between its event loop and a worker thread, as Quarkus does for {@code @Blocking}. JAX-RS has no
- * asynchronous filters, and ours wait for the body and for a store. Quarkus carries its Vert.x context and request context along.
- * On other runtimes nothing happens here.
+ * Moves a request of Quarkus REST between its event loop and a worker thread, as Quarkus does for {@code @Blocking}.
+ * JAX-RS has no asynchronous filters, and the library's filters block on the request body and on a store. Quarkus
+ * carries its Vert.x context and request context along. On other runtimes this class does nothing.
  */
 @Workaround(product = "Quarkus REST", versions = "3.33", test = "QuarkusIT#reactiveEndpoint")
 public final class EventLoopRequest {
 
-    /** Set while a request is away from its event loop. */
+    /** The name of the request property that is set while a request is away from its event loop. */
     private static final String MOVED = "io.idempotent.jaxrs.moved";
 
     private EventLoopRequest() {}
 
-    /** What a request filter does. */
+    /** The work of a request filter, which may block. */
     @FunctionalInterface
     public interface Filtering {
         void run() throws IOException;
@@ -30,7 +30,7 @@ public final class EventLoopRequest {
         return DirectWriters.areUsedBy(request) && new QuarkusRequest(request).isOnEventLoop();
     }
 
-    /** If the request is on its event loop, what follows the calling filter runs on a worker thread. */
+    /** Continues the request on a worker thread after the calling filter, if the request is on its event loop. */
     public static void leaveEventLoop(ContainerRequestContext request) {
         if (isOnEventLoop(request)) {
             request.setProperty(MOVED, true);
@@ -38,7 +38,10 @@ public final class EventLoopRequest {
         }
     }
 
-    /** Runs a filter. If the request has left its event loop, the method or the exception mapper then runs there again. */
+    /**
+     * Runs a filter's work. If the request was moved to a worker thread, it then returns to its event loop for the
+     * resource method or the exception mapper.
+     */
     public static void returnAfter(ContainerRequestContext request, Filtering filter) throws IOException {
         if (request.getProperty(MOVED) == null) {
             filter.run();
@@ -49,8 +52,8 @@ public final class EventLoopRequest {
     }
 
     /**
-     * Keeps the request going until its response is stored. As soon as the client disconnects, Quarkus would skip the
-     * filters and the writer, and destroy the request context of an asynchronous method.
+     * Makes the request continue after the client has disconnected, so that its response is stored. Quarkus would
+     * otherwise skip the filters and the writer, and destroy the request context of an asynchronous method.
      */
     public static void outliveClient(ContainerRequestContext request) {
         if (DirectWriters.areUsedBy(request)) {
@@ -58,7 +61,10 @@ public final class EventLoopRequest {
         }
     }
 
-    /** Older versions of Quarkus, such as 3.17.4, have no such switch. */
+    /**
+     * Stops a Quarkus handler from cancelling the method's asynchronous result when the client disconnects. It does
+     * nothing on older versions of Quarkus, such as 3.17.4, which have no such switch.
+     */
     static void disableCancellation(Object handler) {
         Method setter;
         try {

@@ -2,13 +2,17 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.jaxrs.internal.platform;
 
-/** For threads of the server that belong to no application. This uses only the standard API, so it runs on every server. */
+/**
+ * Runs library code on server threads that belong to no application. It uses only standard APIs, so it works on every
+ * server.
+ */
 public final class ForeignThreads {
     private ForeignThreads() {}
 
     /**
-     * Runs a task where CDI and the configuration are those of the application that has this library. Payara builds the OpenAPI
-     * document at the first request for it, on a thread that belongs to no application.
+     * Runs a task with a context class loader that finds the CDI container and the configuration of this library's
+     * application. Payara builds the OpenAPI document at the first request for it, on a thread that belongs to no
+     * application.
      */
     @Workaround(product = "Payara", versions = "6.2025, 7.2026", test = "ServerSuite#openApiDocument")
     public static void inApplication(Runnable task) {

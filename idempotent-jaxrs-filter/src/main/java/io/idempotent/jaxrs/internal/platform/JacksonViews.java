@@ -7,7 +7,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The view that an application sets for its thread with Jackson's {@code ObjectWriterInjector}. The next write uses it up. */
+/**
+ * Saves and restores the view that an application sets for its thread with Jackson's {@code ObjectWriterInjector}.
+ * Jackson clears that view when it next serializes an entity.
+ */
 @Workaround(product = "Jackson", versions = "2.18", test = "HiddenFieldsTest#viewOfJackson_isKept")
 public final class JacksonViews {
     private static final List<String> NAMES = List.of(
@@ -17,7 +20,7 @@ public final class JacksonViews {
 
     private final List<Injector> injectors;
 
-    /** Its methods are looked up at startup. */
+    /** One {@code ObjectWriterInjector} class and its static methods, which are looked up at startup. */
     private record Injector(Class<?> type, Method get, Method clear, Method set) {
         static Injector of(Class<?> type) {
             try {
@@ -30,7 +33,7 @@ public final class JacksonViews {
         }
     }
 
-    /** Those that a class of the application can set. */
+    /** Finds the {@code ObjectWriterInjector} classes that are visible to a resource class. */
     public JacksonViews(Class<?> resource) {
         this.injectors = NAMES.stream()
                 .flatMap(name -> Reflection.type(name, resource).stream())
@@ -38,7 +41,7 @@ public final class JacksonViews {
                 .toList();
     }
 
-    /** This thread's views, by their injectors. */
+    /** Returns the views that are set on this thread, by the class of their injector. */
     public Map<Class<?>, Object> current() {
         Map<Class<?>, Object> views = new HashMap<>();
         injectors.forEach(
@@ -46,7 +49,7 @@ public final class JacksonViews {
         return views;
     }
 
-    /** Leaves this thread with just these views. */
+    /** Replaces all views of this thread with the given views. */
     public void restore(Map<Class<?>, Object> views) {
         for (Injector injector : injectors) {
             Reflection.invoke(injector.clear(), injector.type());
@@ -56,7 +59,7 @@ public final class JacksonViews {
         }
     }
 
-    /** A task for another thread, which takes this thread's views along. */
+    /** Removes this thread's views, and returns a task that runs the given task with those views on another thread. */
     public Runnable movedTo(Runnable task) {
         Map<Class<?>, Object> views = current();
         restore(Map.of());

@@ -16,13 +16,19 @@ import org.jspecify.annotations.Nullable;
 public final class Jersey {
     private Jersey() {}
 
-    /** Whether an asynchronous method without a result gets 200 or 204, depending on which thread comes first. */
+    /**
+     * Returns whether the runtime is Jersey, on which an asynchronous method without a result gets 200 or 204,
+     * depending on which thread comes first.
+     */
     @Workaround(product = "Jersey", versions = "3.1", test = "SameResponseTest#laterResult_isTheSameEachTime")
     public static boolean hasUncertainEmptyStatus(ContainerRequestContext request) {
         return owns(request);
     }
 
-    /** Whether nothing of an entity is written now, and each chunk later, as if it were a response of its own. */
+    /**
+     * Returns whether the entity is Jersey's {@code ChunkedOutput}. Jersey writes nothing of it at first, and later
+     * writes each chunk as if it were a response of its own.
+     */
     @Workaround(
             product = "Jersey",
             versions = "3.1",
@@ -35,19 +41,25 @@ public final class Jersey {
         return type != null;
     }
 
-    /** Whether form parameters are read from the body, and not from the servlet's parameters. */
+    /** Returns whether the runtime reads form parameters from the body, and not from the servlet's parameters. */
     @Workaround(product = "Jersey", versions = "3.1", test = "ServerSuite#lateForm")
     public static boolean readsFormFromBody(ContainerRequestContext request) {
         return owns(request);
     }
 
-    /** How many bytes the servlet container may miss: Jersey reads the first one of a body that arrives late. */
+    /**
+     * Returns how many bytes of the request body the servlet container may miss. Jersey reads the first byte of a body
+     * that arrives late.
+     */
     @Workaround(product = "Jersey", versions = "3.1", test = "ServerSuite#lateForm")
     public static int bytesReadAhead(ContainerRequestContext request) {
         return owns(request) ? 1 : 0;
     }
 
-    /** Whether the runtime closes the body's stream after its interceptors, so that a wrapper can still write then. */
+    /**
+     * Returns whether the runtime closes the body's stream after the interceptors have returned, so that a stream
+     * wrapper can still write then.
+     */
     @Workaround(product = "Jersey", versions = "3.1", test = "ServerSuite#sameResponses")
     public static boolean closesStreamLast(WriterInterceptorContext context) {
         return owns(context);

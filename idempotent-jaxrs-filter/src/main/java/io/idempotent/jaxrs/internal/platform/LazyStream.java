@@ -22,7 +22,7 @@ final class LazyStream extends OutputStream {
         return opened != null;
     }
 
-    /** Discards what follows, because it reaches the client in another way. */
+    /** Discards all further writes, because the body reaches the client in another way. */
     void mute() {
         opened = OutputStream.nullOutputStream();
     }

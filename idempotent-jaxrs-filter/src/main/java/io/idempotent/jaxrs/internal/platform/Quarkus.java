@@ -18,7 +18,7 @@ import org.eclipse.microprofile.config.ConfigProvider;
 
 /** Workarounds for Quarkus. They can be called on every runtime. */
 public final class Quarkus {
-    /** A property of the request: its writer has sent something past the stream that was copied. */
+    /** The name of the request property that is set if a writer has bypassed the stream that the library copies. */
     @Workaround(product = "Quarkus REST", versions = "3.33", test = "ServerSuite#sameResponses")
     public static final String BYPASSED = "io.idempotent.jaxrs.bypassed";
 
@@ -28,7 +28,10 @@ public final class Quarkus {
 
     private Quarkus() {}
 
-    /** Returns the roles that a value of {@code @RolesAllowed} stands for. Quarkus expands settings in it. */
+    /**
+     * Returns the roles that a value of {@code @RolesAllowed} stands for. Quarkus expands configuration properties in
+     * it.
+     */
     @Workaround(product = "Quarkus REST", versions = "3.33", test = "QuarkusIT#sameResponsesWithJackson")
     public static Stream<String> roles(String allowed) {
         Matcher innermost = EXPRESSION.matcher(allowed);
@@ -44,7 +47,10 @@ public final class Quarkus {
                         .map(role -> role.replace("\\,", ",").strip());
     }
 
-    /** The encoded path, relative to the application. Quarkus does not support {@code UriInfo.getPath(false)}. */
+    /**
+     * Returns the request's encoded path, relative to the application. Quarkus does not support
+     * {@code UriInfo.getPath(false)}.
+     */
     @Workaround(product = "Quarkus REST", versions = "3.33", test = "ServerSuite#replay")
     public static String encodedPath(UriInfo uri) {
         String base = uri.getBaseUri().getRawPath();
@@ -52,7 +58,7 @@ public final class Quarkus {
         return whole.startsWith(base) ? whole.substring(base.length()) : whole;
     }
 
-    /** Whether a declared type is {@code RestResponse}. */
+    /** Returns whether a declared type is Quarkus's {@code RestResponse}. */
     @Workaround(product = "Quarkus REST", versions = "3.33", test = "ServerSuite#sameResponses")
     public static boolean isRestResponse(Type declared) {
         return raw(declared).getTypeName().equals(REST_RESPONSE);
@@ -62,13 +68,15 @@ public final class Quarkus {
         return type instanceof ParameterizedType generic ? generic.getRawType() : type;
     }
 
-    /** A response as a {@code RestResponse}, if that is declared. */
+    /**
+     * Converts a response to a {@code RestResponse} if that is the declared type, and otherwise returns it unchanged.
+     */
     @Workaround(product = "Quarkus REST", versions = "3.33", test = "ServerSuite#sameResponses")
     public static Object declaredResponse(Response response, Type declared) {
         return isRestResponse(declared) ? QuarkusResponse.restResponse(response) : response;
     }
 
-    /** Whether one of its own annotations lets only authenticated callers in. */
+    /** Returns whether an annotation is one of Quarkus's security annotations that admit only authenticated callers. */
     @Workaround(product = "Quarkus REST", versions = "3.33", test = "ServerSuite#sameResponses")
     public static boolean requiresAuthentication(Annotation annotation) {
         return annotation
@@ -77,7 +85,10 @@ public final class Quarkus {
                 .matches("io\\.quarkus\\.security\\.(Authenticated|PermissionsAllowed.*)");
     }
 
-    /** Lets the runtime's own writer send bytes. Quarkus sends nothing that an interceptor writes to the stream itself. */
+    /**
+     * Replaces the entity with a byte array, which the runtime's own writer then sends. Quarkus would not send bytes
+     * that an interceptor writes to the stream itself.
+     */
     @Workaround(product = "Quarkus REST", versions = "3.33", test = "ServerSuite#ownFilters")
     public static void replaceEntity(WriterInterceptorContext context, byte[] body) {
         context.setEntity(body);
@@ -85,7 +96,10 @@ public final class Quarkus {
         context.setGenericType(byte[].class);
     }
 
-    /** A {@code RestResponse} as a {@code Response}, so that its status counts. Anything else stays as it is. */
+    /**
+     * Converts a {@code RestResponse} to a {@code Response}, so that the library can read its status. Any other result
+     * is returned unchanged.
+     */
     @Workaround(product = "Quarkus REST", versions = "3.33", test = "QuarkusIT#restResponse")
     public static Object standardResponse(Object result) {
         for (Class<?> type = result.getClass(); type != null; type = type.getSuperclass()) {
@@ -96,7 +110,7 @@ public final class Quarkus {
         return result;
     }
 
-    /** Whether it is Mutiny's asynchronous type. */
+    /** Returns whether a class is Mutiny's asynchronous type {@code Uni}. */
     @Workaround(
             product = "Quarkus REST",
             versions = "3.33",

@@ -18,7 +18,10 @@ import org.jboss.resteasy.reactive.server.jaxrs.WriterInterceptorContextImpl;
 import org.jboss.resteasy.reactive.server.spi.ServerRestHandler;
 import org.jspecify.annotations.Nullable;
 
-/** The members of Quarkus that can only be reached by their names. All are looked up at startup. */
+/**
+ * Holds the internal fields and methods of Quarkus that the library reaches by reflection. All are looked up at
+ * startup.
+ */
 @Workaround(product = "Quarkus REST", versions = "3.33", test = "ServerSuite#sameResponses")
 record QuarkusInternals(Field filter, Field writer, Field done, Method workers) {
     private static final AtomicReference<@Nullable QuarkusInternals> FOUND = new AtomicReference<>();

@@ -35,16 +35,17 @@ final class QuarkusRequest {
         try {
             filter.run();
             if (context.hasInputStream() && handler("NonBlockingHandler").isPresent()) {
-                // Quarkus returns by itself after it has deserialized the entity, which may be in a temporary file.
+                // Quarkus returns to the event loop itself after it has read the entity, which may be in a temporary
+                // file.
                 return;
             }
-            // On the event loop, Quarkus would look for a form in the connection, from which it has been read.
+            // Parse a form now. On the event loop, Quarkus would read it from the connection, which is already drained.
             Optional<ServerRestHandler> parser = handler("FormBodyHandler");
             if (parser.isPresent()) {
                 parser.get().handle(context);
             }
         } catch (Exception failure) {
-            // Quarkus logs an error for an exception from a filter that has suspended its request.
+            // Pass the exception on directly, because Quarkus logs an error if a filter throws after suspending.
             context.handleException(failure, true);
         }
         continueOn(context.getContextExecutor());
@@ -53,12 +54,15 @@ final class QuarkusRequest {
     void outliveClient() {
         // A response has one close handler, so this replaces the one that discards the remaining steps.
         context.serverResponse().addCloseHandler(() -> {});
-        // Each method has handlers of its own.
+        // Each resource method has its own handler instances, so other methods are not affected.
         handler("UniResponseHandler").ifPresent(EventLoopRequest::disableCancellation);
         handler("CompletionStageResponseHandler").ifPresent(EventLoopRequest::disableCancellation);
     }
 
-    /** Finds one that is still to run. It goes by name, because not every version has each of them. */
+    /**
+     * Finds a Quarkus handler that has yet to run for this request. It searches by class name, because not every
+     * version has every handler class.
+     */
     private Optional<ServerRestHandler> handler(String name) {
         return Arrays.stream(context.getHandlers())
                 .skip(context.getPosition())

@@ -42,7 +42,7 @@ record QuarkusResponse(ResteasyReactiveRequestContext context, ThreadSetupAction
         return new QuarkusResponse(context, context.captureCDIRequestScope());
     }
 
-    /** Returns those of the application. */
+    /** Returns the application's writer interceptors for this response, without those that the library has added. */
     List<WriterInterceptor> interceptors() {
         WriterInterceptor[] all = context.getWriterInterceptors();
         return all == null
@@ -88,12 +88,13 @@ record QuarkusResponse(ResteasyReactiveRequestContext context, ThreadSetupAction
     public OutputStream connection() {
         return new LazyStream(() -> {
             OutputStream opened = context.serverResponse().createResponseOutputStream();
-            // A wrapper need not close it, and Quarkus only closes a stream that it has opened itself.
+            // Close the stream at the end. A wrapper may not, and Quarkus only closes streams that it has opened
+            // itself.
             context.registerCompletionCallback(failure -> {
                 try {
                     opened.close();
                 } catch (IOException disconnected) {
-                    // The client will retry.
+                    // The client has disconnected and will retry, so there is nothing to report.
                 }
             });
             return opened;
@@ -145,7 +146,7 @@ record QuarkusResponse(ResteasyReactiveRequestContext context, ThreadSetupAction
         return builder.entity(response.getEntity()).build();
     }
 
-    @SuppressWarnings("unchecked") // They are asked for by the entity's own class.
+    @SuppressWarnings("unchecked") // The writers are looked up by the entity's own class.
     List<MessageBodyWriter<Object>> writers(Class<?> entity, @Nullable MediaType mediaType) {
         return (List<MessageBodyWriter<Object>>) (List<?>)
                 context.getDeployment().getSerialisers().findWriters(null, entity, mediaType, RuntimeType.SERVER);
@@ -182,7 +183,8 @@ record QuarkusResponse(ResteasyReactiveRequestContext context, ThreadSetupAction
                     case "serverResponse" -> response;
                     default -> Reflection.invoke(method, context, arguments);
                 });
-        // A secure field needs the caller's identity, also on the thread that records an asynchronous result.
+        // @SecureField needs the caller's identity, so activate the request scope if this thread lacks it. That happens
+        // on the thread that stores an asynchronous result.
         boolean lacksScope = !context.getDeployment().getThreadSetupAction().isRequestContextActive();
         if (lacksScope) {
             scope.activate();
@@ -196,7 +198,7 @@ record QuarkusResponse(ResteasyReactiveRequestContext context, ThreadSetupAction
         }
     }
 
-    /** Returns what a call of {@code ServerHttpResponse} ends the response with. */
+    /** Returns the body if the intercepted call is {@code ServerHttpResponse.end(body)}, and otherwise empty. */
     static Optional<byte[]> wholeBody(Method method, Object[] arguments) {
         return method.getName().equals("end") && method.getParameterCount() == 1
                 ? Optional.of(

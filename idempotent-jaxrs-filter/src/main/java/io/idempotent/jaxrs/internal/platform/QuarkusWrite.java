@@ -25,12 +25,16 @@ import org.jboss.resteasy.reactive.server.spi.ServerRequestContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One write of an entity that this library's interceptor observes. Quarkus chooses content type and writer, and starts its
- * interceptors. If the application has none, the write is then handed back to Quarkus as one without interceptors.
+ * Lets the library's interceptor observe one write of an entity on Quarkus. Quarkus chooses the content type and the
+ * writer, and starts the interceptors. If the application has no interceptors of its own, this class then makes Quarkus
+ * write the entity as it does without any interceptor.
  */
 @Workaround(product = "Quarkus REST", versions = "3.33", test = "ServerSuite#sameResponses")
 final class QuarkusWrite {
-    /** Their {@code writeResponse} cannot be observed, and their {@code writeTo} sends the same bytes. */
+    /**
+     * Matches Quarkus's writers for files and streams. Their {@code writeResponse} cannot be observed, so their
+     * {@code writeTo} is called, which sends the same bytes.
+     */
     private static final Pattern OF_STREAMS = Pattern.compile(
             "org\\.jboss\\..*\\.(Server(File|Path)(Part)?BodyHandler|StreamingOutputMessageBodyWriter)");
 
@@ -39,7 +43,7 @@ final class QuarkusWrite {
     private final Object original;
     private final LazyStream client;
 
-    /** What a writer has set on the connection itself. */
+    /** The headers that a writer has set directly on the connection. */
     private final MultivaluedMap<String, Object> ownHeaders = new MultivaluedHashMap<>();
 
     private volatile OutputStream body;
@@ -52,7 +56,7 @@ final class QuarkusWrite {
         this.body = client;
     }
 
-    /** The last interceptor of one response. */
+    /** The innermost interceptor of one response. It starts a {@link QuarkusWrite} and passes it to the observer. */
     record Start(QuarkusResponse response, WriterInterceptor observer) implements WriterInterceptor {
         @Override
         public void aroundWriteTo(WriterInterceptorContext standard) throws IOException {
@@ -66,7 +70,10 @@ final class QuarkusWrite {
         }
     }
 
-    /** Quarkus does not show interceptors a content type that it has chosen itself. */
+    /**
+     * Forwards a call to Quarkus's interceptor context, but supplies the negotiated content type for
+     * {@code getMediaType}. Quarkus does not show interceptors a content type that it has chosen itself.
+     */
     private @Nullable Object labelled(Method method, Object[] arguments) {
         return method.getName().equals("getMediaType") && standard.getMediaType() == null
                 ? mediaType().map(response::label).orElse(null)
@@ -107,7 +114,10 @@ final class QuarkusWrite {
         }
     }
 
-    /** Quarkus has chosen by the standard {@code isWriteable}. A writer that it passed over can accept by its other one. */
+    /**
+     * Returns the writers to try, in order. Quarkus has chosen a writer by the standard {@code isWriteable}, but a
+     * writer that it passed over may accept the entity through Quarkus's own overload of that method.
+     */
     private List<?> candidates() {
         MediaType mediaType = mediaType().orElse(null);
         List<MessageBodyWriter<Object>> all =
@@ -135,7 +145,7 @@ final class QuarkusWrite {
                     (MessageBodyWriter<?>) (body == client ? writer : observed(writer)),
                     response.context().getDeployment().getSerialisers());
         } catch (IOException | RuntimeException failure) {
-            // Quarkus wraps it once more around its interceptors.
+            // Unwrap the exception, because Quarkus wraps it again when it leaves the interceptors.
             Throwable cause = failure.getCause();
             boolean isWrapper = failure instanceof PreserveTargetException;
             throw Reflection.<RuntimeException>rethrown(isWrapper && cause != null ? cause : failure);
@@ -175,7 +185,7 @@ final class QuarkusWrite {
             if (client.isUsed()) {
                 throw failure;
             }
-            // It may need the class behind the interface.
+            // The writer may cast the context to Quarkus's class, so call it again with the real context.
             bypassed();
             Reflection.invoke(write, writer, given);
         }

@@ -10,14 +10,17 @@ import java.util.Optional;
 
 import org.jspecify.annotations.Nullable;
 
-/** Calls the classes of a runtime, on which this library does not depend. What they throw passes unchanged. */
+/**
+ * Calls a runtime's classes by reflection, because the library does not depend on them. Their exceptions are rethrown
+ * unchanged.
+ */
 @Workaround(product = "Quarkus REST", versions = "3.33", test = "ServerSuite#sameResponses")
 public final class Reflection {
     private Reflection() {}
 
     static @Nullable Object invoke(Method method, Object target, @Nullable Object... arguments) {
         try {
-            // Its class can be anonymous.
+            // A public method is not accessible if its class is anonymous.
             method.trySetAccessible();
             return method.invoke(target, arguments);
         } catch (InvocationTargetException thrown) {
@@ -39,7 +42,7 @@ public final class Reflection {
         return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, calls));
     }
 
-    @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"}) // Nothing is cast: everything can be thrown.
+    @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"}) // The cast is erased, so it cannot fail.
     public static <E extends Throwable> E rethrown(Throwable failure) throws E {
         throw (E) failure;
     }

@@ -25,18 +25,18 @@ import jakarta.ws.rs.ext.WriterInterceptor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The classes of the providers that a resource method has. JAX-RS has no API for them.
+ * Finds the classes of the providers that apply to a resource method. JAX-RS has no API that lists them.
  *
  * @param filters the response filters and writer interceptors
- * @param writers the writers, and what configures them
+ * @param writers the message body writers, and the classes that configure them, such as context resolvers
  */
 @Workaround(product = "Jersey, RESTEasy, Quarkus REST", versions = "3.1, 6.2, 3.33", test = "ServerSuite#sameResponses")
 public record RegisteredProviders(List<Class<?>> filters, List<Class<?>> writers) {
 
     /**
-     * Returns those that are known at startup. A feature can add more.
+     * Returns the providers that are known at startup. A feature can register more later.
      *
-     * @param annotations those of the method and its class
+     * @param annotations the annotations of the method and its class
      */
     public static RegisteredProviders atStartup(
             FeatureContext method, @Nullable Configuration global, List<Annotation> annotations) {
@@ -52,7 +52,7 @@ public record RegisteredProviders(List<Class<?>> filters, List<Class<?>> writers
         return of(all.stream().filter(type -> isFilter(type) && isBound(type, annotations)), all.stream());
     }
 
-    /** Returns all that a request of the method can pass. */
+    /** Returns all providers that the response to a request of the method can pass. */
     public static RegisteredProviders of(
             ContainerRequestContext request, Configuration method, List<Annotation> annotations) {
         Optional<DirectWriters> quarkus = DirectWriters.of(request);
@@ -117,7 +117,9 @@ public record RegisteredProviders(List<Class<?>> filters, List<Class<?>> writers
         return CDI.current().getBeanContainer().getBeans(Object.class, Any.Literal.INSTANCE).stream();
     }
 
-    /** On Quarkus, producers and customizers also configure the serializer. */
+    /**
+     * Returns the Quarkus beans that write entities or configure the serializer, including producers and customizers.
+     */
     private static List<Class<?>> writerBeans() {
         Pattern contracts = Pattern.compile(
                 "[\\w.]+\\.(MessageBodyWriter|ContextResolver|(ObjectMapper|Jsonb|JsonbConfig)(Customizer)?)(<.*)?");
@@ -127,7 +129,10 @@ public record RegisteredProviders(List<Class<?>> filters, List<Class<?>> writers
                 .toList();
     }
 
-    /** Quarkus generates a class for each method with {@code @ServerResponseFilter}. */
+    /**
+     * Replaces each filter class that Quarkus has generated for a {@code @ServerResponseFilter} method with the class
+     * that declares the method.
+     */
     private static List<Class<?>> declaring(Stream<Class<?>> filters) {
         return filters.<Class<?>>map(
                         type -> Reflection.type(type.getName().replaceFirst("\\$GeneratedServer.*", ""), type)

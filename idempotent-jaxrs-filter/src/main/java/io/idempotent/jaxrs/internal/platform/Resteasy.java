@@ -17,15 +17,19 @@ import org.jspecify.annotations.Nullable;
 
 /** Workarounds for RESTEasy, the runtime of WildFly and Open Liberty. */
 public final class Resteasy {
-    /** The priority of a filter that needs a whole multipart body. RESTEasy's own filter parses it and leaves only a part. */
+    /**
+     * The priority of a filter that needs a whole multipart body. It must run before RESTEasy's own filter, which
+     * parses the body and leaves only a part of it.
+     */
     @Workaround(product = "RESTEasy", versions = "6.2", test = "MultipartTest#parts_areReadAsWithoutAFilter")
     public static final int BEFORE_MULTIPART_FILTER = Priorities.USER - 1;
 
     private Resteasy() {}
 
     /**
-     * The class that serves requests. RESTEasy reports an interface if that has the {@code @Path}, but {@code @Idempotent} is on
-     * the bean. An EJB with {@code @LocalBean} is not a bean of that interface.
+     * Returns the bean class that serves the requests of a resource. RESTEasy reports an interface if that has the
+     * {@code @Path}, but {@code @Idempotent} is on the bean. An EJB with {@code @LocalBean} is not a bean of that
+     * interface, so it is searched among the idempotent classes.
      */
     @Workaround(product = "RESTEasy", versions = "6.2", test = "FilterOrderTest#annotationOfOneMethod_isForItAlone")
     public static Class<?> resourceClass(Class<?> reported) {
@@ -41,7 +45,10 @@ public final class Resteasy {
         return classes.size() == 1 ? classes.get(0) : reported;
     }
 
-    /** Providers that work on every thread. Those that RESTEasy injects work only on a request's own. */
+    /**
+     * Returns a {@link Providers} object that works on every thread. The object that RESTEasy injects works only on the
+     * request's own thread.
+     */
     @Workaround(product = "RESTEasy", versions = "6.2", test = "SameResponseTest#laterResult_isTheSameEachTime")
     public static Optional<Providers> providers(FeatureContext context, @Nullable Providers injected) {
         return context.getConfiguration() instanceof Providers known

@@ -12,7 +12,10 @@ import java.util.stream.Stream;
 
 import jakarta.ws.rs.core.Response;
 
-/** What JAX-RS has no API for, and each runtime knows in its own way. */
+/**
+ * Recognises the classes of runtimes and common libraries, and reads properties of a response for which JAX-RS has no
+ * API.
+ */
 @Workaround(product = "Jersey, RESTEasy, Quarkus REST", versions = "3.1, 6.2, 3.33", test = "ServerSuite#sameResponses")
 public final class Runtimes {
     private static final Pattern OWN_CLASSES =
@@ -27,36 +30,45 @@ public final class Runtimes {
 
     private Runtimes() {}
 
-    /** The application's part of a provider: its class and superclasses, without those of a runtime and generated ones. */
+    /** Returns a provider's class and superclasses, except generated classes and those of a runtime. */
     public static Stream<Class<?>> applicationClasses(Class<?> provider) {
         return Stream.<Class<?>>iterate(provider, Objects::nonNull, Class::getSuperclass)
                 .filter(type -> type.isHidden() || !GeneratedClasses.isGenerated(type))
                 .filter(type -> !OWN_CLASSES.matcher(type.getName()).matches());
     }
 
-    /** Whether a class belongs to the JDK, the server, this library or a common one, so that its code is not read. */
+    /**
+     * Returns whether a class belongs to the JDK, the server, this library or a common library. The code of such a
+     * class is not analysed.
+     */
     public static boolean isOfPlatform(String name) {
         return OWN_CLASSES.matcher(name).matches() || LIBRARIES.matcher(name).matches();
     }
 
-    /** Whether a JPA provider or a coverage tool has added a member to a class. */
+    /** Returns whether a member's name shows that a JPA provider or a coverage tool has added it to its class. */
     public static boolean isWoven(String member) {
         return member.startsWith("$$_hibernate") || member.startsWith("_persistence_") || member.startsWith("$jacoco");
     }
 
-    /** Whether a response was built with annotations for its writer, such as a view. */
+    /** Returns whether a response was built with annotations for its writer, such as a JSON view. */
     public static boolean hasEntityAnnotations(Response response) {
         return property(response, "getEntityAnnotations", "getAnnotations")
                 .filter(all -> ((Annotation[]) all).length > 0)
                 .isPresent();
     }
 
-    /** The type of a {@code GenericEntity} that the response's builder has unwrapped. */
+    /**
+     * Returns the type of the response's entity, which preserves that of a {@code GenericEntity} that the builder has
+     * unwrapped.
+     */
     public static Optional<Type> entityType(Response response) {
         return property(response, "getEntityType", "getGenericType").map(Type.class::cast);
     }
 
-    /** Jersey has them in a context. */
+    /**
+     * Calls whichever of the named getters the response has. On Jersey, these getters are on the response's context
+     * object.
+     */
     private static Optional<Object> property(Response response, String... getters) {
         return read(read(response, List.of("getContext")).orElse(response), List.of(getters));
     }

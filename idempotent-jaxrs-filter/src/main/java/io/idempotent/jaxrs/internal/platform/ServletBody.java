@@ -22,8 +22,9 @@ import jakarta.servlet.http.Part;
 import jakarta.ws.rs.core.MediaType;
 
 /**
- * The body of the current request, as the servlet container parses it. A container parses a form when its first parameter or part
- * is asked for. It finds none if the body was read before, and leaves no body for those who come later.
+ * Reads the body of the current request through the servlet container. A container parses a form when its first
+ * parameter or part is requested. It finds no form if the body was read before, and after parsing it leaves no body for
+ * later readers.
  */
 @Workaround(
         product = "Jakarta Servlet containers",
@@ -51,7 +52,10 @@ public final class ServletBody {
         return !request.getMethod().isEmpty();
     }
 
-    /** Lets the container parse a form. As in HTML, it is UTF-8 by default; some containers have other defaults. */
+    /**
+     * Makes the container parse a form. A form without a charset is read as UTF-8, as in HTML, although some containers
+     * have another default.
+     */
     public void parseForm(long limit) throws IOException {
         if (request.getCharacterEncoding() == null) {
             request.setCharacterEncoding("UTF-8");
@@ -65,12 +69,15 @@ public final class ServletBody {
         }
     }
 
-    /** The parameters of the query, followed by those of the form. */
+    /** Returns the parameters of the query, followed by those of the form. */
     public Map<String, String[]> parameters() {
         return request.getParameterMap();
     }
 
-    /** The parts that the container parses, as a body; empty if the application has no multipart configuration. */
+    /**
+     * Lets the container parse a multipart body, and returns the parts joined into a body again. Returns empty if the
+     * application has no multipart configuration.
+     */
     public Optional<InputStream> parts(MediaType type, long limit) throws IOException {
         Undertow.limitBody(request, limit);
         List<InputStream> pieces = new ArrayList<>();

@@ -4,7 +4,10 @@ package io.idempotent.jaxrs.internal.platform;
 
 import java.util.Optional;
 
-/** Finds the servlet request, if there is one. Without the Servlet API, {@link ServletBody} cannot even be loaded. */
+/**
+ * Finds the current servlet request, if there is one. This check is a separate class because {@link ServletBody} cannot
+ * be loaded without the Servlet API.
+ */
 @Workaround(product = "Quarkus, and Helidon", versions = "3.33, and 4.2", test = "ServerSuite#lateForm")
 public final class Servlets {
     private static final boolean IS_PRESENT = isPresent();

@@ -15,7 +15,10 @@ import jakarta.servlet.http.HttpServletRequest;
 import io.idempotent.jaxrs.internal.log.Warnings;
 import org.jspecify.annotations.Nullable;
 
-/** Undertow parses a form of unknown length into memory, and multipart bodies onto the disk, however long they are. */
+/**
+ * Limits the size of a request body that Undertow parses. Undertow reads a form of unknown length into memory, and a
+ * multipart body onto the disk, however large they are.
+ */
 @Workaround(
         product = "Undertow",
         versions = "2.3",
@@ -45,7 +48,7 @@ final class Undertow {
                     proxy(conduit, new LimitedConduit(create.invoke(arguments[0]), limit));
             exchange.getClass().getMethod("addRequestWrapper", wrapper).invoke(exchange, proxy(wrapper, wrap));
         } catch (InvocationTargetException readingHasBegun) {
-            // Then the container does not parse the body, or has parsed it already.
+            // Reading has already begun, so the container has parsed the body or will not parse it.
         } catch (ReflectiveOperationException otherVersion) {
             if (!WARNED.getAndSet(true)) {
                 Warnings.log(
@@ -66,7 +69,10 @@ final class Undertow {
         return Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler);
     }
 
-    /** Fails only once: Undertow discards the rest of the body through it before it ends the response. */
+    /**
+     * Counts the bytes read from Undertow's request conduit, and throws when they exceed the limit. It throws only
+     * once, because Undertow discards the rest of the body through it before it ends the response.
+     */
     private static final class LimitedConduit implements InvocationHandler {
         private final Object conduit;
         private final AtomicLong left;
@@ -94,7 +100,7 @@ final class Undertow {
         }
     }
 
-    /** Unwraps a failure that {@link #limitBody} caused. */
+    /** Throws the {@link BodyTooLargeException} inside a failure, if the limit from {@link #limitBody} caused it. */
     static void checkLimit(Exception failure) throws BodyTooLargeException {
         if (failure.getCause() instanceof BodyTooLargeException stopped) {
             throw stopped;

@@ -5,7 +5,10 @@ package io.idempotent.jaxrs.internal.platform;
 import java.lang.annotation.Annotation;
 import java.util.Optional;
 
-/** The annotations with which runtimes inject a header or cookie under the name of the parameter, field or setter. */
+/**
+ * Reads the runtime-specific annotations that inject a header or cookie. Their name defaults to that of the parameter,
+ * field or setter.
+ */
 @Workaround(
         product = "Quarkus REST, and RESTEasy",
         versions = "3.33, and 6.2",
@@ -13,7 +16,10 @@ import java.util.Optional;
 public final class VendorParameters {
     private VendorParameters() {}
 
-    /** The header that an annotation injects. Quarkus reads {@code X-Account} for {@code xAccount}. */
+    /**
+     * Returns the name of the header that an annotation injects, if any. Quarkus reads {@code X-Account} for
+     * {@code xAccount}.
+     */
     public static Optional<String> header(Annotation annotation, String javaName) {
         return switch (annotation.annotationType().getName()) {
             case "org.jboss.resteasy.reactive.RestHeader" ->
@@ -23,7 +29,7 @@ public final class VendorParameters {
         };
     }
 
-    /** The cookie that an annotation injects. */
+    /** Returns the name of the cookie that an annotation injects, if any. */
     public static Optional<String> cookie(Annotation annotation, String javaName) {
         return switch (annotation.annotationType().getName()) {
             case "org.jboss.resteasy.reactive.RestCookie", "org.jboss.resteasy.annotations.jaxrs.CookieParam" ->

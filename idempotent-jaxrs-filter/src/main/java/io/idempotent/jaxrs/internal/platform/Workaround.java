@@ -7,15 +7,21 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** What a workaround is for. To learn whether a new version still needs it, remove it and run its test. */
+/**
+ * Marks code that works around the behaviour of a product. To learn whether a new version still needs the workaround,
+ * remove the code and run the named test.
+ */
 @Retention(RetentionPolicy.CLASS)
 @Target({ElementType.TYPE, ElementType.METHOD, ElementType.FIELD})
 @interface Workaround {
     String product();
 
-    /** The versions that it is tested with. */
+    /** The versions of the product that the workaround is tested with. */
     String versions();
 
-    /** As {@code Class#method}, in this module or in the server matrix. */
+    /**
+     * The test that covers the workaround, written as {@code Class#method}. It is in this module or in the server
+     * matrix.
+     */
     String test();
 }
