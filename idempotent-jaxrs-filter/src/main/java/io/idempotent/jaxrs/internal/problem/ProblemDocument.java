@@ -15,28 +15,36 @@ import io.idempotent.Refusal;
 import io.idempotent.jaxrs.Rejection;
 import io.idempotent.jaxrs.internal.request.KeyHeader;
 
-/** Rejections as RFC 9457 problem documents, whose types lead to pages about them. */
+/**
+ * Renders rejections as RFC 9457 problem documents, whose {@code type} is the URL of a page that explains the problem.
+ */
 public final class ProblemDocument {
-    /** Where the application serves the types itself, below its own URL. */
+    /**
+     * The path, relative to the application's URL, under which {@link ProblemPages} serves the pages of the problem
+     * types.
+     */
     public static final String PATH = "idempotent/problems/";
 
-    /** Looked up once: that takes longer than to write a document. */
+    /** The JSON provider is cached, because looking it up takes longer than writing a document. */
     public static final JsonProvider JSON = JsonProvider.provider();
 
-    /** RFC 9110 requires a challenge with every 401, and RFC 6750 a parameter. Browsers open no dialog for this one. */
+    /**
+     * The {@code WWW-Authenticate} value of a 401. RFC 9110 requires a challenge, and RFC 6750 requires a parameter in
+     * it. Browsers open no login dialog for the Bearer scheme.
+     */
     private static final String CHALLENGE = "Bearer realm=\"api\"";
 
     private ProblemDocument() {}
 
     /**
-     * The response to a rejected request.
+     * Returns the problem document for a rejected request.
      *
-     * @param rejected why it is rejected
-     * @param base what the types of problems begin with
+     * @param rejected the reason why the request is rejected
+     * @param base the prefix of the problem type's URL
      */
     public static Response of(IdempotencyException rejected, String base) {
         Rejection rejection = rejection(rejected);
-        // A string, since every server writes a string as it is; not every one writes a JSON object as this media type.
+        // The entity is a string, because not every server can write a JSON object as application/problem+json.
         String body = JSON.createObjectBuilder()
                 .add("type", base + rejection.code())
                 .add("code", rejection.code())
@@ -56,10 +64,11 @@ public final class ProblemDocument {
     }
 
     /**
-     * What is wrong with a request that is no idempotent call. Its status says what there is to say of its type.
+     * Returns a problem document for an error that is not the rejection of an idempotent call. It has no {@code type},
+     * because the status describes the problem.
      *
-     * @param status the status
-     * @param detail what the caller can do
+     * @param status the HTTP status
+     * @param detail an explanation of what the caller can do
      */
     public static Response of(int status, String detail) {
         Response.Status known = Response.Status.fromStatusCode(status);

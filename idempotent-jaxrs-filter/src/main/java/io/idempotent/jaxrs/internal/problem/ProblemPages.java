@@ -17,8 +17,8 @@ import jakarta.ws.rs.ext.Provider;
 import io.idempotent.Refusal;
 
 /**
- * Serves the pages of the problem types, so that they lead somewhere without any settings. A filter and no resource, since an
- * application that lists its resources itself would not list this one.
+ * Serves a page for each problem type, so that the {@code type} URLs work without any configuration. It is a filter and
+ * not a resource, because an application that lists its resources itself would not list this class.
  */
 @Provider
 @PreMatching

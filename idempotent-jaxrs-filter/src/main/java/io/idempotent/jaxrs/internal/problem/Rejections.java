@@ -15,22 +15,25 @@ import io.idempotent.jaxrs.Rejection;
 import io.idempotent.jaxrs.RejectionRenderer;
 import org.jspecify.annotations.Nullable;
 
-/** The responses to rejected requests: problem documents, or what the application's {@link RejectionRenderer} makes of them. */
+/**
+ * Builds the responses to rejected requests: problem documents, which the application's {@link RejectionRenderer} can
+ * change.
+ */
 public final class Rejections {
     private static final System.Logger LOG = System.getLogger("io.idempotent");
 
     private Rejections() {}
 
     /**
-     * The response to a rejected call.
+     * Returns the response to a rejected call.
      *
-     * @param base what the types of problems begin with
+     * @param base the prefix of the problem type's URL
      */
     public static Response of(IdempotencyException rejected, String base) {
         return rendered(ProblemDocument.rejection(rejected), ProblemDocument.of(rejected, base));
     }
 
-    /** The response to a request whose body cannot be compared. */
+    /** Returns the 400 response to a request whose body is malformed and so cannot be compared. */
     public static Response malformed(String operation, String detail) {
         Response.Status status = Response.Status.BAD_REQUEST;
         return rendered(
@@ -65,7 +68,9 @@ public final class Rejections {
         }
     }
 
-    /** Like the application's other beans: the default one, else one with any qualifier. */
+    /**
+     * Looks up the application's renderer. If there are several beans, the one with the default qualifier is preferred.
+     */
     private static Instance<RejectionRenderer> renderer() {
         Instance<RejectionRenderer> any = CDI.current().select(RejectionRenderer.class, Any.Literal.INSTANCE);
         return any.isAmbiguous() && any.select(Default.Literal.INSTANCE).isResolvable()

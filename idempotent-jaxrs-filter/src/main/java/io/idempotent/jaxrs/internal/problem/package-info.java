@@ -2,9 +2,11 @@
 // Copyright the Idempotent for Jakarta EE authors
 
 /**
- * Rejections as HTTP problems.
+ * Turns rejections into HTTP responses. {@code ProblemDocument} builds the RFC 9457 document, {@code Rejections} lets
+ * the application's {@code RejectionRenderer} change it, and {@code ProblemPages} serves the pages to which the
+ * documents' {@code type} URLs point.
  *
- * <p>Internal: may change any day.
+ * <p>This package is internal and may change in any release.
  */
 @NullMarked
 package io.idempotent.jaxrs.internal.problem;
