@@ -19,12 +19,16 @@ import io.idempotent.spi.PendingAnswer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * For a resource method that takes its key from its arguments. No filter sees the arguments, so this one hands the request to the
- * method's interceptor. A {@link Response} is then stored and replayed like that to a key in a header.
+ * Prepares the requests of a resource method that takes its key from its arguments. A filter cannot see the arguments,
+ * so this filter hands the request to the method's interceptor. A {@link Response} is then stored and replayed just as
+ * for a key in a header.
  */
 @Priority(ResponsePipeline.INNERMOST)
 final class ArgumentKeyFilter implements ContainerRequestFilter {
-    /** Nothing of such a request is compared but its payload, and all callers usually share its keys. */
+    /**
+     * These requests count as unverified, because only their payload is compared and all callers usually share the
+     * keys.
+     */
     private static final ResponseStatus STATUSES = ResponseStatus.OF_UNVERIFIED_REQUEST;
 
     private final ResponsePipeline pipeline;
@@ -34,7 +38,10 @@ final class ArgumentKeyFilter implements ContainerRequestFilter {
         this.pipeline = pipeline;
     }
 
-    /** What the first request of the method has looked up. Its operation stores either results or responses. */
+    /**
+     * Caches what the method's first request has looked up. {@code ofResults} is present if the operation stores the
+     * method's results, and {@code operation} if it stores responses.
+     */
     private record Beans(
             Optional<KeyedOperation> ofResults, Optional<KeyedOperation> operation, CurrentRequest present) {}
 

@@ -33,7 +33,10 @@ final class EventLoopFilters {
         }
     }
 
-    /** Right before {@link IdempotentRequestFilter}, which returns to the event loop. An interceptor leaves it by itself. */
+    /**
+     * Moves the request to a worker thread right before {@link IdempotentRequestFilter}, which moves it back. If the
+     * key comes from the arguments, the method's interceptor leaves the event loop by itself.
+     */
     @Priority(ResponsePipeline.INNERMOST - 1)
     private static final class BeforeMethod implements ContainerRequestFilter {
         private final boolean hasKeyInRequest;
@@ -54,7 +57,10 @@ final class EventLoopFilters {
         }
     }
 
-    /** After the application's response filters, and before the one that reports the response. */
+    /**
+     * Moves the request to a worker thread after the application's response filters, and before the library's filter
+     * that stores the response.
+     */
     @Priority(0)
     @LeavesEntity
     private static final class BeforeStoring implements ContainerResponseFilter {

@@ -23,7 +23,8 @@ import io.idempotent.spi.Attempts;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Maps rejected calls to problem documents, which a {@link RejectionRenderer} bean can change. An application's own mapper of the same exception goes first.
+ * Maps rejected calls to problem documents, which a {@link RejectionRenderer} bean can change. An application's own
+ * mapper for the same exception takes precedence.
  */
 @Provider
 @ApplicationScoped
@@ -34,7 +35,7 @@ public class IdempotencyExceptionMapper implements ExceptionMapper<IdempotencyEx
     @Context
     private volatile @Nullable UriInfo address;
 
-    /** For the server. */
+    /** Creates the mapper. Only the server calls this constructor. */
     public IdempotencyExceptionMapper() {}
 
     @Override
@@ -45,13 +46,19 @@ public class IdempotencyExceptionMapper implements ExceptionMapper<IdempotencyEx
         return acknowledged(exception).orElseGet(() -> Rejections.of(exception, problemBase()));
     }
 
-    /** The client sees nothing of it. The cause stands in for that of a serialiser: it names its type and quotes no result. */
+    /**
+     * Returns the log message for a server error, whose details the client does not get. The cause is a substitute for
+     * the serializer's exception: it names that exception's type and quotes nothing of the result.
+     */
     private static String cause(IdempotencyException exception) {
         Throwable cause = exception.getCause();
         return exception.getMessage() + (cause == null ? "" : " (" + cause.getMessage() + ")");
     }
 
-    /** As a path only: behind a proxy, the application does not know its own host. */
+    /**
+     * Returns the prefix of the problem type URLs. Unless it is configured, it is only a path, because an application
+     * behind a proxy does not know its public host name.
+     */
     private String problemBase() {
         return CDI.current()
                 .select(Attempts.class)
@@ -65,8 +72,9 @@ public class IdempotencyExceptionMapper implements ExceptionMapper<IdempotencyEx
     }
 
     /**
-     * Only if the operation is configured so: "received", without a body that could be taken for the response. What another
-     * operation says inside of an idempotent request is not for that request's client: its own attempt has failed.
+     * Returns the status that an operation is configured to send for a call in doubt, without a body that could be
+     * taken for the real response. Returns empty if the exception comes from a nested operation inside an idempotent
+     * request, because that request's own attempt has failed and must not be acknowledged.
      */
     private static Optional<Response> acknowledged(IdempotencyException exception) {
         return exception instanceof InDoubtException inDoubt
@@ -77,7 +85,10 @@ public class IdempotencyExceptionMapper implements ExceptionMapper<IdempotencyEx
                 : Optional.empty();
     }
 
-    /** On another thread this is not known; then nothing is said to be received. */
+    /**
+     * Returns whether the current request has begun an idempotent attempt. On a thread without the request scope that
+     * is unknown, and the method returns true so that nothing is acknowledged by mistake.
+     */
     private static boolean isInsideOfAnAttempt() {
         try {
             return CDI.current().select(CurrentRequest.class).get().isBegun();

@@ -29,9 +29,10 @@ import io.idempotent.spi.KeyedOperation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides on the requests of one idempotent resource method: lets them run with their attempt begun, replays their stored response,
- * or rejects them. It does so after all filters of the application, which see a duplicate like any other request.
- * {@link IdempotencyFeature} makes it; so it is no CDI bean and looks its beans up, which is right on every server.
+ * Handles the requests of one idempotent resource method: it begins an attempt and lets the method run, replays a
+ * stored response, or rejects the request. It runs after all request filters of the application, which therefore see a
+ * duplicate like any other request. {@link IdempotencyFeature} creates this filter, so it is not a CDI bean. It looks
+ * its beans up, which works on every server.
  */
 @Priority(ResponsePipeline.INNERMOST)
 final class IdempotentRequestFilter implements ContainerRequestFilter {
@@ -49,7 +50,10 @@ final class IdempotentRequestFilter implements ContainerRequestFilter {
         this.rules = rules;
     }
 
-    /** What the first request of the method has looked up; no operation if the method is not intercepted after all. */
+    /**
+     * Caches the beans that the method's first request has looked up. The operation is empty if the method turns out
+     * not to be intercepted.
+     */
     private record Beans(Optional<KeyedOperation> operation, RequestReader requests, CurrentRequest present) {
 
         static Beans of(Resource resource) {
@@ -82,7 +86,7 @@ final class IdempotentRequestFilter implements ContainerRequestFilter {
         }
         KeyedOperation operation = known.operation().get();
         if (Resource.isSafe(request.getMethod())) {
-            // It neither needs nor consumes a key.
+            // A GET, HEAD or OPTIONS request neither needs nor consumes a key.
             operation.pass();
             return;
         }

@@ -34,24 +34,28 @@ import org.eclipse.microprofile.openapi.models.parameters.Parameter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Documents the key's header and the rejections on every idempotent operation of an OpenAPI document. What the application
- * documents itself stays. MicroProfile OpenAPI 3 or 4 loads it by the property {@code mp.openapi.filter}, which this module's own
- * configuration sets; without MicroProfile OpenAPI nothing does. An application with a filter of its own extends this one
- * and calls {@code super.filterOpenAPI}.
+ * Adds the key header and the library's error responses to every idempotent operation of an OpenAPI document. Whatever
+ * the application documents itself is left unchanged. MicroProfile OpenAPI 3 or 4 loads this filter through the
+ * property {@code mp.openapi.filter}, which this module's own configuration sets. Without MicroProfile OpenAPI the
+ * class is never loaded. An application with a filter of its own extends this class and calls
+ * {@code super.filterOpenAPI}.
  *
- * <p>Methods of sub-resources are left out.
+ * <p>Methods of sub-resources are not documented.
  */
 public class OpenApiFilter implements OASFilter {
     private static final int LONGEST_KEY = 255;
     private static final Set<Refusal> OF_MINTING = EnumSet.of(Refusal.TOKEN_RATE, Refusal.FOREIGN_PAGE);
     private static final Set<Refusal> OF_TOKENS = EnumSet.of(Refusal.TOKEN_INVALID, Refusal.TOKEN_EXPIRED);
 
-    /** For MicroProfile OpenAPI. */
+    /** Creates the filter. MicroProfile OpenAPI calls this constructor. */
     public OpenApiFilter() {
-        // Nothing is stored between documents.
+        // The filter has no state.
     }
 
-    /** Never fails: a server would not start, or would serve an empty document. */
+    /**
+     * Adds the key header and the error responses to the document. A failure is logged and not thrown, because the
+     * server would otherwise not start, or would serve an empty document.
+     */
     @Override
     public void filterOpenAPI(OpenAPI document) {
         try {
@@ -66,12 +70,15 @@ public class OpenApiFilter implements OASFilter {
         }
     }
 
-    /** Without an archive or a running application, for example at build time, no operation is known. */
+    /**
+     * Documents the idempotent methods of the deployed archive or the running application. If neither is available, for
+     * example at build time, no method is documented.
+     */
     private static void filter(OpenAPI document) {
         if (document.getPaths() == null || document.getPaths().getPathItems() == null) {
             return;
         }
-        // Only operators learn that these are there.
+        // Remove the operators' endpoints from the document, because only operators should know that they exist.
         document.getPaths().getPathItems().keySet().stream()
                 .filter(path -> path.contains("/idempotent/{place}"))
                 .toList()
@@ -104,7 +111,9 @@ public class OpenApiFilter implements OASFilter {
         }
     }
 
-    /** The shortest path that fits: a longer one belongs to a class below another path. */
+    /**
+     * Returns the shortest documented path that matches the method. A longer match belongs to another resource class.
+     */
     private static Optional<PathItem> pathOf(DocumentedMethod method, Map<String, PathItem> paths) {
         return paths.keySet().stream()
                 .filter(method::isAt)
@@ -124,7 +133,7 @@ public class OpenApiFilter implements OASFilter {
         });
     }
 
-    /** A parameter that is listed twice makes the document invalid. */
+    /** Returns whether the parameters already include the header. Listing it twice would make the document invalid. */
     private static boolean hasHeader(OpenAPI document, @Nullable List<Parameter> parameters, String header) {
         return parameters != null
                 && parameters.stream()
@@ -173,7 +182,10 @@ public class OpenApiFilter implements OASFilter {
                 .schema(stringSchema().minLength(1).maxLength(LONGEST_KEY));
     }
 
-    /** A schema has one type in MicroProfile OpenAPI 3 and a list of types in 4. No method sets it in both. */
+    /**
+     * Creates a schema of type string by reflection. A schema has one type in MicroProfile OpenAPI 3 and a list of
+     * types in version 4, and no setter exists in both.
+     */
     private static Schema stringSchema() {
         Schema schema = OASFactory.createSchema();
         boolean isList = Arrays.stream(Schema.class.getMethods())
@@ -188,7 +200,10 @@ public class OpenApiFilter implements OASFilter {
         return schema;
     }
 
-    /** What each rejection says, by its status; but not the server's own faults. */
+    /**
+     * Returns the descriptions of the rejections that can occur with a key type, by HTTP status. Status 500 is left
+     * out.
+     */
     private static Map<String, String> errorResponses(KeyType type) {
         return Arrays.stream(Refusal.values())
                 .filter(refusal -> refusal.status() != 500 && !OF_MINTING.contains(refusal))

@@ -48,14 +48,16 @@ import io.idempotent.spi.Monitoring;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shows operators what runs, has failed or is in doubt, and lets them settle, re-run or erase it; at {@code idempotent/console} on a page. An
- * application whose {@code Application} lists its classes itself adds this one if it wants that. What can be asked for is
- * in {@code docs/operations.md}.
+ * The operators' HTTP API. It lists calls that are running, have failed or are in doubt, and lets operators settle,
+ * re-run or erase them. The console page is at {@code idempotent/console}. If your {@code Application} lists its
+ * classes itself, add this class to enable the API. {@code docs/operations.md} describes the requests.
  *
- * <p>It serves callers with the role that {@code idempotent.http.operators-role} names. All others get the response for a
- * URL that does not exist, whatever they send. So one path takes all requests, and no method asks for a content type.
+ * <p>Only callers with the role that {@code idempotent.http.operators-role} names are served. All others get the
+ * response for a URL that does not exist, whatever they send. For that reason one path takes all requests, and no
+ * method requires a content type.
  *
- * <p><b>Not for applications</b>, except to list the class. Call {@link io.idempotent.IdempotencyRecords} instead of its methods.
+ * <p><b>Not for applications</b>, except to list the class. Call {@link io.idempotent.IdempotencyRecords} instead of
+ * its methods.
  */
 @Path("idempotent/{place:records|console}{path:(/.*)?}")
 @ApplicationScoped
@@ -70,21 +72,21 @@ public class RecordsResource {
     private static final Set<String> STEPS =
             Set.of("free", "happened", "happened-without-result", "ask-again", "run-again", "erase", CHILD_KEY);
 
-    /** For the server. */
+    /** Creates the resource. Only the server calls this constructor. */
     public RecordsResource() {
-        // Nothing to keep: one object may serve all requests, or each its own.
+        // The resource has no state, so the server may share one instance or create one per request.
     }
 
     /**
-     * What runs, what is in doubt, or what happened in the last hour; or the page that shows it.
+     * Lists records or jobs, reports the activity of the last hour, or serves the console page.
      *
-     * @param place {@code console} for the page
-     * @param path what is asked for
-     * @param state {@code in-doubt}, {@code running} or {@code failed}
-     * @param most how many records at most
-     * @param address that was asked for
-     * @param caller who asks
-     * @return the records, the oldest first; or the counts of the last hour
+     * @param place {@code console} for the page, or {@code records} for the API
+     * @param path the rest of the URL's path, such as {@code jobs} or {@code activity}
+     * @param state the state of the records to list: {@code in-doubt}, {@code running} or {@code failed}
+     * @param most the maximum number of records
+     * @param address the URL of the request
+     * @param caller the caller, who must be an operator
+     * @return the records, the oldest first; or the jobs, the counts of the last hour, or a file of the console
      */
     @GET
     public Response look(
@@ -107,7 +109,7 @@ public class RecordsResource {
         };
     }
 
-    /** Returns 0 for an invalid number. */
+    /** Parses the query parameter that limits the number of records. Returns 0 if it is not a valid number. */
     private static int count(@Nullable String most) {
         return most == null ? USUAL : most.matches("[1-9][0-9]{0,8}") ? Math.min(MOST, Integer.parseInt(most)) : 0;
     }
@@ -126,12 +128,13 @@ public class RecordsResource {
     }
 
     /**
-     * Finds a record by its key, which does not belong into addresses; or computes a child key of one, or changes one.
+     * Finds a record by its key, computes a child key of a record, or changes a record. A search uses POST because keys
+     * must not appear in URLs.
      *
      * @param place must be {@code records}
-     * @param path what is asked for
-     * @param caller who asks
-     * @param headers must be such that a page of another site cannot send them
+     * @param path {@code search}, or a record's id followed by an action
+     * @param caller the caller, who must be an operator
+     * @param headers the request's headers, which must include {@code X-Requested-By} as protection against CSRF
      * @param body a JSON object
      * @return the record, the child key, or whether the record was changed
      */
@@ -189,7 +192,7 @@ public class RecordsResource {
         }
         String operation = needed(request, "operation");
         IdempotencyRecords records = bean(IdempotencyRecords.class);
-        // Keys from a request's header belong to an empty name if the API has no authentication.
+        // If the API has no authentication, header keys are stored under an empty caller name, so try that name, too.
         List<Optional<String>> callers = text(request, "caller")
                 .map(name -> List.of(Optional.of(name)))
                 .orElse(List.of(Optional.empty(), Optional.of("")));
@@ -251,7 +254,10 @@ public class RecordsResource {
                 .filter(value -> !value.isBlank());
     }
 
-    /** What a record's state does not allow is a conflict; what is wrong with the request is not. */
+    /**
+     * Responds with a JSON document. An invalid request gets 400, and an action that the record's state forbids gets
+     * 409.
+     */
     private static Response respond(Supplier<JsonObject> document) {
         try {
             return Response.ok(document.get().toString(), MediaType.APPLICATION_JSON_TYPE)
@@ -276,15 +282,15 @@ public class RecordsResource {
         return CDI.current().select(type).get();
     }
 
-    /** Servers differ in whether a path that a pattern took begins with a slash. */
+    /** Returns the path without a leading slash. Servers differ in whether a path parameter includes that slash. */
     private static String below(@Nullable String path) {
         return path == null ? "" : path.replaceFirst("^/", "");
     }
 
     /**
-     * Nothing is here.
+     * Responds to PUT with 404, so that a 405 does not reveal this resource.
      *
-     * @return never
+     * @return nothing, because the method always throws
      */
     @PUT
     public Response put() {
@@ -292,9 +298,9 @@ public class RecordsResource {
     }
 
     /**
-     * Nothing is here.
+     * Responds to PATCH with 404, so that a 405 does not reveal this resource.
      *
-     * @return never
+     * @return nothing, because the method always throws
      */
     @PATCH
     public Response patch() {
@@ -302,9 +308,9 @@ public class RecordsResource {
     }
 
     /**
-     * Nothing is here.
+     * Responds to DELETE with 404, so that a 405 does not reveal this resource.
      *
-     * @return never
+     * @return nothing, because the method always throws
      */
     @DELETE
     public Response delete() {
@@ -312,9 +318,9 @@ public class RecordsResource {
     }
 
     /**
-     * Nothing is here.
+     * Responds to OPTIONS with 404, so that the server's automatic response does not reveal this resource.
      *
-     * @return never
+     * @return nothing, because the method always throws
      */
     @OPTIONS
     public Response options() {

@@ -17,12 +17,12 @@ import jakarta.ws.rs.core.Response;
 @FunctionalInterface
 public interface RejectionRenderer {
     /**
-     * Changes the response to a rejected request. If this throws, or sets a status below 400, the problem document is sent, and the
-     * log has the cause.
+     * Changes the response to a rejected request. If this method throws, or sets a status below 400, the library sends
+     * the problem document instead and logs the cause.
      *
-     * @param rejection why the request is rejected
-     * @param response has the status, the problem document, and {@code Retry-After} or {@code WWW-Authenticate} if they apply; what
-     *     is not changed is sent as it is
+     * @param rejection the reason why the request is rejected
+     * @param response a builder that already has the status, the problem document, and {@code Retry-After} or
+     *     {@code WWW-Authenticate} if they apply; whatever you do not change is sent as it is
      */
     void render(Rejection rejection, Response.ResponseBuilder response);
 }

@@ -7,19 +7,19 @@ import java.lang.reflect.Method;
 import jakarta.ws.rs.container.ContainerRequestContext;
 
 /**
- * Decides whether a caller may still see a response that is replayed. The method that would check it does not run on a
- * replay; what {@code @RolesAllowed} and {@code @DenyAll} say is checked without this. An application provides it as a CDI
- * bean. Implementations are thread-safe.
+ * Decides whether a caller may get a replayed response. The resource method does not run for a replay, so its own
+ * permission checks are skipped. The library checks {@code @RolesAllowed} and {@code @DenyAll} even without an
+ * authorizer. Provide the authorizer as a CDI bean. Implementations must be thread-safe.
  */
 @FunctionalInterface
 public interface ReplayAuthorizer {
 
     /**
-     * Whether the stored response may be given to the current caller.
+     * Returns whether the stored response may be replayed to the current caller.
      *
-     * @param request the request
+     * @param request the duplicate request
      * @param method the resource method that gave the response
-     * @return false for 403
+     * @return true to allow the replay, or false to reject the request with 403
      */
     boolean mayReplay(ContainerRequestContext request, Method method);
 }

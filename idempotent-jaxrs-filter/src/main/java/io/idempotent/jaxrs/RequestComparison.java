@@ -29,30 +29,31 @@ import java.lang.annotation.Target;
 @Target({ElementType.METHOD, ElementType.TYPE})
 public @interface RequestComparison {
     /**
-     * Headers that are compared, too. A missing header differs from an empty one.
+     * Lists the headers that are compared in addition to the defaults. A missing header differs from an empty one.
      *
-     * @return their names, in any case
+     * @return the header names, which are case-insensitive
      */
     String[] headers() default {};
 
     /**
-     * Cookies that are compared, too.
+     * Lists the cookies that are compared in addition to the defaults.
      *
-     * @return their exact names
+     * @return the cookie names, which are case-sensitive
      */
     String[] cookies() default {};
 
     /**
-     * Headers that the operation reads, but that may change on a retry, for example a trace id or a signature.
+     * Lists the headers that the operation reads, but that may change on a retry, for example a trace id or a
+     * signature.
      *
-     * @return their names, in any case
+     * @return the header names, which are case-insensitive
      */
     String[] ignoredHeaders() default {};
 
     /**
-     * Cookies that the operation reads, but that may change on a retry.
+     * Lists the cookies that the operation reads, but that may change on a retry.
      *
-     * @return their exact names
+     * @return the cookie names, which are case-sensitive
      */
     String[] ignoredCookies() default {};
 

@@ -24,34 +24,37 @@ import io.idempotent.spi.Attempts;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives one-time tokens to authenticated callers. An application whose {@code Application} lists its classes itself adds
- * this one if it uses tokens. It looks its beans up, since some runtimes build the resources that are listed themselves.
+ * Issues one-time tokens to authenticated callers. If your {@code Application} lists its classes itself and uses
+ * tokens, add this class. The resource looks its beans up instead of injecting them, because some runtimes instantiate
+ * listed resources without CDI.
  */
 @Path("idempotent/token")
 @ApplicationScoped
 public class TokenResource {
     private static final String NAME = "idempotent/token";
 
-    /** For the server. */
+    /** Creates the resource. Only the server calls this constructor. */
     public TokenResource() {
-        // Nothing to keep: one object may serve all requests, or each its own.
+        // The resource has no state, so the server may share one instance or create one per request.
     }
 
     /**
-     * A new token. A page in a browser must send the header {@code X-Requested-With}, which a page of another site cannot.
+     * Issues a new token. A page in a browser must send the header {@code X-Requested-With}, which a page of another
+     * site cannot do.
      *
-     * @param operation the operation that it is for; none for any
+     * @param operation the name of the operation that the token is valid for; null for any operation
      * @param security identifies the caller
-     * @param headers show whether a browser page asks
+     * @param headers the request's headers, which show whether it comes from a page in a browser
      * @return 201 with the token and its lifetime in seconds
-     * @throws IdempotencyException if the caller is not authenticated, got too many tokens, or may be another site's page
+     * @throws IdempotencyException if the caller is not authenticated, got too many tokens, or may be another site's
+     *     page
      */
     @POST
     public Response mint(
             @QueryParam("operation") @Nullable String operation,
             @Context @Nullable SecurityContext security,
             @Context HttpHeaders headers) {
-        // Browsers send the origin of every page that posts.
+        // Browsers send Origin with every POST, so only requests with that header need the CSRF check.
         if (headers.getHeaderString("Origin") != null && headers.getHeaderString("X-Requested-With") == null) {
             throw IdempotencyException.of(Refusal.FOREIGN_PAGE, NAME);
         }

@@ -2,7 +2,15 @@
 // Copyright the Idempotent for Jakarta EE authors
 /**
  * Idempotency for JAX-RS resources: the {@code Idempotency-Key} header, one-time tokens and the replay of responses.
- * Depends on {@code io.idempotent} and {@code io.idempotent.spi}, never on what is internal to the other jar.
+ *
+ * <p>{@link IdempotencyFeature} registers the library's filters for each idempotent resource method. They read the key,
+ * and let the method run, replay its stored response or reject the request. {@link IdempotencyExceptionMapper} turns
+ * rejections into problem documents. Applications adjust this with {@link RequestComparison}, {@link ReplayAuthorizer},
+ * {@link RepeatableProvider} and {@link RejectionRenderer}. {@link TokenResource} issues tokens,
+ * {@link RecordsResource} serves operators, and {@link OutgoingKey} sends keys with the application's own requests.
+ *
+ * <p>This package depends on {@code io.idempotent} and {@code io.idempotent.spi}, and never on the internal packages of
+ * the core jar.
  */
 @NullMarked
 package io.idempotent.jaxrs;
