@@ -35,8 +35,7 @@ final class QuarkusRequest {
         try {
             filter.run();
             if (context.hasInputStream() && handler("NonBlockingHandler").isPresent()) {
-                // Quarkus returns to the event loop itself after it has read the entity, which may be in a temporary
-                // file.
+                // Quarkus returns to the event loop itself after reading the entity, which may be in a temporary file.
                 return;
             }
             // Parse a form now. On the event loop, Quarkus would read it from the connection, which is already drained.

@@ -19,9 +19,10 @@ import io.idempotent.spi.Bytes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds back a response that is rebuilt for another caller, until it is known to equal the response that was sent. The sent
- * response could show that caller too much, because a provider hides data by role. The rebuilt one could, because a provider
- * hides data only after the method has run. If the two are equal, neither has happened.
+ * Holds back a response that is rebuilt for another caller, until it is known to equal the response that was sent. The
+ * sent response could show that caller too much, because a provider hides data by role. The rebuilt response could also
+ * show too much, because a provider hides data only after the method has run. If the two are equal, neither the role
+ * alone nor the method alone has hidden anything.
  *
  * <p>The body passes all filters, interceptors, writers and stream wrappers, and ends in a buffer.
  */

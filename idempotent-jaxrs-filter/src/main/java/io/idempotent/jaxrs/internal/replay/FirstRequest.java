@@ -228,7 +228,7 @@ final class FirstRequest {
     }
 
     /**
-     * Returns whether a replay of the draft would equal the sent response. With {@link DirectWriters} the content types
+     * Returns whether a replay of the draft would equal the sent response. With {@code DirectWriters} the content types
      * must be exactly equal, because that runtime does not add parameters such as the charset to a replay.
      */
     private boolean isDraft(StoredResponse sent) {

@@ -115,9 +115,7 @@ record ReplayPolicy(boolean isExact, boolean isStrict, boolean storesResults, Ke
 
     /** Describes when a caller other than the first gets a response that is rebuilt from the stored outcome. */
     enum Rebuild {
-        /**
-         * Another caller always gets a rebuilt response, because all application code involved is declared repeatable.
-         */
+        /** Another caller always gets a rebuilt response, because no undeclared application code can change it. */
         ALWAYS,
         /**
          * The providers are declared repeatable but the entity is not, so it must serialize as it did for the first
@@ -134,7 +132,9 @@ record ReplayPolicy(boolean isExact, boolean isStrict, boolean storesResults, Ke
         RESPONSE,
         /** The record has a response that was sent to another caller, and was stored without exact replay. */
         FOREIGN_RESPONSE,
-        /** The record has the method's outcome, which can safely pass the providers again. */
+        /**
+         * The record has the method's outcome, and the providers are expected to hide the same data again in a replay.
+         */
         REPEATABLE_OUTCOME,
         /** The record has only the method's outcome, and a provider may not hide the same data again in a replay. */
         OPAQUE_OUTCOME,

@@ -126,14 +126,17 @@ record ResultRenderer(
                 : Draft.NEEDS_CLASS;
     }
 
-    /** Returns the tag by which {@link #restored} finds the type of a result's entity, or "" if there is no entity. */
+    /**
+     * Remembers the type of a result's entity, and returns the digest of the type's name, by which {@link #restored}
+     * finds the type again. Returns "" if there is no entity.
+     */
     String typeTag(Object result) {
         return source(result)
                 .flatMap(source -> writing.map(runtime -> runtime.restorer().remember(source.entity(), source.type())))
                 .orElse("");
     }
 
-    /** Returns the entity of a tagged draft as an object, or nothing if it cannot be read. */
+    /** Deserializes the entity of a stored, unfiltered response into an object. Returns empty if that fails. */
     Optional<GenericEntity<Object>> restored(StoredResponse draft) {
         return writing.flatMap(runtime -> runtime.restorer().read(draft, runtime.declared(), runtime.writer()));
     }
