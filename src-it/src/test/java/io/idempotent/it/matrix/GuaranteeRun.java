@@ -16,6 +16,8 @@ import java.util.concurrent.Future;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
+import io.idempotent.it.matrix.Histories.Mappers;
+import io.idempotent.it.scenarios.callers.Rollback;
 import io.idempotent.it.scenarios.callers.Route;
 import io.idempotent.jaxrs.guarantee.GeneratedShop;
 import io.idempotent.testing.RedisProcess;
@@ -32,14 +34,18 @@ final class GuaranteeRun {
 
     private static final Predicate<String> POOL = chosen("guarantee.pool");
     private static final Predicate<String> ONLY = chosen("guarantee.only");
+    private static final long SEED = Long.getLong("guarantee.seed", 1);
     private static final String READY = "api/callers/rows/none";
 
     /** Different callers run at the same time. */
     private static final int SENDERS = 4;
 
+    private static final int FEW = 20;
+
     private final ServerProcess server;
     private final List<ServerLimit> limits;
-    private final Random random = new Random(Long.getLong("guarantee.seed", 1));
+    private final Random random = new Random(SEED);
+    private final Random randomOfRollbacks = new Random(SEED);
     private final Map<Deployment, Check> checks = new LinkedHashMap<>();
     private int cases;
     private boolean checksDefaults;
@@ -58,22 +64,28 @@ final class GuaranteeRun {
         return Pattern.compile(System.getProperty(property, "")).asPredicate();
     }
 
-    /** Adds a WAR in which at most so many routes are checked. Those with XA have the defaults of 1.1. */
-    void addRoutes(Pool pool, boolean inAutoCommit, int most) throws IOException {
+    /**
+     * Adds a WAR in which at most so many routes are checked. Those with XA have the defaults of 1.1, and the first of
+     * them checks as many rollbacks. The others check a few.
+     */
+    void addRoutes(Pool pool, boolean inAutoCommit, int most, Mappers mappers) throws IOException {
         if (POOL.test(pool.name())) {
             Deployment war = new GuaranteeWar(server, pool)
-                    .withCallers()
+                    .withCallers(mappers)
                     .with(Map.of("idempotent.sql.auto-commit-reservation", String.valueOf(inAutoCommit)))
                     .with(Map.of("idempotent.defaults", pool.isXa() ? "1.1" : "1.0"))
                     .write(pool.name(), READY);
-            Check routes = http -> routes(http, pool.isXa(), most);
+            int rollbacks = pool.isXa() && !checksDefaults ? most : FEW;
+            Check routes = both(
+                    http -> routes(http, pool.isXa(), most), http -> rollbacks(http, pool.isXa(), mappers, rollbacks));
             checks.put(war, pool.isXa() ? withSaferDefaults(routes) : routes);
         }
     }
 
     /** Adds the routes of a program that was built with its runtime and its pool. It must have the defaults of 1.1. */
     void addRoutes(int most) {
-        checks.put(Applications.program().scenarios(), withSaferDefaults(http -> routes(http, false, most)));
+        Check routes = both(http -> routes(http, false, most), http -> rollbacks(http, true, Mappers.NONE, FEW));
+        checks.put(Applications.program().scenarios(), withSaferDefaults(routes));
     }
 
     /** Once for each server is enough. */
@@ -82,9 +94,13 @@ final class GuaranteeRun {
             return routes;
         }
         checksDefaults = true;
+        return both(routes, http -> new SaferDefaults(http).breaches(!limits.contains(ServerLimit.NO_EJBS)));
+    }
+
+    private static Check both(Check first, Check second) {
         return http -> {
-            List<String> breaches = new ArrayList<>(routes.breaches(http));
-            breaches.addAll(new SaferDefaults(http).breaches(!limits.contains(ServerLimit.NO_EJBS)));
+            List<String> breaches = new ArrayList<>(first.breaches(http));
+            breaches.addAll(second.breaches(http));
             return breaches;
         };
     }
@@ -116,6 +132,17 @@ final class GuaranteeRun {
                 .withFailMessage(
                         () -> breaches.size() + " of " + cases + " cases fail:\n" + String.join("\n", breaches))
                 .isEmpty();
+    }
+
+    private List<String> rollbacks(Http http, boolean hasSaferDefaults, Mappers mappers, int most) throws Exception {
+        List<Rollback> rollbacks = new ArrayList<>(Rollback.all());
+        rollbacks.removeIf(rollback ->
+                !ONLY.test(rollback.toString()) || (rollback.needsEjbs() && limits.contains(ServerLimit.NO_EJBS)));
+        rollbacks.removeIf(rollback -> !hasSaferDefaults && rollback.needsSaferDefaults());
+        Collections.shuffle(rollbacks, randomOfRollbacks);
+        List<Rollback> sample = rollbacks.stream().limit(most).toList();
+        cases += sample.size();
+        return new Histories(http, mappers).breaches(sample);
     }
 
     private List<String> routes(Http http, boolean isXa, int most) throws Exception {

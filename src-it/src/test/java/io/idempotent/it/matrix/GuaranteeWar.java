@@ -77,10 +77,12 @@ final class GuaranteeWar {
     }
 
     /** Adds the application of the {@link Route}s. */
-    GuaranteeWar withCallers() throws IOException {
+    GuaranteeWar withCallers(Histories.Mappers mappers) throws IOException {
         text(CLASSES + "META-INF/persistence.xml", UNIT.formatted(datasource, dialect));
-        return with(
-                Installed.program("scenarios/target/classes"), ".*/scenarios/(callers/.*|(Database|Scenarios).class)");
+        settings.put("idempotent.http.allow-anonymous", "true");
+        Path classes = Installed.program("scenarios/target/classes");
+        return with(classes, ".*/scenarios/(callers/(?!mappers/).*|(Database|Scenarios).class)")
+                .with(classes, ".*/callers/mappers/(" + mappers.classNames() + ").class");
     }
 
     /** Adds a generated application, with the part of the test that runs inside the server. */

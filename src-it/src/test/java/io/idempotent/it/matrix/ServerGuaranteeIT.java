@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
+import io.idempotent.it.matrix.Histories.Mappers;
 import io.idempotent.it.scenarios.callers.Route;
 import io.idempotent.testing.RedisProcess;
 import io.idempotent.testing.Soak;
@@ -88,10 +89,11 @@ class ServerGuaranteeIT {
 
     private static void everyRoute(GuaranteeRun run) throws Exception {
         for (Pool pool : pools()) {
-            run.addRoutes(pool, false, GuaranteeRun.ALL);
+            run.addRoutes(pool, false, GuaranteeRun.ALL, Mappers.NONE);
         }
-        run.addRoutes(Pool.of(POSTGRESQL, false, true).named("auto-commit"), true, SAMPLE);
-        run.addRoutes(Pool.of(MARIADB, true, false).named("auto-commit"), true, SAMPLE);
+        run.addRoutes(Pool.of(POSTGRESQL, false, true).named("auto-commit"), true, SAMPLE, Mappers.GENERAL);
+        run.addRoutes(
+                Pool.of(MARIADB, true, false).named("auto-commit"), true, SAMPLE, Mappers.GENERAL_AND_TRANSACTIONAL);
         try (RedisProcess redis = RedisProcess.started()) {
             run.addCombinations(Pool.of(POSTGRESQL, true, true).named("combinations"), true, redis);
             run.addCombinations(Pool.of(MARIADB, false, true).named("combinations"), false, redis);
@@ -107,8 +109,8 @@ class ServerGuaranteeIT {
     }
 
     private static void sample(GuaranteeRun run) throws Exception {
-        run.addRoutes(Pool.of(POSTGRESQL, false, false), false, SAMPLE);
-        run.addRoutes(Pool.of(MARIADB, true, false), false, SAMPLE);
+        run.addRoutes(Pool.of(POSTGRESQL, false, false), false, SAMPLE, Mappers.GENERAL);
+        run.addRoutes(Pool.of(MARIADB, true, false), false, SAMPLE, Mappers.NONE);
         run.assertNoBreach(Map.of());
     }
 

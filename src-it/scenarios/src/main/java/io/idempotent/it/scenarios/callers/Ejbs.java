@@ -2,6 +2,8 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.it.scenarios.callers;
 
+import jakarta.ws.rs.core.Response;
+
 import io.idempotent.it.scenarios.callers.Route.Call;
 import io.idempotent.it.scenarios.callers.Route.Caller;
 
@@ -10,4 +12,7 @@ public interface Ejbs {
     void deliver(Caller caller) throws Exception;
 
     void call(Call call, String event) throws Exception;
+
+    /** Calls the service of a {@link Rollback}. */
+    Response book(String event) throws Exception;
 }

@@ -6,15 +6,31 @@ import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
 import jakarta.inject.Inject;
+import jakarta.ws.rs.core.Response;
 
 import io.idempotent.Idempotent;
+import io.idempotent.OnErrorStatus;
+import io.idempotent.WhenSucceeded;
 import io.idempotent.it.scenarios.callers.Calls;
+import io.idempotent.it.scenarios.callers.Rollbacks;
 
 /** The idempotent methods of an EJB. */
 @Stateless
 public class EjbMethods {
     @Inject
     Calls calls;
+
+    @Inject
+    Rollbacks rollbacks;
+
+    @Idempotent(
+            name = "rollbacks-ejb",
+            key = "#{event}",
+            onErrorStatus = OnErrorStatus.ROLL_BACK,
+            whenSucceeded = WhenSucceeded.REJECT)
+    public Response book(String event) throws Exception {
+        return rollbacks.book(event);
+    }
 
     @TransactionAttribute(TransactionAttributeType.REQUIRED)
     @Idempotent(name = "callers-ejb-required", key = "#{event}")

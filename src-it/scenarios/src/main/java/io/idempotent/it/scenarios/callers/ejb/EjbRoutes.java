@@ -4,6 +4,7 @@ package io.idempotent.it.scenarios.callers.ejb;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import jakarta.ws.rs.core.Response;
 
 import io.idempotent.it.scenarios.callers.Ejbs;
 import io.idempotent.it.scenarios.callers.Route.Call;
@@ -37,5 +38,10 @@ public class EjbRoutes implements Ejbs {
         } else {
             methods.requiresNew(event);
         }
+    }
+
+    @Override
+    public Response book(String event) throws Exception {
+        return methods.book(event);
     }
 }
