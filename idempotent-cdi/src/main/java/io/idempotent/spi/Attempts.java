@@ -93,6 +93,28 @@ public interface Attempts {
     }
 
     /**
+     * Returns whether a resource method declares a transaction, as a CDI bean or as an EJB. It need not be idempotent.
+     *
+     * @param method the method that serves a request
+     * @param beanClass the class of the object that it is called on, or a generated subclass
+     * @return whether the method always runs in a transaction
+     */
+    default boolean isTransactional(Method method, Class<?> beanClass) {
+        return false;
+    }
+
+    /**
+     * Lets the idempotent calls of the present request return an error status that rolls back the resource method's
+     * transaction. Without this they throw. It must be called in a request filter.
+     *
+     * @return a check that must run, on any thread, before a status below 400 is sent. It throws a
+     *     {@link io.idempotent.TransactionLostException} if that status would hide such a rollback
+     */
+    default Runnable watchTransaction() {
+        return () -> {};
+    }
+
+    /**
      * What methods use, directly or through other classes of their application.
      *
      * @param type declares or inherits the methods

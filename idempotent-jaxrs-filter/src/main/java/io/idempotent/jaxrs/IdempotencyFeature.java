@@ -3,6 +3,7 @@
 package io.idempotent.jaxrs;
 
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.spi.CDI;
@@ -15,6 +16,7 @@ import jakarta.ws.rs.ext.Provider;
 import jakarta.ws.rs.ext.Providers;
 
 import io.idempotent.jaxrs.internal.platform.Resteasy;
+import io.idempotent.jaxrs.internal.platform.TransactionMappers;
 import io.idempotent.jaxrs.internal.provider.Classifier;
 import io.idempotent.jaxrs.internal.provider.LeavesEntity;
 import io.idempotent.jaxrs.internal.replay.Resource;
@@ -30,7 +32,8 @@ import io.idempotent.spi.HttpSettings;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Registers the filters for each idempotent resource method, sub-resources included; all others are left alone.
+ * Registers the filters for each idempotent resource method, sub-resources included. Another method only gets
+ * {@link RollbackFilters}, if it is transactional.
  */
 @Provider
 @ApplicationScoped
@@ -43,6 +46,7 @@ public class IdempotencyFeature implements DynamicFeature {
     volatile @Nullable Configuration configuration;
 
     private volatile @Nullable Classifier classifier;
+    private final AtomicBoolean hasCheckedMapper = new AtomicBoolean();
 
     /** For the server. */
     public IdempotencyFeature() {
@@ -55,7 +59,12 @@ public class IdempotencyFeature implements DynamicFeature {
                 || context.getConfiguration().isRegistered(ArgumentKeyFilter.class)) {
             return;
         }
+        Configuration application = configuration;
+        if (application != null && !hasCheckedMapper.getAndSet(true)) {
+            TransactionMappers.checkReplaced(context, application);
+        }
         Resource resource = Resource.of(info.getResourceMethod(), Resteasy.resourceClass(info.getResourceClass()));
+        RollbackFilters.register(resource, context);
         EventLoopFilters.register(resource, context);
         ComparisonCheck check =
                 new ComparisonCheck(resource, (id, text) -> attempts().warn(id, resource.method(), text));

@@ -64,7 +64,16 @@ class ArchitectureTest {
     static final ArchRule no_store_is_known = noClasses()
             .should()
             .dependOnClassesThat()
-            .resideInAnyPackage("org.redisson..", "java.sql..", "javax.sql..", "jakarta.transaction..");
+            .resideInAnyPackage("org.redisson..", "java.sql..", "javax.sql..");
+
+    @ArchTest
+    static final ArchRule transactions_are_known_to_their_mapper_alone = noClasses()
+            .that()
+            .doNotHaveSimpleName("FailedTransactionMapper")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("jakarta.transaction..")
+            .because("not every runtime has them");
 
     @ArchTest
     static final ArchRule open_api_is_known_to_its_filter_alone = noClasses()

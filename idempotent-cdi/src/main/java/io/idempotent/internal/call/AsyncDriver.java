@@ -17,6 +17,7 @@ import java.util.function.Supplier;
 import io.idempotent.internal.attempt.Attempt;
 import io.idempotent.internal.attempt.CommitPoint;
 import io.idempotent.internal.attempt.EventPublisher;
+import io.idempotent.internal.attempt.JoinedCalls;
 import io.idempotent.internal.attempt.MethodRuns;
 import io.idempotent.internal.attempt.OutcomeRecorder;
 import io.idempotent.internal.operation.Call;
@@ -47,8 +48,9 @@ public final class AsyncDriver extends CallDriver {
             Gate gate,
             OutcomeRecorder recorder,
             EventPublisher events,
+            Supplier<Optional<JoinedCalls>> resources,
             Executor background) {
-        super(transactions, gate, recorder, events);
+        super(transactions, gate, recorder, events, resources);
         this.background = background;
     }
 

@@ -14,6 +14,7 @@ import io.idempotent.WhenInProgress;
 import io.idempotent.internal.attempt.Attempt;
 import io.idempotent.internal.attempt.CommitPoint;
 import io.idempotent.internal.attempt.EventPublisher;
+import io.idempotent.internal.attempt.JoinedCalls;
 import io.idempotent.internal.attempt.OutcomeRecorder;
 import io.idempotent.internal.operation.Call;
 import io.idempotent.internal.operation.Operation;
@@ -36,13 +37,19 @@ public abstract sealed class CallDriver permits SyncDriver, AsyncDriver {
     final Gate gate;
     final OutcomeRecorder recorder;
     private final EventPublisher events;
+    private final Supplier<Optional<JoinedCalls>> resources;
 
     CallDriver(
-            Supplier<Optional<Transaction>> transactions, Gate gate, OutcomeRecorder recorder, EventPublisher events) {
+            Supplier<Optional<Transaction>> transactions,
+            Gate gate,
+            OutcomeRecorder recorder,
+            EventPublisher events,
+            Supplier<Optional<JoinedCalls>> resources) {
         this.transactions = transactions;
         this.gate = gate;
         this.recorder = recorder;
         this.events = events;
+        this.resources = resources;
     }
 
     /** An idempotent method with the interceptors around it. */
@@ -173,8 +180,16 @@ public abstract sealed class CallDriver permits SyncDriver, AsyncDriver {
             Optional<Transaction> callers =
                     caller.mayOwnTransaction(attempt.call().operation()) ? transactions.get() : Optional.empty();
             attempt.report(state -> state.calledIn(callers));
+            callers.filter(this::mayBeOfResource)
+                    .flatMap(any -> resources.get())
+                    .ifPresent(calls -> calls.add(attempt));
             return gate.during(attempt, () -> invocation.proceed(Optional.of(attempt)));
         };
+    }
+
+    /** An idempotent call around this one would be stored in spite of a rollback, unless it is in the same transaction. */
+    private boolean mayBeOfResource(Transaction callers) {
+        return gate.innermost().map(outer -> outer.state().isIn(callers)).orElse(true);
     }
 
     private @Nullable Object replayed(Call call, Bytes outcome, long begin) throws Exception {

@@ -9,6 +9,7 @@ import java.util.function.Supplier;
 
 import io.idempotent.internal.attempt.Attempt;
 import io.idempotent.internal.attempt.EventPublisher;
+import io.idempotent.internal.attempt.JoinedCalls;
 import io.idempotent.internal.attempt.OutcomeRecorder;
 import io.idempotent.internal.attempt.Renewals;
 import io.idempotent.internal.attempt.RunningCalls;
@@ -25,6 +26,17 @@ public final class Drivers {
     private final HttpDriver http;
     private final Supplier<BatchDriver> batches;
 
+    /** Connects them for an application that serves no requests. */
+    public Drivers(
+            Supplier<Optional<Transaction>> transactions,
+            Renewals renewals,
+            Waiters waiting,
+            Executor background,
+            LongSupplier ticker,
+            EventPublisher events) {
+        this(transactions, renewals, waiting, background, ticker, events, Optional::empty);
+    }
+
     /**
      * Connects them.
      *
@@ -34,6 +46,7 @@ public final class Drivers {
      * @param background runs what cannot be done while a transaction ends
      * @param ticker the clock of leases
      * @param events reports what becomes of calls
+     * @param resources the calls of the transactional resource method that the calling thread serves, if it serves one
      */
     public Drivers(
             Supplier<Optional<Transaction>> transactions,
@@ -41,15 +54,16 @@ public final class Drivers {
             Waiters waiting,
             Executor background,
             LongSupplier ticker,
-            EventPublisher events) {
+            EventPublisher events,
+            Supplier<Optional<JoinedCalls>> resources) {
         UnreleasedKeys unreleased = new UnreleasedKeys(background, ticker);
         renewals.afterEachRound(unreleased::retry);
         OutcomeRecorder recorder = new OutcomeRecorder(renewals, background, events, unreleased);
         this.running = recorder.running();
         renewals.afterEachRound(running::dropAbandoned);
         this.gate = new Gate(transactions, renewals, waiting, ticker, events, recorder);
-        this.sync = new SyncDriver(transactions, gate, recorder, events);
-        this.async = new AsyncDriver(transactions, gate, recorder, events, background);
+        this.sync = new SyncDriver(transactions, gate, recorder, events, resources);
+        this.async = new AsyncDriver(transactions, gate, recorder, events, resources, background);
         this.http = new HttpDriver(transactions, gate, recorder, events, sync, async);
         this.batches = () -> new BatchDriver(transactions, gate, recorder, events, sync);
     }

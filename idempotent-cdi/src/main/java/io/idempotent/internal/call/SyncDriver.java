@@ -11,6 +11,7 @@ import io.idempotent.Recovery;
 import io.idempotent.internal.attempt.Attempt;
 import io.idempotent.internal.attempt.CommitPoint;
 import io.idempotent.internal.attempt.EventPublisher;
+import io.idempotent.internal.attempt.JoinedCalls;
 import io.idempotent.internal.attempt.MethodRuns;
 import io.idempotent.internal.attempt.OutcomeRecorder;
 import io.idempotent.internal.operation.Operation;
@@ -29,8 +30,12 @@ public final class SyncDriver extends CallDriver {
     private final CommitPoint commitPoint;
 
     SyncDriver(
-            Supplier<Optional<Transaction>> transactions, Gate gate, OutcomeRecorder recorder, EventPublisher events) {
-        super(transactions, gate, recorder, events);
+            Supplier<Optional<Transaction>> transactions,
+            Gate gate,
+            OutcomeRecorder recorder,
+            EventPublisher events,
+            Supplier<Optional<JoinedCalls>> resources) {
+        super(transactions, gate, recorder, events, resources);
         this.commitPoint = new CommitPoint(transactions, recorder);
     }
 

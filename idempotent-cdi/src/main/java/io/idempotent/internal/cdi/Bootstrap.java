@@ -229,8 +229,15 @@ record Bootstrap(
             resources.add(present);
             present.observe(instruments, background);
         });
+        Optional<HttpBridge> requests = server.bean(HttpBridge.class);
         Drivers drivers = new Drivers(
-                ServerTransactions.of(server), renewals, waiting, background.ends(), System::nanoTime, events);
+                ServerTransactions.of(server),
+                renewals,
+                waiting,
+                background.ends(),
+                System::nanoTime,
+                events,
+                () -> requests.flatMap(HttpBridge::joinedCalls));
         GracefulShutdown shutdown = new GracefulShutdown(drivers.running(), settings.shutdownTimeout());
         resources.add(0, shutdown);
         return Optional.of(new Bootstrap(

@@ -12,10 +12,12 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.context.ContextNotActiveException;
 import jakarta.inject.Inject;
 
 import io.idempotent.Durability;
 import io.idempotent.KeyType;
+import io.idempotent.internal.attempt.JoinedCalls;
 import io.idempotent.internal.call.RequestAttempt;
 import io.idempotent.internal.deployment.BeanMethod;
 import io.idempotent.internal.deployment.ReachedCode;
@@ -42,6 +44,9 @@ public class HttpBridge implements Attempts {
     private final RequestState state;
     private volatile @Nullable HttpSettings settings;
     private volatile @Nullable Findings findings;
+
+    /** Spares applications without transactional resources a look into the request scope, which throws if there is none. */
+    private volatile boolean hasTransactionalRequests;
 
     /** For client proxies. */
     protected HttpBridge() {
@@ -76,6 +81,30 @@ public class HttpBridge implements Attempts {
                 .map(type -> runtime.started().operations().of(method, type))
                 .filter(idempotent -> idempotent.outcomes().responseFormat().isEmpty())
                 .map(idempotent -> new KeyedMethod(new BeanMethod(method, beanClass), idempotent, RequestMode.JOINED));
+    }
+
+    @Override
+    public boolean isTransactional(Method method, Class<?> beanClass) {
+        return new BeanMethod(method, beanClass).transaction().isTransactional();
+    }
+
+    @Override
+    public Runnable watchTransaction() {
+        hasTransactionalRequests = true;
+        try {
+            return state.collectJoinedCalls()::beforeSuccess;
+        } catch (ContextNotActiveException noRequestScope) {
+            return Attempts.super.watchTransaction();
+        }
+    }
+
+    /** Returns the calls of the present request, if {@link #watchTransaction} has been called for it. */
+    Optional<JoinedCalls> joinedCalls() {
+        try {
+            return hasTransactionalRequests ? state.joinedCalls() : Optional.empty();
+        } catch (ContextNotActiveException noRequest) {
+            return Optional.empty();
+        }
     }
 
     @Override

@@ -14,6 +14,7 @@ import io.idempotent.IdempotencyException;
 import io.idempotent.KeyType;
 import io.idempotent.Refusal;
 import io.idempotent.internal.attempt.Attempt;
+import io.idempotent.internal.attempt.JoinedCalls;
 import io.idempotent.internal.call.CallDriver.Caller;
 import io.idempotent.internal.call.RequestAttempt;
 import io.idempotent.internal.deployment.BeanMethod;
@@ -32,6 +33,9 @@ public class RequestState {
 
     /** Present if the key is in the method's arguments. */
     private volatile Optional<Offer> offer = Optional.empty();
+
+    /** Present if the method is transactional, and the HTTP module checks its response. */
+    private volatile Optional<JoinedCalls> joinedCalls = Optional.empty();
 
     /**
      * A request whose attempt the interceptor begins.
@@ -152,6 +156,17 @@ public class RequestState {
     synchronized void serve(Method method, Optional<RequestAttempt> attempt) {
         waiting = attempt;
         serving = method;
+    }
+
+    /** Begins to collect the calls that join a transaction of this request. */
+    JoinedCalls collectJoinedCalls() {
+        JoinedCalls calls = new JoinedCalls();
+        joinedCalls = Optional.of(calls);
+        return calls;
+    }
+
+    Optional<JoinedCalls> joinedCalls() {
+        return joinedCalls;
     }
 
     /** The last moment: some runtimes show the response to a failed request to no filter. */

@@ -67,6 +67,17 @@ public record AttemptState(
                 : Scope.SHARED;
     }
 
+    /** Whether the method runs, or has started, in this transaction. */
+    public boolean isIn(Transaction found) {
+        return methodsTransaction() instanceof Active active
+                && active.transaction().equals(found);
+    }
+
+    /** The transaction whose rollback undoes the call. */
+    TransactionState methodsTransaction() {
+        return transaction instanceof TransactionState.None ? start : transaction;
+    }
+
     // Events of the call.
 
     public AttemptState claimed() {
@@ -170,6 +181,10 @@ public record AttemptState(
     }
 
     // Events of the request.
+
+    public AttemptState calledByResource() {
+        return response instanceof ResponseState.NoRequest ? with(new ResponseState.OfCaller()) : this;
+    }
 
     public AttemptState requested(RequestMode mode) {
         AttemptState next = with(new ResponseState.Unjoined(mode));

@@ -131,6 +131,26 @@ public record CompletionPolicy(
         return scope == Scope.SHARED && (isNotDone(state) || state.response() instanceof ResponseState.NoRequest);
     }
 
+    /** Whether the call has returned an error status for which the library rolls back its caller's transaction. */
+    public boolean hasRolledBackCaller(AttemptState state) {
+        boolean isLost = state.transaction() instanceof TransactionState.Active
+                || state.methodsTransaction().seemsLost();
+        return hasReturnedInSharedTransaction(state) && rollsBack(status(state)) && isLost;
+    }
+
+    /** Whether the call has returned a success, and its caller's transaction has then rolled back. */
+    public static boolean isUndoneByCaller(AttemptState state) {
+        return hasReturnedInSharedTransaction(state)
+                && status(state) == Kind.SUCCESS
+                && state.methodsTransaction().endedAs(End.ROLLED_BACK);
+    }
+
+    private static boolean hasReturnedInSharedTransaction(AttemptState state) {
+        return state.call() instanceof CallState.Returned
+                && state.method() instanceof MethodState.Returned
+                && state.methodsTransaction().scope() == Scope.SHARED;
+    }
+
     // The action.
 
     private Action action(AttemptState state) {
@@ -223,7 +243,7 @@ public record CompletionPolicy(
     }
 
     private static boolean isRedirect(AttemptState state, CallState.Threw threw) {
-        return !(state.response() instanceof ResponseState.NoRequest) && threw.status() == Kind.SUCCESS;
+        return state.response().isOfOwnRequest() && threw.status() == Kind.SUCCESS;
     }
 
     /** Whether the call came back while its work may go on, or without the result of a run that had its effect. */

@@ -12,6 +12,9 @@ public sealed interface ResponseState {
 
     record NoRequest() implements ResponseState {}
 
+    /** The call has no request of its own. A transactional resource method makes it, whose response is checked for a rollback. */
+    record OfCaller() implements ResponseState {}
+
     /** The filter has begun the attempt; no interceptor has joined it. */
     record Unjoined(RequestMode mode) implements ResponseState {}
 
@@ -41,6 +44,11 @@ public sealed interface ResponseState {
         boolean is(Kind kind) {
             return status.equals(Optional.of(kind));
         }
+    }
+
+    /** Whether the key came with a request. */
+    default boolean isOfOwnRequest() {
+        return !(this instanceof NoRequest || this instanceof OfCaller);
     }
 
     default Response response() {

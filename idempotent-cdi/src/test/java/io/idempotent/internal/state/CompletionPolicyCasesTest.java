@@ -29,6 +29,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** What is decided where the promises of {@link CompletionPolicyTest} would allow more than one decision. */
 class CompletionPolicyCasesTest {
     private static final CompletionPolicy DURABLE = policy(Recovery.RETRY, false);
+    private static final CompletionPolicy ROLLING_BACK =
+            new CompletionPolicy(Recovery.RETRY, true, false, false, OnErrorStatus.ROLL_BACK);
     private static final AttemptState REQUEST =
             AttemptState.RESERVED.requested(RequestMode.JOINED).joined();
 
@@ -63,6 +65,41 @@ class CompletionPolicyCasesTest {
                 .methodReturned("result", false);
 
         assertThat(DURABLE.atCommitPoint(state, SUCCESS, true)).isEqualTo(step);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, ROLL_BACK", "false, REJECT"})
+    void errorStatusInACallersTransaction_reachesOnlyAResourceMethod(boolean isOfResource, CommitStep step) {
+        AttemptState state = (isOfResource ? AttemptState.RESERVED.calledByResource() : AttemptState.RESERVED)
+                .runsIn(TRANSACTION, Scope.SHARED)
+                .methodStarted()
+                .methodReturned("result", false);
+
+        assertThat(ROLLING_BACK.atCommitPoint(state, new CallState.Returned("result", Kind.ERROR), true))
+                .isEqualTo(step);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "SHARED, ERROR, ROLLED_BACK, true, false",
+        "SHARED, SUCCESS, ROLLED_BACK, false, true",
+        "SHARED, REFUSAL, ROLLED_BACK, false, false",
+        "SHARED, SUCCESS, COMMITTED, false, false",
+        "SHARED, ERROR, COMMITTED, false, false",
+        "OWN, ERROR, ROLLED_BACK, false, false"
+    })
+    void rollbackOfACallersTransaction_isTheCallsOrTheCallers(
+            Scope scope, Kind status, End end, boolean isByCall, boolean isByCaller) {
+        AttemptState state = AttemptState.RESERVED
+                .runsIn(TRANSACTION, scope)
+                .methodStarted()
+                .methodReturned("result", false)
+                .methodReported(status)
+                .exited(new CallState.Returned("result", status))
+                .transactionEnded(TRANSACTION, end);
+
+        assertThat(ROLLING_BACK.hasRolledBackCaller(state)).isEqualTo(isByCall);
+        assertThat(CompletionPolicy.isUndoneByCaller(state)).isEqualTo(isByCaller);
     }
 
     @ParameterizedTest

@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.jaxrs.internal.platform;
+
+import java.util.Objects;
+
+import jakarta.annotation.Priority;
+import jakarta.transaction.TransactionalException;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.ext.ExceptionMapper;
+import jakarta.ws.rs.ext.Providers;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Takes the place of Jersey's {@code TransactionalExceptionMapper}, which responds to a failed commit with the last
+ * {@code WebApplicationException} that a transactional bean has thrown. Jersey keeps that exception in a request-scoped bean with
+ * package-private accessors. Payara defines the bean's client proxy in another class loader, so the proxy cannot override them, and
+ * stores the exception itself, for all requests. A {@code WebApplicationException} needs no such help: it reaches Jersey unchanged,
+ * unless the transaction fails to end.
+ *
+ * <p>An application's own mapper of {@code TransactionalException} goes first; see {@link TransactionMappers#replace}.
+ */
+@Workaround(product = "Payara, GlassFish", versions = "6.2025, 7.2026, 7.0", test = "ServerGuaranteeIT#payara6")
+@Priority(Integer.MAX_VALUE / 2)
+public final class FailedTransactionMapper implements ExceptionMapper<TransactionalException> {
+    @Context
+    private volatile @Nullable Providers providers;
+
+    /** Asks the application's mapper of a superclass. Jersey logs a rethrown exception, and responds with 500. */
+    @Override
+    public Response toResponse(TransactionalException failure) {
+        ExceptionMapper<RuntimeException> general =
+                Objects.requireNonNull(providers).getExceptionMapper(RuntimeException.class);
+        Response mapped = general == null ? null : general.toResponse(failure);
+        if (mapped == null || mapped.getStatus() < Response.Status.BAD_REQUEST.getStatusCode()) {
+            throw failure;
+        }
+        return mapped;
+    }
+}
