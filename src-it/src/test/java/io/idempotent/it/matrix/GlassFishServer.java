@@ -32,6 +32,16 @@ final class GlassFishServer extends DroppingServer {
     }
 
     @Override
+    boolean hasJersey() {
+        return true;
+    }
+
+    @Override
+    boolean closesConnectionsAtSigterm() {
+        return true;
+    }
+
+    @Override
     ProcessBuilder program(List<Deployment> deployments) throws IOException {
         Path home = Installed.file("glassfish7/glassfish");
         Files.createDirectories(domain().getParent());
@@ -74,6 +84,8 @@ final class GlassFishServer extends DroppingServer {
                 .replace("address=\"0.0.0.0\"", "address=\"" + Loopback.HOST + "\"")
                 .replace("<network-listener port", "<network-listener address=\"" + Loopback.HOST + "\" port")
                 .replace("port=\"" + HTTP_PORT + '"', "port=\"" + port() + '"')
+                // The default of five threads cannot hold all requests of the shutdown test.
+                .replaceFirst("<thread-pool name=\"http-thread-pool\"", "$0 max-thread-pool-size=\"20\"")
                 .replace("telnet.port=6666", "telnet.port=" + Loopback.freePort());
         for (String other : OTHER_PORTS) {
             changed = changed.replace("port=\"" + other + '"', "port=\"" + Loopback.freePort() + '"');

@@ -23,6 +23,11 @@ final class HelidonServer extends ServerProcess {
     }
 
     @Override
+    boolean hasJersey() {
+        return true;
+    }
+
+    @Override
     ProcessBuilder program(List<Deployment> deployments) throws IOException {
         ProcessBuilder program = new ProcessBuilder(
                 jdk().home().resolve("bin/java").toString(),

@@ -59,6 +59,7 @@ class IntervalJobsIT {
                     "CREATE TABLE jobs.run (node VARCHAR(10), started_at BIGINT, state CHAR(1), job VARCHAR(10))");
             statement.execute("CREATE TABLE jobs.gate (name VARCHAR(20))");
         }
+        HeldRequests.createSchema(database);
     }
 
     @AfterEach
@@ -112,7 +113,7 @@ class IntervalJobsIT {
     }
 
     private ShopWar war() {
-        return new ShopWar("interval", "idempotent.schema=create")
+        return HeldRequests.addTo(new ShopWar("interval", "idempotent.schema=create"))
                 .onDatabase(h2.url())
                 .withHttpModule()
                 .with(
@@ -133,6 +134,7 @@ class IntervalJobsIT {
         environment.put("IDEMPOTENT_SHUTDOWN_TIMEOUT", "PT1H");
         environment.put("IDEMPOTENT_LEASE", "PT9S");
         try (ServerProcess second = servers.apply("second")) {
+            HeldRequests terminated;
             try (ServerProcess first = servers.apply("first")) {
                 environment.put("NODE", "first");
                 first.start(environment, List.of(application));
@@ -147,17 +149,21 @@ class IntervalJobsIT {
                                 "TransactionLostException",
                                 "IDEMPOTENT-44",
                                 "IDEMPOTENT-54");
-                stopDuringCalls("first", first, application, () -> {
-                    first.processes().forEach(ProcessHandle::destroy);
+                terminated = stopDuringCalls("first", first, application, () -> {
+                    first.terminate();
                     await("the node ends", first, () -> !first.isAlive());
                 });
             }
             HttpResponse<byte[]> retry =
                     new Http(second.address(application)).keyed("shutdown/request/first", "first", "");
             assertThat(Http.text(retry)).isEqualTo("done");
+            terminated.assertReplayedBy(second);
             awaitMoreRuns(2, second);
             if (second instanceof DroppingServer server) {
-                stopDuringCalls("second", server, application, () -> server.undeploy(application));
+                HeldRequests undeployed =
+                        stopDuringCalls("second", server, application, () -> server.undeploy(application));
+                server.deploy(application);
+                undeployed.assertReplayedBy(server);
             }
         }
         assertThat(runs("collect")).extracting(Run::node).startsWith("first").endsWith("second");
@@ -176,8 +182,8 @@ class IntervalJobsIT {
         }
     }
 
-    /** Of two jobs, two requests and two messages, one of each fails. */
-    private void stopDuringCalls(String node, ServerProcess server, Deployment application, Runnable stop) {
+    /** Of two jobs, two requests and two messages, one of each fails. The {@link HeldRequests} end after them. */
+    private HeldRequests stopDuringCalls(String node, ServerProcess server, Deployment application, Runnable stop) {
         Http http = new Http(server.address(application));
         List<CompletableFuture<?>> requests = new ArrayList<>();
         for (String key : List.of(node, node + "-fails")) {
@@ -185,6 +191,11 @@ class IntervalJobsIT {
             requests.add(http.keyedLater("shutdown/request/" + key, key, ""));
         }
         await("six calls run", server, () -> states(node).equals("PPPPPP"));
+        HeldRequests held = new HeldRequests(
+                database,
+                server,
+                application,
+                node.equals("first") ? HeldRequests.Stop.SIGTERM : HeldRequests.Stop.UNDEPLOY);
 
         CompletableFuture<Void> stopped = CompletableFuture.runAsync(stop);
         // After SIGTERM, the JVM closes the log of Payara Micro. WildFly first waits for its consumers by itself.
@@ -202,9 +213,12 @@ class IntervalJobsIT {
         openGates(node);
 
         await("the calls are recorded or released", server, () -> states(node).equals("SSSRRR"));
+        held.awaitShutdown();
+        held.release();
         stopped.join();
         requests.forEach(request -> request.cancel(true));
         assertThat(server.log()).doesNotContainPattern("IDEMPOTENT-(172|364|366|542)");
+        return held;
     }
 
     private void openGates(String name) {

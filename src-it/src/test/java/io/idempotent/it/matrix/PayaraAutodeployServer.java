@@ -16,6 +16,11 @@ final class PayaraAutodeployServer extends DroppingServer {
     }
 
     @Override
+    boolean hasJersey() {
+        return true;
+    }
+
+    @Override
     ProcessBuilder program(List<Deployment> deployments) throws IOException {
         Files.createDirectories(drop());
         dropAll(deployments);

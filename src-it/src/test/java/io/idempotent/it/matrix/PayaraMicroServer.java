@@ -21,6 +21,11 @@ final class PayaraMicroServer extends ServerProcess {
     }
 
     @Override
+    boolean hasJersey() {
+        return true;
+    }
+
+    @Override
     ProcessBuilder program(List<Deployment> deployments) throws IOException {
         List<String> switches = new ArrayList<>();
         drivers().forEach(driver -> switches.addAll(List.of("--addlibs", driver.toString())));

@@ -68,6 +68,21 @@ abstract class ServerProcess implements ServerUnderTest {
         return List.of();
     }
 
+    /** Whether its JAX-RS runtime is Jersey. */
+    boolean hasJersey() {
+        return false;
+    }
+
+    /** Whether SIGTERM closes the connections of running requests before any application hears of it. */
+    boolean closesConnectionsAtSigterm() {
+        return false;
+    }
+
+    /** Sends SIGTERM, and does not wait. */
+    final void terminate() {
+        processes().forEach(ProcessHandle::destroy);
+    }
+
     /** Installs a pool's driver at the start, and defines the pool if it is the server's. Returns its JNDI name. */
     final String provide(Pool pool) {
         pools.add(pool);

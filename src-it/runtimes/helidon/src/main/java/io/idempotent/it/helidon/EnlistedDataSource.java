@@ -33,11 +33,11 @@ public class EnlistedDataSource {
     @ApplicationScoped
     public DataSource enlisted(TransactionManager manager, TransactionSynchronizationRegistry registry)
             throws SQLException {
+        String url = System.getenv().getOrDefault("DATABASE_URL", "jdbc:h2:mem:helidon;DB_CLOSE_DELAY=-1");
         return AgroalDataSource.from(new AgroalDataSourceConfigurationSupplier()
                 .connectionPoolConfiguration(pool -> pool.maxSize(20)
                         .transactionIntegration(new NarayanaTransactionIntegration(manager, registry))
-                        .connectionFactoryConfiguration(
-                                connections -> connections.jdbcUrl("jdbc:h2:mem:helidon;DB_CLOSE_DELAY=-1"))));
+                        .connectionFactoryConfiguration(connections -> connections.jdbcUrl(url))));
     }
 
     void close(@Disposes @Named("enlisted") DataSource pool) throws Exception {

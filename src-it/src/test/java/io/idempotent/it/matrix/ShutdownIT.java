@@ -1,0 +1,119 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.it.matrix;
+
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+import io.idempotent.it.Patience;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * A node gets SIGTERM during {@link HeldRequests}, and the next node replays them. {@link IntervalJobsIT} does the same with its nodes
+ * of Payara, WildFly and Quarkus.
+ */
+@Tag("matrix")
+class ShutdownIT {
+    private H2Server h2;
+    private Connection database;
+
+    @BeforeEach
+    void startDatabase() throws SQLException {
+        h2 = H2Server.start("shutdown");
+        database = DriverManager.getConnection(h2.url(), "sa", "sa");
+        HeldRequests.createSchema(database);
+    }
+
+    @AfterEach
+    void stopDatabase() throws SQLException {
+        database.close();
+        h2.process().close();
+    }
+
+    @Test
+    void glassFish() {
+        play(node -> new GlassFishServer("GlassFish shutdown " + node, Jdk.from(17)), war(), Map.of(), server -> {});
+    }
+
+    @Test
+    void openLiberty() {
+        play(node -> new OpenLibertyServer("Liberty shutdown " + node, Jdk.from(17)), war(), Map.of(), server -> {});
+    }
+
+    /** Helidon's port stays open during the wait, and it would interrupt a request that began then. */
+    @Test
+    void helidon() {
+        Deployment application = Applications.program().scenarios();
+        try (RedisSwitch redis = new RedisSwitch(Applications.redisDirectory())) {
+            redis.on();
+            play(
+                    node -> new HelidonServer("Helidon MP shutdown " + node, Jdk.from(21)),
+                    application,
+                    Map.of(
+                            "IDEMPOTENT_REDIS_ADDRESS",
+                            redis.address(),
+                            "DATABASE_URL",
+                            h2.url() + ";USER=sa;PASSWORD=sa"),
+                    server -> assertThat(new Http(server.address(application))
+                                    .keyed("request/header/NORMAL", "late", "late")
+                                    .statusCode())
+                            .isEqualTo(503));
+        }
+    }
+
+    private Deployment war() {
+        return HeldRequests.addTo(new ShopWar("shutdown", "idempotent.schema=create"))
+                .onDatabase(h2.url())
+                .withHttpModule()
+                .write();
+    }
+
+    /** The second node also undeploys the application, if its server can, and deploys it again. */
+    private void play(
+            Function<String, ServerProcess> servers,
+            Deployment application,
+            Map<String, String> settings,
+            Consumer<ServerProcess> duringWait) {
+        Map<String, String> environment = new HashMap<>(settings);
+        environment.put("IDEMPOTENT_SHUTDOWN_TIMEOUT", "PT1H");
+        HeldRequests terminated;
+        try (ServerProcess first = servers.apply("first")) {
+            first.start(environment, List.of(application));
+            terminated = new HeldRequests(database, first, application, HeldRequests.Stop.SIGTERM);
+            first.terminate();
+            terminated.awaitShutdown();
+            duringWait.accept(first);
+            terminated.release();
+            assertThat(Patience.of(Duration.ofMinutes(3)).until(() -> !first.isAlive()))
+                    .as("the node ends")
+                    .isTrue();
+            assertThat(first.log()).doesNotContainPattern("IDEMPOTENT-(364|366|542)");
+        }
+        try (ServerProcess second = servers.apply("second")) {
+            second.start(environment, List.of(application));
+            terminated.assertReplayedBy(second);
+            if (second instanceof DroppingServer server) {
+                HeldRequests undeployed = new HeldRequests(database, server, application, HeldRequests.Stop.UNDEPLOY);
+                CompletableFuture<Void> gone = CompletableFuture.runAsync(() -> server.undeploy(application));
+                undeployed.awaitShutdown();
+                undeployed.release();
+                gone.join();
+                server.deploy(application);
+                undeployed.assertReplayedBy(server);
+            }
+        }
+    }
+}
