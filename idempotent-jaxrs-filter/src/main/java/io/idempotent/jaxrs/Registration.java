@@ -9,6 +9,7 @@ import jakarta.ws.rs.core.Feature;
 import jakarta.ws.rs.core.FeatureContext;
 
 import io.idempotent.jaxrs.internal.platform.TransactionMappers;
+import io.idempotent.jaxrs.internal.platform.ShutdownListener;
 import io.idempotent.jaxrs.internal.problem.ProblemPages;
 
 /**
@@ -26,6 +27,7 @@ public class Registration implements Feature {
                 .filter(provider -> !known.isRegistered(provider))
                 .forEach(context::register);
         TransactionMappers.replace(context);
+        ShutdownListener.register(context);
         return true;
     }
 }

@@ -9,6 +9,7 @@ import jakarta.enterprise.inject.Instance;
 
 import io.idempotent.jaxrs.internal.request.RequestReader;
 import io.idempotent.jaxrs.internal.token.Tokens;
+import io.idempotent.spi.RunningRequests;
 
 /** Declares the types that this module looks up, for containers that remove beans without an injection point. */
 @Dependent
@@ -19,6 +20,7 @@ class RetainedHttpBeans {
             @Observes RetainedHttpBeans never,
             Instance<CurrentRequest> request,
             Instance<RequestReader> reader,
+            Instance<RunningRequests> running,
             Instance<Tokens> tokens,
             @Any Instance<RejectionRenderer> renderers,
             @Any Instance<ReplayAuthorizer> authorizers) {}

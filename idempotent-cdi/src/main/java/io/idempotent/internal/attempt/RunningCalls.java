@@ -7,9 +7,10 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
-/** The attempts of this node whose end is not recorded yet. Thread-safe. */
+/** The attempts of this node whose end is not recorded yet, and the requests around them. Thread-safe. */
 public final class RunningCalls {
     private final Set<Attempt> attempts = ConcurrentHashMap.newKeySet();
+    private final OpenRequests requests = new OpenRequests();
 
     RunningCalls() {}
 
@@ -26,6 +27,10 @@ public final class RunningCalls {
         attempts.removeIf(attempt -> !attempt.isRenewable());
     }
 
+    public OpenRequests requests() {
+        return requests;
+    }
+
     /** Returns the operation of each running call. */
     public List<String> operations() {
         return attempts.stream().map(Attempt::operationName).toList();
@@ -33,7 +38,17 @@ public final class RunningCalls {
 
     /** Returns a view of {@link #operations} without the calls that begin from now on. */
     public Supplier<List<String>> begunSoFar() {
-        List<Attempt> begun = List.copyOf(attempts);
+        return view(List.copyOf(attempts));
+    }
+
+    /** Returns the same view without the calls that have a period. */
+    public Supplier<List<String>> begunSoFarExceptJobs() {
+        return view(attempts.stream()
+                .filter(attempt -> !attempt.call().definition().hasPeriod())
+                .toList());
+    }
+
+    private Supplier<List<String>> view(List<Attempt> begun) {
         return () -> begun.stream()
                 .filter(attempts::contains)
                 .map(Attempt::operationName)

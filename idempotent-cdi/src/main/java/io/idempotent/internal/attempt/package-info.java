@@ -11,7 +11,7 @@
  * notifies the application. {@code CompletionSteps} has the steps that differ between the application's database and other stores.
  * {@code PendingEnds} records an end in the background if it cannot be recorded at once, and {@code UnreleasedKeys} retries a
  * release that has failed. {@code GuardedTransaction} and {@code StageGuard} detect rollbacks that the transaction manager does not
- * report.
+ * report. {@code RunningCalls} and {@code OpenRequests} tell a shutdown what it must wait for.
  *
  * <p>Internal: may change any day.
  */

@@ -8,14 +8,16 @@ import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
+import io.idempotent.internal.attempt.OpenRequests;
 import io.idempotent.internal.attempt.RunningCalls;
 import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.settings.Warnings;
 
 /**
- * Waits for running calls at each step of a shutdown. All steps share one timeout. It releases no key, and rejects no
+ * Waits for running calls and their HTTP requests at each step of a shutdown. All steps share one timeout. It releases no key, and rejects no
  * call: a consumer would send a rejected message to its dead letter queue. Thread-safe.
  */
 final class GracefulShutdown implements AutoCloseable {
@@ -30,14 +32,32 @@ final class GracefulShutdown implements AutoCloseable {
         this.nanosLeft = new AtomicLong(timeout.toNanos());
     }
 
-    /** Waits for the calls that run now. Consumers have not stopped yet, so the node may never be idle. */
-    void awaitBegun() {
-        await(running.begunSoFar());
+    OpenRequests requests() {
+        return running.requests();
     }
 
-    /** Waits until no call runs. */
+    /** Waits for the requests that run now. The application has not been told of the shutdown yet, so its jobs may not end. */
+    void awaitRequests() {
+        await(requests().begunSoFar());
+    }
+
+    /** Waits also for the calls, except jobs, that run now. One of them may serve a request that nothing has reported. */
+    void awaitBegunExceptJobs() {
+        await(running.begunSoFarExceptJobs(), requests().begunSoFar());
+    }
+
+    /** Waits for the calls and requests that run now. Consumers have not stopped yet, so the node may never be idle. */
+    void awaitBegun() {
+        await(running.begunSoFar(), requests().begunSoFar());
+    }
+
+    /** Waits until no call and no request runs. */
     void awaitIdle() {
-        await(running::operations);
+        await(running::operations, requests()::names);
+    }
+
+    private void await(Supplier<List<String>> calls, Supplier<List<String>> requests) {
+        await(() -> Stream.concat(calls.get().stream(), requests.get().stream()).toList());
     }
 
     private void await(Supplier<List<String>> calls) {

@@ -32,12 +32,14 @@ import io.idempotent.IdempotencyRecords;
 import io.idempotent.OperationBuilder;
 import io.idempotent.TransactionBoundary;
 import io.idempotent.internal.attempt.Attempt;
+import io.idempotent.internal.attempt.OpenRequests;
 import io.idempotent.internal.call.Drivers;
 import io.idempotent.internal.deployment.Components;
 import io.idempotent.internal.deployment.Modules;
 import io.idempotent.internal.deployment.RetainedBeans;
 import io.idempotent.internal.memory.MemoryStore;
 import io.idempotent.internal.platform.GlassFish;
+import io.idempotent.internal.platform.Helidon;
 import io.idempotent.internal.platform.Quarkus;
 import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.ServerLookup;
@@ -46,6 +48,7 @@ import io.idempotent.internal.tx.CallingComponent;
 import io.idempotent.internal.tx.ContainerTransactions;
 import io.idempotent.internal.tx.OwnTransactions;
 import io.idempotent.spi.Monitoring;
+import io.idempotent.spi.RunningRequests;
 import org.jspecify.annotations.Nullable;
 
 /** The library within one application: started with it, stopped with it. It makes what applications inject. Thread-safe. */
@@ -58,6 +61,8 @@ public class IdempotencyRuntime {
     private volatile Optional<Components> components = Optional.empty();
     private volatile boolean isUnused;
     private volatile boolean awaitsServlets;
+    private volatile boolean rejectsRequests;
+    private volatile Runnable removeShutdownHandler = () -> {};
 
     /** For client proxies. */
     protected IdempotencyRuntime() {
@@ -231,6 +236,9 @@ public class IdempotencyRuntime {
             started = Modules.in(application.configuredModule(), () -> Bootstrap.start(application))
                     .orElse(null);
             isUnused = started == null;
+            if (!isUnused) {
+                removeShutdownHandler = Helidon.beforeServerStops(this::beforeServerStops);
+            }
         }
         return Optional.ofNullable(started);
     }
@@ -242,13 +250,49 @@ public class IdempotencyRuntime {
 
     /** See {@link ServletStartup}. It is public for the same reason as {@link #deliver}. */
     public void awaitRunningCalls() {
-        Optional.ofNullable(started).ifPresent(library -> library.shutdown().awaitBegun());
+        shutdown().ifPresent(GracefulShutdown::awaitBegun);
+    }
+
+    /** See {@link Helidon}. A job may end only after the application's observers have run, so the later wait covers jobs. */
+    private void beforeServerStops() {
+        rejectsRequests = true;
+        shutdown().ifPresent(GracefulShutdown::awaitBegunExceptJobs);
     }
 
     /** By now, messaging connectors have stopped. The beans, among them datasources, are destroyed next. */
     void beforeDestroyed(
             @Observes @BeforeDestroyed(ApplicationScoped.class) @Priority(Integer.MAX_VALUE) Object application) {
-        Optional.ofNullable(started).ifPresent(library -> library.shutdown().awaitIdle());
+        shutdown().ifPresent(GracefulShutdown::awaitIdle);
+    }
+
+    /** Is empty if the library has not started. */
+    private Optional<GracefulShutdown> shutdown() {
+        return Optional.ofNullable(started).map(Bootstrap::shutdown);
+    }
+
+    /** Has no scope, so that the JAX-RS runtime can use the bean even if it stops after CDI. */
+    @Produces
+    RunningRequests runningRequests() {
+        return new RunningRequests() {
+            @Override
+            public Request begin() {
+                // Nothing waits for a request that begins before the library has started.
+                return shutdown()
+                        .map(GracefulShutdown::requests)
+                        .orElseGet(OpenRequests::new)
+                        .begin();
+            }
+
+            @Override
+            public void await() {
+                shutdown().ifPresent(GracefulShutdown::awaitRequests);
+            }
+
+            @Override
+            public boolean rejectsNew() {
+                return rejectsRequests;
+            }
+        };
     }
 
     @PreDestroy
@@ -257,6 +301,7 @@ public class IdempotencyRuntime {
         if (known != null) {
             known.close();
         }
+        removeShutdownHandler.run();
     }
 
     // What applications inject. The library starts with the first use of one of these, if it has not started before.

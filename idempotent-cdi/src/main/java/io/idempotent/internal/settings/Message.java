@@ -235,6 +235,7 @@ public enum Message {
     RECORD_ALTERED(581, WARNING),
     SKIPPED_AFTER_LATE_RUN(540, WARNING),
     SKIPPED_AFTER_TIMEOUT(541, WARNING),
+    SHUTDOWN_CANNOT_WAIT(610, WARNING),
     SHUTDOWN_TIMED_OUT(542, WARNING);
 
     /** The most that a message does. A check that is not certain reports an error's message as a warning. */

@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.internal.attempt;
+
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+
+import io.idempotent.spi.RunningRequests.Request;
+import org.jspecify.annotations.Nullable;
+
+/** The idempotent HTTP requests of this node that have not ended. Thread-safe. */
+public final class OpenRequests {
+    private final Map<OpenRequest, String> names = new ConcurrentHashMap<>();
+
+    /** The request whose resource method runs on a thread. It is not static, since each deployed application has its own. */
+    @SuppressWarnings("ThreadLocalUsage")
+    private final ThreadLocal<@Nullable OpenRequest> current = new ThreadLocal<>();
+
+    /** Returns a new request, which counts once it is marked as idempotent. */
+    public Request begin() {
+        return new OpenRequest();
+    }
+
+    /** Marks the request, if there is one, whose resource method makes a call on this thread. */
+    public void markCurrent(String operation) {
+        OpenRequest request = current.get();
+        if (request != null) {
+            request.markIdempotent(operation);
+        }
+    }
+
+    /** Returns the name of each request. */
+    public List<String> names() {
+        return List.copyOf(names.values());
+    }
+
+    /** Returns a view of {@link #names} without the requests that begin from now on. It includes those that are marked later. */
+    public Supplier<List<String>> begunSoFar() {
+        long now = System.nanoTime();
+        return () -> names.entrySet().stream()
+                .filter(request -> request.getKey().begunAt - now <= 0)
+                .map(Map.Entry::getValue)
+                .toList();
+    }
+
+    private final class OpenRequest implements Request {
+        private final long begunAt = System.nanoTime();
+        private final AtomicBoolean hasEnded = new AtomicBoolean();
+
+        @Override
+        public void markIdempotent(String name) {
+            names.putIfAbsent(this, name);
+            // A suspended request can end while its method still runs.
+            if (hasEnded.get()) {
+                names.remove(this);
+            }
+        }
+
+        @Override
+        public void enterMethod() {
+            current.set(this);
+        }
+
+        @Override
+        public void leaveMethod() {
+            current.remove();
+        }
+
+        @Override
+        public void end() {
+            hasEnded.set(true);
+            names.remove(this);
+        }
+    }
+}

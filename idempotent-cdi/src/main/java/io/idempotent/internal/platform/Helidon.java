@@ -1,0 +1,76 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.internal.platform;
+
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+
+import io.idempotent.internal.settings.Message;
+import io.idempotent.internal.settings.Problem;
+import io.idempotent.internal.settings.ServerLookup;
+import io.idempotent.internal.settings.Warnings;
+
+/**
+ * Helidon MP, which fires no {@code Shutdown} event, and interrupts running requests in its first observer of {@code @BeforeDestroyed}.
+ * An observer with a negative priority cannot precede that reliably: Weld subtracts priorities, which overflows if another observer has
+ * {@code Integer.MAX_VALUE}.
+ *
+ * <p>Products: Helidon 4.2. Test: {@code ShutdownIT.helidon}.
+ */
+public final class Helidon {
+    /** Helidon runs the heaviest handler first. The handler that stops CDI weighs 200. */
+    private static final double WEIGHT = 1000;
+
+    private Helidon() {}
+
+    /**
+     * Registers a {@code HelidonShutdownHandler} that runs after SIGTERM and before CDI stops. It does nothing on other runtimes.
+     *
+     * @return what removes the handler
+     */
+    public static Runnable beforeServerStops(Runnable wait) {
+        if (!ServerLookup.hasClass("io.helidon.microprofile.server.ServerCdiExtension")) {
+            return () -> {};
+        }
+        try {
+            Class<?> main = Class.forName("io.helidon.Main");
+            Class<?> type = Class.forName("io.helidon.spi.HelidonShutdownHandler");
+            Class<?>[] interfaces = {type, Class.forName("io.helidon.common.Weighted")};
+            Object handler = Proxy.newProxyInstance(type.getClassLoader(), interfaces, handler(wait));
+            Method remove = main.getMethod("removeShutdownHandler", type);
+            main.getMethod("addShutdownHandler", type).invoke(null, handler);
+            return () -> remove(remove, handler);
+        } catch (ReflectiveOperationException missing) {
+            Warnings.log(new Problem(
+                    Message.SHUTDOWN_CANNOT_WAIT,
+                    "shutdown",
+                    "a shutdown cannot wait for HTTP requests, because this Helidon takes no shutdown handler. Use"
+                            + " Helidon 4.2 or later."));
+            return () -> {};
+        }
+    }
+
+    @SuppressWarnings("ReferenceEquality") // A proxy equals only itself.
+    private static InvocationHandler handler(Runnable wait) {
+        return (proxy, method, arguments) -> switch (method.getName()) {
+            case "shutdown" -> {
+                wait.run();
+                yield null;
+            }
+            case "weight" -> WEIGHT;
+            case "equals" -> proxy == arguments[0];
+            case "hashCode" -> System.identityHashCode(proxy);
+            case "toString" -> Helidon.class.getName();
+            default -> InvocationHandler.invokeDefault(proxy, method, arguments);
+        };
+    }
+
+    private static void remove(Method remove, Object handler) {
+        try {
+            remove.invoke(null, handler);
+        } catch (ReflectiveOperationException failed) {
+            throw new IllegalStateException("Helidon has not removed the shutdown handler", failed);
+        }
+    }
+}

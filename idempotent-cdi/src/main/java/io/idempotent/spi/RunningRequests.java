@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.spi;
+
+/**
+ * The HTTP requests that a shutdown waits for. A request lasts longer than its call: a duplicate waits before it, and the response is
+ * sent and stored after it.
+ *
+ * <p>An injectable bean. Thread-safe.
+ *
+ * @deprecated not for applications: this type connects the library's two jars
+ */
+@Deprecated(since = "1.2.0")
+public interface RunningRequests {
+
+    /**
+     * Reports a new request. A shutdown waits for it only if it turns out to be idempotent.
+     *
+     * @return the request, which the caller must end
+     */
+    Request begin();
+
+    /** Waits for the requests that have begun, up to {@code idempotent.shutdown-timeout}. */
+    void await();
+
+    /**
+     * Tells whether the server still accepts requests, but would interrupt a new one soon.
+     *
+     * @return whether new requests must be rejected
+     */
+    boolean rejectsNew();
+
+    /** One request. Thread-safe. */
+    interface Request {
+
+        /**
+         * Lets a shutdown wait for this request.
+         *
+         * @param name what the log calls the request
+         */
+        void markIdempotent(String name);
+
+        /** Reports that the calling thread runs the resource method. An idempotent call on that thread marks this request. */
+        void enterMethod();
+
+        /** Reports on the same thread that the resource method has ended. */
+        void leaveMethod();
+
+        /** Reports that the response is sent, or never will be. It may be called more than once. */
+        void end();
+    }
+}

@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.jaxrs;
+
+import java.net.http.HttpRequest;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+import jakarta.ws.rs.SeBootstrap;
+import jakarta.ws.rs.core.Application;
+
+import io.idempotent.jaxrs.internal.request.KeyHeader;
+import io.idempotent.testing.LogBook;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Jersey gets the listener for shutdowns through the service loader. The server matrix tests the shutdown itself. */
+@Tag("one-runtime")
+class ShutdownListenerTest extends OnServer {
+
+    @Test
+    void applicationWithoutServiceLoading_isWarnedOnce() throws Exception {
+        assertThat(warningsOfTwoRequests(true)).isEmpty();
+        assertThat(warningsOfTwoRequests(false)).singleElement().asString().contains("jakarta.ws.rs.loadServices");
+    }
+
+    private static List<String> warningsOfTwoRequests(boolean loadsServices) throws Exception {
+        SeBootstrap.Instance instance = RunningServer.listen(new Listed(loadsServices));
+        try (LogBook log = LogBook.open()) {
+            for (String key : List.of("first-", "second-")) {
+                HttpRequest.Builder request = HttpRequest.newBuilder(
+                                instance.configuration().baseUri().resolve("later/suspended"))
+                        .header(TestLogin.HEADER, "ann")
+                        .header(KeyHeader.NAME, key + loadsServices);
+                assertThat(send(post(request, "text/plain", "x")).statusCode()).isEqualTo(201);
+            }
+            return log.warnings().stream()
+                    .filter(warning -> warning.contains("IDEMPOTENT-610"))
+                    .toList();
+        } finally {
+            instance.stop().toCompletableFuture().join();
+        }
+    }
+
+    private static final class Listed extends Application {
+        private final boolean loadsServices;
+
+        Listed(boolean loadsServices) {
+            this.loadsServices = loadsServices;
+        }
+
+        @Override
+        public Set<Class<?>> getClasses() {
+            return Set.of(Later.class, TestLogin.class, IdempotencyFeature.class);
+        }
+
+        @Override
+        public Map<String, Object> getProperties() {
+            return Map.of("jakarta.ws.rs.loadServices", loadsServices);
+        }
+    }
+}
