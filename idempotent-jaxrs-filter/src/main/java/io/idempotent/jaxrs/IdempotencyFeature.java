@@ -66,6 +66,7 @@ public class IdempotencyFeature implements DynamicFeature {
         Resource resource = Resource.of(info.getResourceMethod(), Resteasy.resourceClass(info.getResourceClass()));
         RollbackFilters.register(resource, context);
         EventLoopFilters.register(resource, context);
+        RunningRequestFilter.register(resource, context);
         ComparisonCheck check =
                 new ComparisonCheck(resource, (id, text) -> attempts().warn(id, resource.method(), text));
         if (Binding.inRequest(resource.method(), resource.type()).isPresent()) {

@@ -196,6 +196,7 @@ final class Gate {
     }
 
     private Decision reported(Call call, Supplier<Decision> deciding, long begin) {
+        recorder.running().requests().markCurrent(call.operation().name());
         Decision decision;
         try {
             decision = deciding.get();
