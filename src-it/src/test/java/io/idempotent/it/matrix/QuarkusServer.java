@@ -23,6 +23,12 @@ final class QuarkusServer extends ServerProcess {
         return "runtimes/" + module + "/target/quarkus-app";
     }
 
+    /** Only {@code quarkus.shutdown.timeout} keeps them open, but then Quarkus waits in the library's place. */
+    @Override
+    boolean closesConnectionsAtSigterm() {
+        return true;
+    }
+
     @Override
     ProcessBuilder program(List<Deployment> deployments) {
         Path jar = Installed.program(built(module)).resolve("quarkus-run.jar");
