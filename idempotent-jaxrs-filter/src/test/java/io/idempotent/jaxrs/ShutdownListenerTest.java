@@ -19,15 +19,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** Jersey gets the listener for shutdowns through the service loader. The server matrix tests the shutdown itself. */
 @Tag("one-runtime")
-class ShutdownListenerTest extends OnServer {
+class ShutdownListenerTest {
 
     @Test
     void applicationWithoutServiceLoading_isWarnedOnce() throws Exception {
-        assertThat(warningsOfTwoRequests(true)).isEmpty();
-        assertThat(warningsOfTwoRequests(false)).singleElement().asString().contains("jakarta.ws.rs.loadServices");
+        // The applications below join the CDI container of this server, so no other test may share it.
+        try (RunningServer server = RunningServer.of(Later.class, TestLogin.class)) {
+            assertThat(warningsOfTwoRequests(server, true)).isEmpty();
+            assertThat(warningsOfTwoRequests(server, false))
+                    .singleElement()
+                    .asString()
+                    .contains("jakarta.ws.rs.loadServices");
+        }
     }
 
-    private static List<String> warningsOfTwoRequests(boolean loadsServices) throws Exception {
+    private static List<String> warningsOfTwoRequests(RunningServer server, boolean loadsServices) throws Exception {
         SeBootstrap.Instance instance = RunningServer.listen(new Listed(loadsServices));
         try (LogBook log = LogBook.open()) {
             for (String key : List.of("first-", "second-")) {
@@ -35,7 +41,9 @@ class ShutdownListenerTest extends OnServer {
                                 instance.configuration().baseUri().resolve("later/suspended"))
                         .header(TestLogin.HEADER, "ann")
                         .header(KeyHeader.NAME, key + loadsServices);
-                assertThat(send(post(request, "text/plain", "x")).statusCode()).isEqualTo(201);
+                assertThat(server.send(OnServer.post(request, "text/plain", "x"))
+                                .statusCode())
+                        .isEqualTo(201);
             }
             return log.warnings().stream()
                     .filter(warning -> warning.contains("IDEMPOTENT-610"))
