@@ -107,6 +107,12 @@ class ExactReplayTest implements HiddenFieldCases.Client {
         assertThat(retry("receipts/argument/corsListed", key, "")).isEqualTo(first);
     }
 
+    /** This is the other default of 1.2. {@link ResourceTransactionTest} has the level below. */
+    @Test
+    void successOfARolledBackCall_becomesAnError() {
+        assertThat(send("checkout/plain/catches/" + fresh(), fresh(), "ann").join()).startsWith("503").contains("outcome-unknown");
+    }
+
     @Test
     void javaCaller_getsTheResult_unlessAProviderIsOpaque() {
         String key = fresh();
@@ -253,6 +259,7 @@ class ExactReplayTest implements HiddenFieldCases.Client {
                                         Receipts.Cors.class,
                                         Receipts.DeclaredCors.class,
                                         Cuts.OuterTransaction.class,
+                                        ResourceTransactionTest.Checkout.class,
                                         TestLogin.class))
                         .toArray(Class<?>[]::new));
         database = server.bean(Database.class);

@@ -19,6 +19,13 @@ public final class JoinedCalls {
     /** Only the last attempt of each operation counts, since the resource method may retry in a new transaction. */
     private final Map<String, Attempt> attempts = new ConcurrentHashMap<>();
 
+    private final boolean rejectsUndoneSuccess;
+
+    /** Takes the setting {@code idempotent.http.reject-success-after-rollback}. */
+    public JoinedCalls(boolean rejectsUndoneSuccess) {
+        this.rejectsUndoneSuccess = rejectsUndoneSuccess;
+    }
+
     /** Adds an attempt before its method runs. */
     public void add(Attempt attempt) {
         attempt.report(AttemptState::calledByResource);
@@ -28,7 +35,7 @@ public final class JoinedCalls {
     /**
      * Checks a success that is about to be sent.
      *
-     * @throws TransactionLostException if the resource method has ignored an error status that rolled back its transaction
+     * @throws TransactionLostException if that success would hide a rollback from the client
      */
     public void beforeSuccess() {
         List<Attempt> joined = List.copyOf(attempts.values());
@@ -43,18 +50,28 @@ public final class JoinedCalls {
                         null);
             }
             if (CompletionPolicy.isUndoneByCaller(state)) {
-                warnOfUndoneSuccess(attempt);
+                reportUndoneSuccess(attempt);
             }
         }
     }
 
-    /** The application may know of the rollback, as in a dry run, so its response stays. */
-    private static void warnOfUndoneSuccess(Attempt attempt) {
+    /** The application may know of the rollback, as in a dry run. So its response stays, unless it has chosen the safer default. */
+    private void reportUndoneSuccess(Attempt attempt) {
+        if (attempt.warnings().isSuppressed(Message.SUCCESS_AFTER_ROLLBACK)) {
+            return;
+        }
         attempt.warnings()
                 .once(
                         Message.SUCCESS_AFTER_ROLLBACK,
-                        "a request got a success, although the transaction of this call rolled back afterwards, for example"
-                                + " after a timeout or a caught exception. Its client will not retry. Put @Idempotent on the"
-                                + " resource method, so that the client gets 503, or suppress this if it is intended");
+                        "a resource method responded with a success, although the transaction of this call rolled back"
+                                + " afterwards, for example after a timeout or a caught exception. "
+                                + (rejectsUndoneSuccess
+                                        ? "Its client gets 503 instead"
+                                        : "Its client will not retry. Set idempotent.defaults=1.2, so that it gets 503")
+                                + ". Suppress this check if the rollback is intended");
+        if (rejectsUndoneSuccess) {
+            throw new TransactionLostException(
+                    attempt.operationName(), "its caller's transaction rolled back after the method had returned.", null);
+        }
     }
 }

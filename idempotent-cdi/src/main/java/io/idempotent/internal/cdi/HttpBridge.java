@@ -44,6 +44,7 @@ public class HttpBridge implements Attempts {
     private final RequestState state;
     private volatile @Nullable HttpSettings settings;
     private volatile @Nullable Findings findings;
+    private volatile @Nullable Boolean rejectsSuccessAfterRollback;
 
     /** Spares applications without transactional resources a look into the request scope, which throws if there is none. */
     private volatile boolean hasTransactionalRequests;
@@ -92,10 +93,20 @@ public class HttpBridge implements Attempts {
     public Runnable watchTransaction() {
         hasTransactionalRequests = true;
         try {
-            return state.collectJoinedCalls()::beforeSuccess;
+            return state.collectJoinedCalls(rejectsSuccessAfterRollback())::beforeSuccess;
         } catch (ContextNotActiveException noRequestScope) {
             return Attempts.super.watchTransaction();
         }
+    }
+
+    /** Reads the setting once, because every request of a transactional resource method asks for it. */
+    private boolean rejectsSuccessAfterRollback() {
+        Boolean known = rejectsSuccessAfterRollback;
+        if (known == null) {
+            known = runtime.application().settings().rollback().rejectsSuccess();
+            rejectsSuccessAfterRollback = known;
+        }
+        return known;
     }
 
     /** Returns the calls of the present request, if {@link #watchTransaction} has been called for it. */

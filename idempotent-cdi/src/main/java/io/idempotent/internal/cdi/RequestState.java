@@ -159,8 +159,8 @@ public class RequestState {
     }
 
     /** Begins to collect the calls that join a transaction of this request. */
-    JoinedCalls collectJoinedCalls() {
-        JoinedCalls calls = new JoinedCalls();
+    JoinedCalls collectJoinedCalls(boolean rejectsUndoneSuccess) {
+        JoinedCalls calls = new JoinedCalls(rejectsUndoneSuccess);
         joinedCalls = Optional.of(calls);
         return calls;
     }

@@ -90,12 +90,14 @@ public record Settings(
     public record Replays(boolean isExact, boolean isStrict, Set<String> repeatableProviders) {}
 
     /**
-     * The settings that decide which checked exceptions roll back a method's own transaction.
+     * The settings that decide which checked exceptions roll back a method's own transaction, and what follows a rollback.
      *
      * @param onInfrastructure whether an I/O, SQL, messaging, timeout or interruption failure rolls back, even if
      *     {@code onAnyException} is false
+     * @param rejectsSuccess whether a request gets 503 if its resource method responds with a success, although one of its
+     *     idempotent calls has rolled back
      */
-    public record Rollback(boolean onAnyException, boolean onInfrastructure) {}
+    public record Rollback(boolean onAnyException, boolean onInfrastructure, boolean rejectsSuccess) {}
 
     /**
      * The settings for duplicates that wait for a running call.
