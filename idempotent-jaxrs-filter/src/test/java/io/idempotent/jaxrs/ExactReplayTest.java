@@ -148,6 +148,17 @@ class ExactReplayTest implements HiddenFieldCases.Client {
     }
 
     @Test
+    void filterOutsideTheLibrarysProviders_isNamed() {
+        send("receipts/header/cors", fresh(), "ann").join();
+        send("receipts/header/last", fresh(), "ann").join();
+
+        assertThat(log.messages())
+                .filteredOn(message -> message.startsWith("IDEMPOTENT-486"))
+                .singleElement(STRING)
+                .contains("Receipts$LastFilter", "priority from 0");
+    }
+
+    @Test
     void cookieOfTheMethod_isNamedOnce() {
         for (String method : List.of("cookie", "cookie", "cors")) {
             send("receipts/header/" + method, fresh(), "ann").join();
@@ -257,6 +268,7 @@ class ExactReplayTest implements HiddenFieldCases.Client {
                                         Receipts.ByArgument.class,
                                         Receipts.Leased.class,
                                         Receipts.Cors.class,
+                                        Receipts.LastFilter.class,
                                         Receipts.DeclaredCors.class,
                                         Cuts.OuterTransaction.class,
                                         ResourceTransactionTest.Checkout.class,

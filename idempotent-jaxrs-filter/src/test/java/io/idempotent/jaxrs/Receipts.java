@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.jaxrs;
 
+import jakarta.annotation.Priority;
 import java.io.ByteArrayInputStream;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
@@ -71,6 +72,19 @@ public abstract class Receipts {
         public void filter(ContainerRequestContext request, ContainerResponseContext response) {
             response.getHeaders().putSingle("Access-Control-Allow-Origin", "*");
             response.getHeaders().add("Set-Cookie", "ofFilter=1");
+        }
+    }
+
+    @NameBinding
+    @Retention(RetentionPolicy.RUNTIME)
+    public @interface Last {}
+
+    @Last
+    @Priority(-100)
+    public static class LastFilter implements ContainerResponseFilter {
+        @Override
+        public void filter(ContainerRequestContext request, ContainerResponseContext response) {
+            response.getHeaders().remove("X-Salary");
         }
     }
 
@@ -154,6 +168,13 @@ public abstract class Receipts {
     @WithDeclaredCors
     public DeclaredReceipt allDeclared(@HeaderParam("Idempotency-Key") String id) {
         return new DeclaredReceipt("1");
+    }
+
+    @POST
+    @Path("last")
+    @Last
+    public Receipt last(@HeaderParam("Idempotency-Key") String id) {
+        return new Receipt("1");
     }
 
     @POST

@@ -50,6 +50,8 @@ public final class HiddenFieldCases {
         FILTER_STREAM("provided"),
         INTERCEPTOR("provided"),
         INTERCEPTOR_STREAM("provided"),
+        /** A filter adds a header about the salary unless the view is restricted. The body always has the salary. */
+        HEADER("provided"),
         OPAQUE_FILTER("opaque"),
         DECLARED_FILTER("declared"),
         WRITER("written"),
@@ -147,7 +149,7 @@ public final class HiddenFieldCases {
         Map<Asker, CompletableFuture<String>> early = new HashMap<>();
         String first = first(one, key, early);
         List<String> breaches = new ArrayList<>();
-        boolean isHidden = one.reason() == Reason.METHOD && one.hider() != Hider.NOBODY;
+        boolean isHidden = one.reason() == Reason.METHOD && one.hider() != Hider.NOBODY && one.hider() != Hider.HEADER;
         boolean isExpected = one.moment() == Moment.AFTER_FILTER_THREW
                 ? first.startsWith("503")
                 : first.matches("(200|201|422) .*") && first.contains(Hirings.SALARY) != isHidden;
@@ -199,6 +201,10 @@ public final class HiddenFieldCases {
         String own = send(one, asker, UUID.randomUUID().toString()).join();
         if (one.hider() == Hider.DECLARED_FILTER) {
             return Set.of(own);
+        }
+        if (one.hider() == Hider.HEADER) {
+            // A filter's header is left out if it differs from the one that was sent.
+            return Set.of(own.length() < first.length() ? own : first);
         }
         if (!own.equals(first) || !one.canBeRebuilt()) {
             return Set.of(GONE);

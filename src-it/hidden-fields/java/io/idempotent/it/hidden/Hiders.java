@@ -61,14 +61,16 @@ public final class Hiders {
     @Retention(RetentionPolicy.RUNTIME)
     public @interface Declared {}
 
-    /** Restricts the view of a caller from outside the office. It also runs for a duplicate. */
+    /** Restricts the view of a caller from outside the office. It removes the header, as filters do with credentials. */
     @Provider
     public static class Office implements ContainerRequestFilter {
         @Override
         public void filter(ContainerRequestContext request) {
             if (OUTSIDE.equals(request.getHeaderString(ADDRESS))) {
                 SalaryView.current().restrict();
+                request.setProperty(OUTSIDE, true);
             }
+            request.getHeaders().remove(ADDRESS);
         }
     }
 
@@ -79,12 +81,15 @@ public final class Hiders {
         @Override
         public void filter(ContainerRequestContext request, ContainerResponseContext response) {
             response.getHeaders().putSingle("X-Response-Id", UUID.randomUUID().toString());
+            String hider = request.getUriInfo().getPathParameters().getFirst(HIDER);
+            boolean hides = SalaryView.hides();
+            if (hider.equals("HEADER") && !hides && response.getStatus() < 400) {
+                response.getHeaders().putSingle(SALARY_HEADER, "was raised");
+            }
             if (!(response.getEntity() instanceof Employee employee)) {
                 return;
             }
-            String hider = request.getUriInfo().getPathParameters().getFirst(HIDER);
             response.getHeaders().putSingle(HIDER, hider);
-            boolean hides = SalaryView.hides();
             switch (hider) {
                 case "FILTER", "OPAQUE_FILTER" -> {
                     employee.setSalary(hides ? "" : employee.getSalary());
@@ -142,7 +147,7 @@ public final class Hiders {
     public static class OfficeOnly implements ContainerResponseFilter {
         @Override
         public void filter(ContainerRequestContext request, ContainerResponseContext response) {
-            if (OUTSIDE.equals(request.getHeaderString(ADDRESS)) && response.getEntity() instanceof Employee employee) {
+            if (request.getProperty(OUTSIDE) != null && response.getEntity() instanceof Employee employee) {
                 employee.setSalary("");
             }
         }

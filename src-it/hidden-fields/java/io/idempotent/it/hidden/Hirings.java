@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.it.hidden;
 
+import jakarta.inject.Inject;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import jakarta.ws.rs.HeaderParam;
@@ -52,10 +53,13 @@ public abstract class Hirings {
         }
     }
 
-    private static <T extends Employee> T hired(T employee, String reason) {
+    @Inject
+    SalaryView view;
+
+    private <T extends Employee> T hired(T employee, String reason) {
         if (reason.equals("METHOD")) {
-            SalaryView.current().restrict();
-            SalaryView.current().hideAtTheEnd(employee);
+            view.restrict();
+            view.hideAtTheEnd(employee);
         }
         return employee;
     }

@@ -243,9 +243,10 @@ final class Duplicate {
             text += (finding.found() == Found.NO_OUTCOME
                             ? "no equal one can be rebuilt from the record"
                             : "the rebuilt one differs from the one that was sent")
-                    + ". If the providers and the entity's classes do not depend on the method, annotate them with"
-                    + " @RepeatableProvider, or list them in idempotent.http.repeatable-providers"
-                    + (undeclared.isEmpty() ? "" : ": " + String.join(", ", undeclared))
+                    + (undeclared.isEmpty()
+                            ? ". Return an entity that the runtime's own writer can write and read, and no stream"
+                            : ". If these classes do not depend on the method, annotate them with @RepeatableProvider, or"
+                                    + " list them in idempotent.http.repeatable-providers: " + String.join(", ", undeclared))
                     + ". An anonymous retry counts as another caller if a header differs, unless a PrincipalResolver names"
                     + " its sender";
         } else {

@@ -166,7 +166,7 @@ final class FirstRequest {
                         facts.pipeline().resource(),
                         facts.acceptable(),
                         facts.pipeline().maxBody(),
-                        isAwaited && facts.path().mayWrapStream(),
+                        (policy.isExact() ? amendment != Amendment.NEVER : isAwaited) && facts.path().mayWrapStream(),
                         policy.storesResults(),
                         isAwaited && policy.isExact()),
                 facts.direct(),

@@ -142,13 +142,9 @@ final class FirstResponse implements ResponseHooks {
                 response.getStatus(),
                 response.hasEntity() ? null : response.getMediaType(),
                 ResponseHeaders.storable(headers));
-        if (expected.replaysResult()) {
-            return head.noting(StoredResponse.SENT_HEADERS, ResponseHeaders.names(response.getHeaders()));
-        }
-        List<String> ofFilters = headers.keySet().stream()
-                .filter(name -> isOfFilter(name) && ResponseHeaders.isStored(name))
-                .toList();
-        return ofFilters.isEmpty() ? head : head.noting(StoredResponse.FILTER_HEADERS, String.join(",", ofFilters));
+        return expected.replaysResult() || expected.isExact()
+                ? head.noting(StoredResponse.SENT_HEADERS, ResponseHeaders.names(response.getHeaders()))
+                : head;
     }
 
     /** Returns whether a filter has added a header that does not describe the body. */

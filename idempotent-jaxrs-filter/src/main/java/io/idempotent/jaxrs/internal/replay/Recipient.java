@@ -35,6 +35,13 @@ record Recipient(String principal, String client, String exact) {
                     + "|(accept|content-|x-b3-|x-datadog-|x-envoy-).*|.*(trace|span-?id|request-?(id|start)"
                     + "|correlation|retry|attempt|deliver|transmission|time|nonce|signature|telemetry).*");
 
+    private static final String ARRIVED_HEADERS = "io.idempotent.jaxrs.arrived-headers";
+
+    /** Copies the headers before any request filter has changed them. The exact tag covers both states. */
+    static void rememberHeaders(ContainerRequestContext request) {
+        request.setProperty(ARRIVED_HEADERS, new TreeMap<>(ResponsePath.headersOf(request)));
+    }
+
     static Recipient of(
             ContainerRequestContext request, Map<String, List<String>> headers, String operation, Attempts attempts) {
         Optional<String> name = name(request, operation, attempts);
@@ -45,7 +52,8 @@ record Recipient(String principal, String client, String exact) {
         // The caller has no name. The application may identify it by any header, so the headers identify it here.
         Map<String, List<String>> lasting = new TreeMap<>(headers);
         URI url = request.getUriInfo().getRequestUri();
-        String exact = StoredResponse.tagOf("request " + url.getRawPath() + "?" + url.getRawQuery() + " " + lasting);
+        String exact = StoredResponse.tagOf("request " + url.getRawPath() + "?" + url.getRawQuery() + " " + lasting
+ + " " + request.getProperty(ARRIVED_HEADERS));
         lasting.keySet().removeIf(PER_ATTEMPT.asMatchPredicate());
         String client = StoredResponse.tagOf("client " + url.getRawQuery() + " " + lasting);
         return new Recipient(name.isPresent() ? principal : client, client, exact);

@@ -12,10 +12,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 import jakarta.json.JsonArray;
 import jakarta.json.JsonException;
@@ -128,7 +126,7 @@ final class Replay implements ResponseHooks {
     private static Response.ResponseBuilder head(StoredResponse recorded) {
         Response.ResponseBuilder builder = Response.status(recorded.status());
         recorded.headers().stream()
-                .filter(header -> ResponseHeaders.isStored(header.name()) && !recorded.isOfFilter(header))
+                .filter(header -> ResponseHeaders.isStored(header.name()))
                 .forEach(header -> builder.header(header.name(), header.typed()));
         return builder;
     }
@@ -271,11 +269,6 @@ final class Replay implements ResponseHooks {
         }
         filtered.setStatus(recorded.status());
         filtered.getHeaders().putAll(headers);
-        Set<String> present = ResponseHeaders.nameSet(filtered.getHeaders());
-        recorded.headers().stream()
-                .filter(header -> ResponseHeaders.isStored(header.name()) && recorded.isOfFilter(header))
-                .filter(header -> !present.contains(header.name().toLowerCase(Locale.ROOT)))
-                .forEach(header -> filtered.getHeaders().add(header.name(), header.value()));
         if (recorded.entity() == StoredResponse.Entity.NONE) {
             filtered.setEntity(null);
             return;

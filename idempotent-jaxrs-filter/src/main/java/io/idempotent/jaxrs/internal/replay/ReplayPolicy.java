@@ -81,6 +81,8 @@ record ReplayPolicy(boolean isExact, boolean isStrict, boolean storesResults, Ke
     enum Draft {
         /** Every node can build a replay from the draft. */
         COMPLETE,
+        /** The filters seem not to look at the entity's class, so a replay may show them the parsed JSON instead. */
+        UNTYPED,
         /** The filters need the entity as an object, and a node that has not run the method may not find its class. */
         NEEDS_CLASS,
         /** There is no draft, because the entity can only be serialized while the response is sent. */
@@ -186,11 +188,11 @@ record ReplayPolicy(boolean isExact, boolean isStrict, boolean storesResults, Ke
         if (storesResults) {
             return Amendment.NEVER;
         }
-        if (isExact && draft != Draft.COMPLETE) {
+        if (isExact && (draft == Draft.NEEDS_CLASS || draft == Draft.MISSING)) {
             return Amendment.ALWAYS;
         }
         boolean isAllDeclared = route.providers() == Code.DECLARED && route.entity() != Code.UNDECLARED;
-        return isExact && isAllDeclared ? Amendment.NEVER : Amendment.IF_DIFFERENT;
+        return isExact && isAllDeclared && draft == Draft.COMPLETE ? Amendment.NEVER : Amendment.IF_DIFFERENT;
     }
 
     Audience audience(Route route) {

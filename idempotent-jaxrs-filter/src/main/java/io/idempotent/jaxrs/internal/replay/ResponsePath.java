@@ -62,7 +62,7 @@ final class ResponsePath {
         this.dependsOnMethod = endpoint.analysis().map(MethodAnalysis::watch).orElse(() -> false);
     }
 
-    private static Map<String, List<String>> headersOf(ContainerRequestContext request) {
+    static Map<String, List<String>> headersOf(ContainerRequestContext request) {
         Map<String, List<String>> copy = new HashMap<>();
         request.getHeaders()
                 .forEach((name, values) -> copy.put(name.toLowerCase(Locale.ROOT), new ArrayList<>(values)));

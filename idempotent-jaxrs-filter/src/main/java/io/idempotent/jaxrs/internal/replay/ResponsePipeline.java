@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.jaxrs.internal.replay;
 
+import jakarta.ws.rs.container.ContainerRequestFilter;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -121,6 +122,9 @@ public final class ResponsePipeline {
      * far.
      */
     public void register(FeatureContext context, @Nullable Configuration global) {
+        if (attempts.isReplayExact()) {
+            context.register(new Arrival());
+        }
         context.register(new BeforeFilters());
         context.register(new AfterFilters());
         if (DirectWriters.areUsedBy(context)) {
@@ -166,6 +170,9 @@ public final class ResponsePipeline {
                     classifier,
                     RegisteredProviders.of(request, configuration, resource.bindings()),
                     resource.bindings());
+            if (attempts.isReplayExact()) {
+                warnOfUnobservedFilters(chain);
+            }
             known = new Endpoint(
                     attempts.isReplayExact(),
                     isStrict,
@@ -196,6 +203,23 @@ public final class ResponsePipeline {
                 Resource.hierarchy(resource.type()).findFirst().orElseThrow(),
                 chain.filters().filter(filter -> filter.has(Trait.READS_STATE)).map(ClassifiedProvider::type),
                 writers.stream());
+    }
+
+    /** A provider whose priority lies outside those of the hooks changes the response where no copy sees it. */
+    private void warnOfUnobservedFilters(ProviderChain chain) {
+        for (ClassifiedProvider filter : chain.filters().toList()) {
+            Priority priority = filter.type().getAnnotation(Priority.class);
+            if (!filter.isDeclared()
+                    && priority != null
+                    && (priority.value() <= OUTERMOST || priority.value() >= INNERMOST)) {
+                attempts.warn(
+                        "486",
+                        resource.method(),
+                        "a replay can show what " + filter.name() + " hides, because its priority lets it run outside the"
+                                + " library's providers. Give it a priority from 0 to " + (INNERMOST - 1)
+                                + ", or annotate it with @RepeatableProvider if it does not depend on the method");
+            }
+        }
     }
 
     ResultRenderer renderer(
@@ -243,6 +267,15 @@ public final class ResponsePipeline {
 
     private static Optional<ResponseHooks> hooks(@Nullable Object property) {
         return property instanceof Exchange exchange ? exchange.hooks() : Optional.empty();
+    }
+
+    /** Runs before the application's request filters, which may remove the header that identifies a caller. */
+    @Priority(OUTERMOST)
+    private static final class Arrival implements ContainerRequestFilter {
+        @Override
+        public void filter(ContainerRequestContext request) {
+            Recipient.rememberHeaders(request);
+        }
     }
 
     @Priority(INNERMOST)

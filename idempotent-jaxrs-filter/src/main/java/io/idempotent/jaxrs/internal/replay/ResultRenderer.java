@@ -120,8 +120,10 @@ record ResultRenderer(
      * needs an entity class other than the method's declared type.
      */
     Draft quality(StoredResponse draft) {
-        return draft.tag().isEmpty()
-                        || draft.tag().equals(writing.map(runtime -> EntityRestorer.tag(runtime.declared())))
+        if (draft.tag().isEmpty()) {
+            return draft.entity() == StoredResponse.Entity.OBJECT ? Draft.UNTYPED : Draft.COMPLETE;
+        }
+        return draft.tag().equals(writing.map(runtime -> EntityRestorer.tag(runtime.declared())))
                 ? Draft.COMPLETE
                 : Draft.NEEDS_CLASS;
     }

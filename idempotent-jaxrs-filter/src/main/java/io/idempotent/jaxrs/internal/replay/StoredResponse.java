@@ -51,8 +51,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A stored header {@code Idempotent-Replayed}, which no release replays, holds the <em>tag</em>: a digest of what a
  * replay requires. If the response has not passed the filters yet, the tag identifies the entity's type. Otherwise it
- * identifies the only caller who may get the response. Three more internal headers, called notes, have names that no
- * release replays: {@link #VERBATIM}, {@link #SENT_HEADERS} and {@link #FILTER_HEADERS}.
+ * identifies the only caller who may get the response. Two more internal headers, called notes, have names that no
+ * release replays: {@link #VERBATIM} and {@link #SENT_HEADERS}.
  *
  * @param status the HTTP status
  * @param type the content type, if it is known
@@ -73,12 +73,6 @@ public record StoredResponse(
      * The internal header that lists the names of all headers that the response had after the application's filters.
      */
     static final String SENT_HEADERS = "Proxy-Idempotent-Headers";
-
-    /**
-     * The internal header that lists the stored headers which the application's filters have added. A replay gets such
-     * a header only if no filter adds it again.
-     */
-    static final String FILTER_HEADERS = "Proxy-Idempotent-Filter-Headers";
 
     private static final int VERSION = 2;
     private static final int FINISHED = 1;
@@ -279,13 +273,6 @@ public record StoredResponse(
                 .filter(header -> header.name().equals(name))
                 .map(Header::value)
                 .findFirst();
-    }
-
-    /** Returns whether {@link #FILTER_HEADERS} lists a header. */
-    boolean isOfFilter(Header header) {
-        return note(FILTER_HEADERS)
-                .filter(names -> List.of(names.split(",")).contains(header.name()))
-                .isPresent();
     }
 
     StoredResponse finished() {
