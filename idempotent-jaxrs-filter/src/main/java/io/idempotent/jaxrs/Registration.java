@@ -8,8 +8,8 @@ import jakarta.ws.rs.core.Configuration;
 import jakarta.ws.rs.core.Feature;
 import jakarta.ws.rs.core.FeatureContext;
 
-import io.idempotent.jaxrs.internal.platform.TransactionMappers;
 import io.idempotent.jaxrs.internal.platform.ShutdownListener;
+import io.idempotent.jaxrs.internal.platform.TransactionMappers;
 import io.idempotent.jaxrs.internal.problem.ProblemPages;
 
 /**

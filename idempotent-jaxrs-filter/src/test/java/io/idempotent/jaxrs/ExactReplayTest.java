@@ -110,7 +110,9 @@ class ExactReplayTest implements HiddenFieldCases.Client {
     /** This is the other default of 1.2. {@link ResourceTransactionTest} has the level below. */
     @Test
     void successOfARolledBackCall_becomesAnError() {
-        assertThat(send("checkout/plain/catches/" + fresh(), fresh(), "ann").join()).startsWith("503").contains("outcome-unknown");
+        assertThat(send("checkout/plain/catches/" + fresh(), fresh(), "ann").join())
+                .startsWith("503")
+                .contains("outcome-unknown");
     }
 
     @Test
@@ -249,13 +251,20 @@ class ExactReplayTest implements HiddenFieldCases.Client {
         redis = RedisProcess.started();
         server = RunningServer.with(
                 Map.of(
-                        "idempotent.defaults", "1.2",
-"idempotent.http.repeatable-providers", HiddenFieldCases.REPEATABLE_PROVIDERS,
-                        "idempotent.store", "auto",
-                        "idempotent.datasource", "default",
-                        "idempotent.redis.address", redis.address(),
-                        "idempotent.redis.timeout", "PT5S",
-                        "idempotent.redis.max-durable-timeout", "PT5S"),
+                        "idempotent.defaults",
+                        "1.2",
+                        "idempotent.http.repeatable-providers",
+                        HiddenFieldCases.REPEATABLE_PROVIDERS,
+                        "idempotent.store",
+                        "auto",
+                        "idempotent.datasource",
+                        "default",
+                        "idempotent.redis.address",
+                        redis.address(),
+                        "idempotent.redis.timeout",
+                        "PT5S",
+                        "idempotent.redis.max-durable-timeout",
+                        "PT5S"),
                 Stream.concat(
                                 Stream.of(Hiders.class.getClasses()).filter(type -> !type.isAnnotation()),
                                 Stream.of(

@@ -24,7 +24,6 @@ import jakarta.ws.rs.container.ContainerResponseContext;
 import jakarta.ws.rs.container.ContainerResponseFilter;
 import jakarta.ws.rs.ext.Provider;
 
-
 /** Holds the first response under a key in a filter, or lets that filter throw. No header asks for it, since that would change the caller. */
 @Path("disturbances")
 @ApplicationScoped

@@ -2,8 +2,8 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.it.hidden;
 
-import jakarta.inject.Inject;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
 import jakarta.ws.rs.HeaderParam;
 import jakarta.ws.rs.POST;

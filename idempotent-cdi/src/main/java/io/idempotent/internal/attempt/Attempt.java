@@ -2,8 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.attempt;
 
-import io.idempotent.internal.state.ResponseState;
-import io.idempotent.internal.state.StoreState;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -22,7 +20,9 @@ import io.idempotent.internal.state.CallState;
 import io.idempotent.internal.state.CallState.FailureType;
 import io.idempotent.internal.state.CompletionDecision;
 import io.idempotent.internal.state.CompletionPolicy;
+import io.idempotent.internal.state.ResponseState;
 import io.idempotent.internal.state.ResultState;
+import io.idempotent.internal.state.StoreState;
 import io.idempotent.internal.state.TransactionState;
 import io.idempotent.internal.store.StoreClock;
 import io.idempotent.spi.Completion;

@@ -71,7 +71,9 @@ public final class JoinedCalls {
                                 + ". Suppress this check if the rollback is intended");
         if (rejectsUndoneSuccess) {
             throw new TransactionLostException(
-                    attempt.operationName(), "its caller's transaction rolled back after the method had returned.", null);
+                    attempt.operationName(),
+                    "its caller's transaction rolled back after the method had returned.",
+                    null);
         }
     }
 }

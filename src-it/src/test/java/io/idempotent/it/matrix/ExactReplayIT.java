@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.it.matrix;
 
-import io.idempotent.testing.Soak;
 import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +12,7 @@ import io.idempotent.it.hidden.HiddenFieldCases;
 import io.idempotent.it.hidden.Hiders;
 import io.idempotent.it.hidden.Hirings;
 import io.idempotent.it.hidden.SalaryView;
+import io.idempotent.testing.Soak;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

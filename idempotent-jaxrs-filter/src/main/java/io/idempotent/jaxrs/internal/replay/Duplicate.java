@@ -246,7 +246,8 @@ final class Duplicate {
                     + (undeclared.isEmpty()
                             ? ". Return an entity that the runtime's own writer can write and read, and no stream"
                             : ". If these classes do not depend on the method, annotate them with @RepeatableProvider, or"
-                                    + " list them in idempotent.http.repeatable-providers: " + String.join(", ", undeclared))
+                                    + " list them in idempotent.http.repeatable-providers: "
+                                    + String.join(", ", undeclared))
                     + ". An anonymous retry counts as another caller if a header differs, unless a PrincipalResolver names"
                     + " its sender";
         } else {

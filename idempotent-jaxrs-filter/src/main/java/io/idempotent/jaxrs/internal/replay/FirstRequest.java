@@ -166,7 +166,8 @@ final class FirstRequest {
                         facts.pipeline().resource(),
                         facts.acceptable(),
                         facts.pipeline().maxBody(),
-                        (policy.isExact() ? amendment != Amendment.NEVER : isAwaited) && facts.path().mayWrapStream(),
+                        (policy.isExact() ? amendment != Amendment.NEVER : isAwaited)
+                                && facts.path().mayWrapStream(),
                         policy.storesResults(),
                         isAwaited && policy.isExact()),
                 facts.direct(),

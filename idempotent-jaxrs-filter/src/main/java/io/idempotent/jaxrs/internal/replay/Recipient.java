@@ -53,7 +53,7 @@ record Recipient(String principal, String client, String exact) {
         Map<String, List<String>> lasting = new TreeMap<>(headers);
         URI url = request.getUriInfo().getRequestUri();
         String exact = StoredResponse.tagOf("request " + url.getRawPath() + "?" + url.getRawQuery() + " " + lasting
- + " " + request.getProperty(ARRIVED_HEADERS));
+                + " " + request.getProperty(ARRIVED_HEADERS));
         lasting.keySet().removeIf(PER_ATTEMPT.asMatchPredicate());
         String client = StoredResponse.tagOf("client " + url.getRawQuery() + " " + lasting);
         return new Recipient(name.isPresent() ? principal : client, client, exact);

@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.jaxrs.internal.replay;
 
-import jakarta.ws.rs.container.ContainerRequestFilter;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -11,6 +10,7 @@ import java.util.function.Consumer;
 import jakarta.annotation.Priority;
 import jakarta.ws.rs.WebApplicationException;
 import jakarta.ws.rs.container.ContainerRequestContext;
+import jakarta.ws.rs.container.ContainerRequestFilter;
 import jakarta.ws.rs.container.ContainerResponseContext;
 import jakarta.ws.rs.container.ContainerResponseFilter;
 import jakarta.ws.rs.core.Configuration;
@@ -215,7 +215,8 @@ public final class ResponsePipeline {
                 attempts.warn(
                         "486",
                         resource.method(),
-                        "a replay can show what " + filter.name() + " hides, because its priority lets it run outside the"
+                        "a replay can show what " + filter.name()
+                                + " hides, because its priority lets it run outside the"
                                 + " library's providers. Give it a priority from 0 to " + (INNERMOST - 1)
                                 + ", or annotate it with @RepeatableProvider if it does not depend on the method");
             }
