@@ -103,7 +103,7 @@ public class HttpBridge implements Attempts {
     private boolean rejectsSuccessAfterRollback() {
         Boolean known = rejectsSuccessAfterRollback;
         if (known == null) {
-            known = runtime.application().settings().rollback().rejectsSuccess();
+            known = runtime.application().settings().rejectsSuccessAfterRollback();
             rejectsSuccessAfterRollback = known;
         }
         return known;

@@ -23,6 +23,8 @@ import io.idempotent.spi.HttpSettings;
  * @param rollback which checked exceptions roll back
  * @param rollsBackErrorStatus whether the transaction rolls back if the method returns a 5xx, or a status that releases
  *     the key
+ * @param rejectsSuccessAfterRollback whether a request gets 503 if its resource method responds with a success,
+ *     although one of its idempotent calls has rolled back
  * @param rejectsReusedChildKeys whether a retry with another payload is rejected after a failed attempt has used a
  *     child key
  * @param waiting how duplicates wait for a running call
@@ -54,6 +56,7 @@ public record Settings(
         int maxResult,
         Rollback rollback,
         boolean rollsBackErrorStatus,
+        boolean rejectsSuccessAfterRollback,
         boolean rejectsReusedChildKeys,
         Waiting waiting,
         Redis redis,
@@ -90,14 +93,12 @@ public record Settings(
     public record Replays(boolean isExact, boolean isStrict, Set<String> repeatableProviders) {}
 
     /**
-     * The settings that decide which checked exceptions roll back a method's own transaction, and what follows a rollback.
+     * The settings that decide which checked exceptions roll back a method's own transaction.
      *
      * @param onInfrastructure whether an I/O, SQL, messaging, timeout or interruption failure rolls back, even if
      *     {@code onAnyException} is false
-     * @param rejectsSuccess whether a request gets 503 if its resource method responds with a success, although one of its
-     *     idempotent calls has rolled back
      */
-    public record Rollback(boolean onAnyException, boolean onInfrastructure, boolean rejectsSuccess) {}
+    public record Rollback(boolean onAnyException, boolean onInfrastructure) {}
 
     /**
      * The settings for duplicates that wait for a running call.

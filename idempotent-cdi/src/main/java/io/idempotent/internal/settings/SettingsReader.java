@@ -158,9 +158,9 @@ public final class SettingsReader {
                 maxResult,
                 new Settings.Rollback(
                         flag("idempotent.rollback-on-any-exception", hasDefaultsOf("1.1")),
-                        flag("idempotent.rollback-on-infrastructure-failure", true),
-                        flag("idempotent.http.reject-success-after-rollback", hasDefaultsOf("1.2"))),
+                        flag("idempotent.rollback-on-infrastructure-failure", true)),
                 flag("idempotent.rollback-on-error-status", hasDefaultsOf("1.1")),
+                flag("idempotent.http.reject-success-after-rollback", hasDefaultsOf("1.2")),
                 flag("idempotent.reject-reused-child-keys", hasDefaultsOf("1.1")),
                 waiting(deprecated),
                 redis(),
