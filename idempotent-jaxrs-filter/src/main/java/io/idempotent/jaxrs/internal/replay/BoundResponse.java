@@ -80,6 +80,7 @@ record BoundResponse(
     }
 
     /** Parses stored bytes. Returns empty if they have another format version or are damaged. */
+    @SuppressWarnings("EnumOrdinal") // The format says so, and its test pins the ordinals.
     static Optional<BoundResponse> read(Bytes content) {
         if (content.length() == 0 || content.byteAt(0) != VERSION) {
             return Optional.empty();
