@@ -23,9 +23,9 @@ import java.util.function.Predicate;
 public interface Attempts {
 
     /**
-     * The settings for requests. They can be asked for before the application has started.
+     * Returns the settings for HTTP requests. It may be called before the application has started.
      *
-     * @return the settings; invalid ones have their defaults here, and fail deployment
+     * @return the settings; an invalid setting has its default value here, and fails the deployment
      */
     HttpSettings settings();
 
@@ -40,32 +40,34 @@ public interface Attempts {
     Optional<KeyedOperation> find(Method method, Class<?> beanClass);
 
     /**
-     * The owner of a request's key: the caller that a {@link PrincipalResolver} bean names, else the one that the
-     * server has authenticated. A server's placeholder for unauthenticated callers does not count as a name.
+     * Returns the name of the caller who owns a request's key. That is the caller whom a {@link PrincipalResolver} bean
+     * names, or else the caller whom the server has authenticated. A server's placeholder for unauthenticated callers
+     * does not count as a name.
      *
-     * @param operation what the request is for; if it names an operation, that may say itself whether it allows
-     *     unauthenticated callers
+     * @param operation the name of the requested operation, which may itself declare whether it allows unauthenticated
+     *     callers
      * @param authenticated the principal of the request's security context, if it has one
-     * @return the caller's name; an empty one for all unauthenticated callers, if the application allows them
+     * @return the caller's name; an empty string for all unauthenticated callers, if the application allows them
      * @throws io.idempotent.IdempotencyException if the caller is not authenticated
      */
     String sender(String operation, Optional<Principal> authenticated);
 
     /**
-     * A secret that all nodes of the application share without having been configured. It is created once, at random,
-     * and stored in the application's database; without a database it is stored in Redis, where it can be lost.
+     * Returns a secret that all nodes of the application share, and that needs no configuration. The secret is created
+     * once, at random, and stored in the application's database. Without a database it is stored in Redis, where it can
+     * be lost.
      *
-     * @param name its name
+     * @param name the name of the secret
      * @return 32 bytes, the same on every node
-     * @throws io.idempotent.StoreUnavailableException if it can neither be read nor created now
+     * @throws io.idempotent.StoreUnavailableException if the secret can neither be read nor created now
      */
     Bytes secret(String name);
 
     /**
-     * The classes with idempotent methods, as far as deployment has seen them: on some servers a resource class without
-     * a scope is not among them.
+     * Returns the classes with idempotent methods that were found at deployment. On some servers, a resource class
+     * without a scope is not found.
      *
-     * @return bean classes
+     * @return the bean classes
      */
     List<Class<?>> guardedClasses();
 
@@ -73,7 +75,7 @@ public interface Attempts {
      * Logs a deployment warning once, unless {@code idempotent.suppress-checks} names it.
      *
      * @param id the number of the message
-     * @param method the method that it is about
+     * @param method the method that the warning is about
      * @param text the problem and its remedy
      */
     default void warn(String id, Method method, String text) {
@@ -82,7 +84,8 @@ public interface Attempts {
     }
 
     /**
-     * Finds the operation of a resource method for which {@link #find} finds none.
+     * Finds the operation of a resource method that stores results instead of responses, and that {@link #find}
+     * therefore does not return.
      *
      * @param method the method that serves a request
      * @param beanClass the class of the object that it is called on, or a generated subclass
@@ -104,8 +107,8 @@ public interface Attempts {
     }
 
     /**
-     * Lets the idempotent calls of the present request return an error status that rolls back the resource method's
-     * transaction. Without this they throw. It must be called in a request filter.
+     * Lets the idempotent calls of the current request return an error status that rolls back the resource method's
+     * transaction. Otherwise such a call throws an exception. This method must be called in a request filter.
      *
      * @return a check that must run, on any thread, before a status below 400 is sent. It throws a
      *     {@link io.idempotent.TransactionLostException} if that status would hide such a rollback
@@ -115,11 +118,12 @@ public interface Attempts {
     }
 
     /**
-     * What methods use, directly or through other classes of their application.
+     * Returns the methods, fields and types that the selected methods use, directly or through other classes of their
+     * application.
      *
-     * @param type declares or inherits the methods
-     * @param methods selects them by name
-     * @return empty if the class file cannot be read
+     * @param type the class that declares or inherits the methods
+     * @param methods selects the methods by name
+     * @return the members that are used; empty if the class file cannot be read
      */
     default Set<Member> usedBy(Class<?> type, Predicate<String> methods) {
         return Set.of();
@@ -167,7 +171,7 @@ public interface Attempts {
     /**
      * A method that is called, a static field that is read, or the type of another object that is used.
      *
-     * @param owner the name of its class
+     * @param owner the name of the class that has the member
      * @param name its name; empty for a type
      * @param descriptor as in a class file; empty for a type
      */

@@ -3,8 +3,8 @@
 package io.idempotent.spi;
 
 /**
- * The HTTP requests that a shutdown waits for. A request lasts longer than its call: a duplicate waits before it, and the response is
- * sent and stored after it.
+ * Tracks the HTTP requests that a shutdown waits for. Waiting for calls is not enough, because a request lasts longer
+ * than its call: a duplicate may wait before the call, and the response is sent and stored after it.
  *
  * <p>An injectable bean. Thread-safe.
  *
@@ -24,19 +24,20 @@ public interface RunningRequests {
     void await();
 
     /**
-     * Tells whether the server still accepts requests, but would interrupt a new one soon.
+     * Returns whether a shutdown has begun in which the server still accepts requests, but would soon interrupt a new
+     * one.
      *
      * @return whether new requests must be rejected
      */
     boolean rejectsNew();
 
-    /** One request. Thread-safe. */
+    /** The handle through which the HTTP module reports the progress of one request. Thread-safe. */
     interface Request {
 
         /**
-         * Lets a shutdown wait for this request.
+         * Marks this request as idempotent, so that a shutdown waits for it.
          *
-         * @param name what the log calls the request
+         * @param name the name of the request in the log
          */
         void markIdempotent(String name);
 

@@ -12,16 +12,22 @@ import io.idempotent.internal.state.AttemptState;
 import io.idempotent.internal.state.CompletionPolicy;
 
 /**
- * The calls that a transactional resource method makes in a transaction. Such a call may return an error status that rolls the
- * transaction back, because the request's response is checked here before it is sent. Thread-safe.
+ * Collects the idempotent calls that join the transaction of a JAX-RS resource method. Such a call may return an error
+ * status that rolls the transaction back. It need not throw, because {@link #beforeSuccess} prevents the request from
+ * responding with a success afterwards. Thread-safe.
  */
 public final class JoinedCalls {
-    /** Only the last attempt of each operation counts, since the resource method may retry in a new transaction. */
+    /**
+     * The last attempt of each operation, by the operation's name. Earlier attempts do not count, since the resource
+     * method may retry a call in a new transaction.
+     */
     private final Map<String, Attempt> attempts = new ConcurrentHashMap<>();
 
     private final boolean rejectsUndoneSuccess;
 
-    /** Takes the setting {@code idempotent.http.reject-success-after-rollback}. */
+    /**
+     * Creates the collection for one request. The argument is {@code idempotent.http.reject-success-after-rollback}.
+     */
     public JoinedCalls(boolean rejectsUndoneSuccess) {
         this.rejectsUndoneSuccess = rejectsUndoneSuccess;
     }
@@ -33,9 +39,9 @@ public final class JoinedCalls {
     }
 
     /**
-     * Checks a success that is about to be sent.
+     * Checks the collected calls just before the request responds with a success status.
      *
-     * @throws TransactionLostException if that success would hide a rollback from the client
+     * @throws TransactionLostException if that response would hide a rollback from the client
      */
     public void beforeSuccess() {
         List<Attempt> joined = List.copyOf(attempts.values());
@@ -55,7 +61,10 @@ public final class JoinedCalls {
         }
     }
 
-    /** The application may know of the rollback, as in a dry run. So its response stays, unless it has chosen the safer default. */
+    /**
+     * Warns that a call's success was rolled back, although the request responds with a success. The application may
+     * intend that, for example in a dry run. So the response is replaced only if the setting asks for it.
+     */
     private void reportUndoneSuccess(Attempt attempt) {
         if (attempt.warnings().isSuppressed(Message.SUCCESS_AFTER_ROLLBACK)) {
             return;

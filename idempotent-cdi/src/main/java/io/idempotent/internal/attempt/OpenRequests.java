@@ -11,20 +11,28 @@ import java.util.function.Supplier;
 import io.idempotent.spi.RunningRequests.Request;
 import org.jspecify.annotations.Nullable;
 
-/** The idempotent HTTP requests of this node that have not ended. Thread-safe. */
+/**
+ * Tracks this node's idempotent HTTP requests that have not ended, so that a shutdown can wait for them. Thread-safe.
+ */
 public final class OpenRequests {
     private final Map<OpenRequest, String> names = new ConcurrentHashMap<>();
 
-    /** The request whose resource method runs on a thread. It is not static, since each deployed application has its own. */
+    /**
+     * The request whose resource method runs on each thread. The field is not static, because each deployed application
+     * needs its own.
+     */
     @SuppressWarnings("ThreadLocalUsage")
     private final ThreadLocal<@Nullable OpenRequest> current = new ThreadLocal<>();
 
-    /** Returns a new request, which counts once it is marked as idempotent. */
+    /** Returns a new request. A shutdown waits for that request only after it has been marked as idempotent. */
     public Request begin() {
         return new OpenRequest();
     }
 
-    /** Marks the request, if there is one, whose resource method makes a call on this thread. */
+    /**
+     * Marks the calling thread's request, if there is one, as idempotent, because its resource method calls this
+     * operation.
+     */
     public void markCurrent(String operation) {
         OpenRequest request = current.get();
         if (request != null) {
@@ -32,12 +40,15 @@ public final class OpenRequests {
         }
     }
 
-    /** Returns the name of each request. */
+    /** Returns the name of each open idempotent request, for the log. */
     public List<String> names() {
         return List.copyOf(names.values());
     }
 
-    /** Returns a view of {@link #names} without the requests that begin from now on. It includes those that are marked later. */
+    /**
+     * Returns a view of {@link #names} without the requests that begin from now on. The view includes a request that
+     * has already begun, but is marked as idempotent only later.
+     */
     public Supplier<List<String>> begunSoFar() {
         long now = System.nanoTime();
         return () -> names.entrySet().stream()
@@ -53,7 +64,7 @@ public final class OpenRequests {
         @Override
         public void markIdempotent(String name) {
             names.putIfAbsent(this, name);
-            // A suspended request can end while its method still runs.
+            // A suspended request can end while its method still runs, and must not be added again afterwards.
             if (hasEnded.get()) {
                 names.remove(this);
             }

@@ -17,7 +17,10 @@ import io.idempotent.spi.Digest;
  * immediate retry on this node waits for the recording, instead of being rejected as in progress. Thread-safe.
  */
 final class PendingEnds {
-    /** How long a retry waits for the recording. This is enough for a healthy store. */
+    /**
+     * The maximum time for which a retry waits until the end of an earlier attempt is recorded. This is enough for a
+     * healthy store.
+     */
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
     private final Executor background;

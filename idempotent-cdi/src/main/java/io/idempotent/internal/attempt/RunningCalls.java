@@ -7,7 +7,10 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
-/** The attempts of this node whose end is not recorded yet, and the requests around them. Thread-safe. */
+/**
+ * Tracks this node's attempts whose end is not recorded yet, and the HTTP requests around them, so that a shutdown can
+ * wait for them. Thread-safe.
+ */
 public final class RunningCalls {
     private final Set<Attempt> attempts = ConcurrentHashMap.newKeySet();
     private final OpenRequests requests = new OpenRequests();
@@ -22,7 +25,7 @@ public final class RunningCalls {
         attempts.remove(attempt);
     }
 
-    /** Drops those that have lost their key, since they may never end. */
+    /** Removes the attempts that have lost their key or exceeded {@code maximumHold}, since they may never end. */
     public void dropAbandoned() {
         attempts.removeIf(attempt -> !attempt.isRenewable());
     }
@@ -31,7 +34,7 @@ public final class RunningCalls {
         return requests;
     }
 
-    /** Returns the operation of each running call. */
+    /** Returns the operation name of each running call. */
     public List<String> operations() {
         return attempts.stream().map(Attempt::operationName).toList();
     }
@@ -41,7 +44,7 @@ public final class RunningCalls {
         return view(List.copyOf(attempts));
     }
 
-    /** Returns the same view without the calls that have a period. */
+    /** Returns a view like {@link #begunSoFar} that also leaves out periodic jobs. */
     public Supplier<List<String>> begunSoFarExceptJobs() {
         return view(attempts.stream()
                 .filter(attempt -> !attempt.call().definition().hasPeriod())

@@ -28,8 +28,8 @@ import io.idempotent.internal.store.TransactionGuard;
 final class StageGuard {
 
     /**
-     * How long to wait for the database server's reply. The wait is limited, because the waiting transactions may hold
-     * all connections of the pool.
+     * The maximum time to wait for the database server's reply. The wait is limited, because the waiting transactions
+     * may hold all connections of the pool.
      */
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
 

@@ -4,14 +4,20 @@
 /**
  * Holds a key from its acquisition until the end of the attempt is recorded.
  *
- * <p>An {@code Attempt} is one try to run a call. It has an {@code AttemptState} and a {@code Lease}, which {@code Renewals} extends
- * while the method runs. {@code MethodRuns} runs the method and reports how it ends. {@code CommitPoint} then writes the outcome,
- * which {@code OutcomeSerializer} has serialized, as the last statement of the method's transaction. When the call and its
- * transaction have ended, {@code OutcomeRecorder} carries out what {@code CompletionPolicy} decides, and {@code EventPublisher}
- * notifies the application. {@code CompletionSteps} has the steps that differ between the application's database and other stores.
- * {@code PendingEnds} records an end in the background if it cannot be recorded at once, and {@code UnreleasedKeys} retries a
- * release that has failed. {@code GuardedTransaction} and {@code StageGuard} detect rollbacks that the transaction manager does not
- * report. {@code RunningCalls} and {@code OpenRequests} tell a shutdown what it must wait for.
+ * <p>An {@code Attempt} is one try to run a call. It has an {@code AttemptState} and a {@code Lease}, which
+ * {@code Renewals} extends while the method runs. {@code MethodRuns} runs the method and reports how it ends.
+ * {@code CommitPoint} then writes the outcome, which {@code OutcomeSerializer} has serialized, as the last statement of
+ * the method's transaction. When the call and its transaction have ended, {@code OutcomeRecorder} carries out what
+ * {@code CompletionPolicy} decides, and {@code EventPublisher} notifies the application. {@code CompletionSteps} has
+ * the steps that differ between the application's database and other stores. {@code PendingEnds} records an end in the
+ * background if it cannot be recorded at once, and {@code UnreleasedKeys} retries a release that has failed.
+ * {@code GuardedTransaction} and {@code StageGuard} detect rollbacks that the transaction manager does not report.
+ * {@code RunningCalls} and {@code OpenRequests} tell a shutdown what it must wait for.
+ *
+ * <p>An HTTP response is sent after the commit. {@code AwaitedResponse} then adds it to the record. Under exact replay,
+ * {@code ResponseRenewals} meanwhile renews the record's mark that a response is expected, so that duplicates keep
+ * waiting for it. {@code JoinedCalls} collects the calls in the transaction of a resource method, and checks that the
+ * response does not hide their rollback.
  *
  * <p>Internal: may change any day.
  */

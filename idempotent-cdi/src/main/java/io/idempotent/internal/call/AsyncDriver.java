@@ -33,9 +33,10 @@ import io.idempotent.spi.AnswerFormat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Drives a method that goes on after it has returned. No transaction carries its record: the thread
- * that completes a stage is in none, or in that of another call. An event loop never waits for a store: it runs only the method and
- * the caller's continuation.
+ * Drives the call of an asynchronous method, whose work continues after the method has returned a stage. The outcome is
+ * not written in the method's transaction, because the thread that completes a stage has no transaction, or has the
+ * transaction of another call. An event loop never waits for a store: it runs only the method and the caller's
+ * continuation.
  */
 public final class AsyncDriver extends CallDriver {
     private static final String RETURNED_NULL =
@@ -63,7 +64,10 @@ public final class AsyncDriver extends CallDriver {
                 : fromEventLoop(loop.get(), admission);
     }
 
-    /** Only the calling thread knows that, and it needs no store. */
+    /**
+     * Returns whether the same call already runs on this thread, without a transaction. Only the calling thread can
+     * find that out, and the check needs no store, so the call is not handed to a worker.
+     */
     private boolean isPartOfRunning(Call call) {
         return gate.innermost()
                 .filter(around -> around.call().digest().equals(call.digest())
@@ -100,7 +104,10 @@ public final class AsyncDriver extends CallDriver {
         }
     }
 
-    /** There is no commit point. A transaction in which the method starts is still rolled back, if it has not ended by then. */
+    /**
+     * Runs the rest of the call without a commit point, because the result arrives later. If the call fails, the
+     * transaction in which the method starts is still marked for rollback, provided that it has not ended by then.
+     */
     @Override
     public @Nullable Object inTransaction(Attempt attempt, Callable<? extends @Nullable Object> rest) throws Exception {
         Optional<Transaction> found = transactions.get();
@@ -133,20 +140,28 @@ public final class AsyncDriver extends CallDriver {
         });
     }
 
-    /** False also if the transaction has ended, or is another thread's: then nothing is rolled back. */
+    /**
+     * Marks the transaction for rollback if the policy asks for that, and returns whether it did so. A transaction that
+     * has ended, or that belongs to another thread, is not marked.
+     */
     private boolean rollBackIfNeeded(Attempt attempt, Transaction transaction, Scope scope, CallState exit) {
         boolean isNeeded = attempt.policy().mustRollBackStart(attempt.state(), exit, scope) && transaction.isActive();
         if (isNeeded) {
             transaction.setRollbackOnly();
         }
         if (!transaction.isActive() && transactions.get().equals(Optional.of(transaction))) {
-            // It can only roll back, and the caller may get its result before that is reported.
+            // The transaction can only roll back now. Report that at once, because the caller may get its result before
+            // the transaction ends.
             recorder.report(attempt, state -> state.transactionEnded(transaction, End.ROLLED_BACK));
         }
         return isNeeded;
     }
 
-    /** An interceptor, such as that of a reactive transaction, can call the method after the outer interceptor has returned. */
+    /**
+     * Starts the method, and reports the end of its stage to the attempt. The attempt is bound to the thread again
+     * here, because an interceptor, for example that of a reactive transaction, can call the method after the outer
+     * interceptor has returned.
+     */
     @Override
     public @Nullable Object atMethod(Attempt attempt, Callable<? extends @Nullable Object> method) throws Exception {
         transactions.get().filter(Transaction::isActive).ifPresent(found -> recorder.followStart(attempt, found));
@@ -194,7 +209,10 @@ public final class AsyncDriver extends CallDriver {
         throw new NullPointerException(RETURNED_NULL);
     }
 
-    /** An event loop cannot wait for the end of an attempt, so it gets a failed stage in place of an exception. */
+    /**
+     * Records the end of the attempt in the background, and returns a stage that fails afterwards. A caller on an event
+     * loop must not wait for the store, so it gets this stage in place of an exception.
+     */
     private CompletionStage<@Nullable Object> failedAfter(Runnable end, Throwable failure, CallersLoop loop) {
         CompletableFuture<@Nullable Object> callers = new CompletableFuture<>();
         handOff(() -> {
@@ -208,7 +226,8 @@ public final class AsyncDriver extends CallDriver {
     }
 
     /**
-     * The stage that the caller gets: it completes when the end is recorded. Cancelling it does not cancel the method.
+     * Returns the stage that the caller gets, which completes when the end of the attempt is recorded. Cancelling that
+     * stage does not cancel the method.
      *
      * @param mayBlock whether the calling thread may wait for a store
      */
@@ -222,12 +241,14 @@ public final class AsyncDriver extends CallDriver {
         stage.whenComplete((result, failure) -> {
             Runnable end = () -> end(attempt, outer, result, failure, callers);
             if (mayBlock && !hasReturned.get() && Thread.currentThread() == caller) {
-                // The method returned a completed stage, and its caller gets one.
+                // The method returned a completed stage. Record the end here, so that its caller gets a completed
+                // stage, too.
                 end.run();
             } else if (mayBlock
                     && http.filter(format -> format.needsThread(result)).isPresent()
                     && mayRecordHere(attempt)) {
-                // Filters and writers must find this thread's state, as they do without the annotation.
+                // Stay on this thread, so that JAX-RS filters and writers see its thread-local state, as they would
+                // without @Idempotent.
                 end.run();
             } else {
                 handOff(http.map(format -> format.withViews(end)).orElse(end));
@@ -237,14 +258,21 @@ public final class AsyncDriver extends CallDriver {
         return callers;
     }
 
-    /** The store's transaction cannot begin while another one ends. */
+    /**
+     * Returns whether this thread may record the end of the attempt. An event loop may not, and the store cannot begin
+     * its transaction while another transaction of this thread is ending.
+     */
     private boolean mayRecordHere(Attempt attempt) {
         return !EventLoop.isNettyThread()
                 && (!attempt.steps().needsTransactions()
                         || transactions.get().map(Transaction::isActive).orElse(true));
     }
 
-    /** A stage can be completed on an event loop, which must not wait for a store. Its workers may all be waiting duplicates. */
+    /**
+     * Records the end of an attempt on the background executor, because a stage can be completed on an event loop,
+     * which must not wait for a store. The loop's own workers are not used, since waiting duplicates may occupy all of
+     * them.
+     */
     private void handOff(Runnable end) {
         try {
             background.execute(end);
@@ -274,7 +302,7 @@ public final class AsyncDriver extends CallDriver {
         }
     }
 
-    /** Without what stages and futures put around the method's exception. */
+    /** Returns the method's own exception, without the wrappers that stages and futures put around it. */
     static Throwable unwrapped(Throwable failure) {
         Throwable cause = failure.getCause();
         boolean isWrapping = failure instanceof CompletionException || failure instanceof ExecutionException;

@@ -37,10 +37,10 @@ sealed interface BatchCompletion {
      */
     int FEWEST_DEFERRED = 3;
 
-    /** Is called before the application's callback runs for an item. */
+    /** Reports that the application's callback is about to run for an item. */
     void starts(Attempt item);
 
-    /** Is called after the last item, and throws if the database has rolled back a part of the batch. */
+    /** Reports that the last item has run, and throws if the database has rolled back a part of the batch. */
     void finish();
 
     /**

@@ -29,8 +29,10 @@ import io.idempotent.spi.Bytes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Drives a call from the three places that see it: outside its transaction, inside it, and at the method. A driver reports events and
- * delivers what {@link CompletionPolicy} decides. Thread-safe.
+ * Drives a call at the three points at which it is intercepted: outside its transaction ({@link #call}), inside the
+ * transaction ({@link #inTransaction}), and directly around the method ({@link #atMethod}). A driver reports what
+ * happens to the call's {@link Attempt}, and gives the caller the result that {@link CompletionPolicy} decides on.
+ * Thread-safe.
  */
 public abstract sealed class CallDriver permits SyncDriver, AsyncDriver {
     final Supplier<Optional<Transaction>> transactions;
@@ -52,57 +54,65 @@ public abstract sealed class CallDriver permits SyncDriver, AsyncDriver {
         this.resources = resources;
     }
 
-    /** An idempotent method with the interceptors around it. */
+    /** The rest of an intercepted call: the idempotent method and the remaining interceptors around it. */
     @FunctionalInterface
     public interface Invocation {
 
         /**
-         * Runs it.
+         * Runs the remaining interceptors and the method.
          *
-         * @param attempt the attempt under which it runs; empty if the call is part of one that runs around it
-         * @return its result, or the stage of its result
-         * @throws Exception whatever it throws
+         * @param attempt the attempt under which the method runs; empty if the call is a part of an enclosing call with
+         *     the same key
+         * @return the method's result, or the stage of that result
+         * @throws Exception whatever the method or an interceptor throws
          */
         @Nullable
         Object proceed(Optional<Attempt> attempt) throws Exception;
     }
 
-    /** What is known of the caller. */
+    /** Describes whether the caller of an idempotent method may have a transaction of its own. */
     public enum Caller {
-        /** It may own the present transaction. */
+        /** The current transaction, if there is one, may belong to the caller. */
         UNKNOWN,
-        /** It has no transaction, like a timer: the present one has begun for this call. */
+        /** The caller, for example a timer, has no transaction. So the current transaction has begun for this call. */
         WITHOUT_TRANSACTION;
 
-        /** Returns whether a transaction that the outer interceptor finds may be the caller's. */
+        /** Returns whether a transaction that is already active in the outer interceptor may belong to the caller. */
         boolean mayOwnTransaction(Operation operation) {
             return this == UNKNOWN && operation.rules().start() != TransactionRules.Start.FOR_EACH_CALL;
         }
     }
 
     /**
-     * Outside the transaction: runs the invocation, replays the first call's result, or rejects the call.
+     * Runs the invocation, replays the first call's result, or rejects the call. This is the step outside the method's
+     * transaction.
      *
-     * @throws Exception what the invocation threw, or why the call is rejected
+     * @throws Exception the invocation's exception, or the exception that rejects the call
      */
     public final @Nullable Object call(Call call, Caller caller, Invocation invocation) throws Exception {
         return call(call, caller, invocation, skipped -> {});
     }
 
-    /** The same for a caller that wants to know if its call is skipped, and why. */
+    /**
+     * Runs, replays or rejects the call. If the call is skipped because its key is in progress, {@code skipped}
+     * receives the exception that would otherwise have rejected it.
+     */
     public final @Nullable Object call(Call call, Caller caller, Invocation invocation, Consumer<Exception> skipped)
             throws Exception {
         return after(call, () -> admit(call, caller, invocation, skipped));
     }
 
-    /** The first half of a call, which waits for the store. */
+    /** The first half of a call, which asks the store whether the call may run, and so may block. */
     @FunctionalInterface
     interface Admission {
-        /** Returns the second half, which must be called: it runs the invocation, or returns what is replayed. */
+        /**
+         * Asks the store, and returns the second half of the call, which runs the invocation or returns the replayed
+         * result. The caller must run that second half.
+         */
         Callable<@Nullable Object> decide() throws Exception;
     }
 
-    /** Runs both halves of a call. */
+    /** Runs the admission, which asks the store, and then the rest of the call that the admission returns. */
     @Nullable
     Object after(Call call, Admission admission) throws Exception {
         return admission.decide().call();
@@ -132,23 +142,26 @@ public abstract sealed class CallDriver permits SyncDriver, AsyncDriver {
     }
 
     /**
-     * Inside the transaction, if there is one.
+     * Runs the part of the call that lies inside the method's transaction, if there is one.
      *
-     * @param rest calls {@link #atMethod}, or responds in the method's place
-     * @throws Exception what the rest threw, or why its transaction must not commit
+     * @param rest calls {@link #atMethod}, or returns a result in the method's place
+     * @throws Exception the exception that {@code rest} threw, or an exception that prevents the commit
      */
     public abstract @Nullable Object inTransaction(Attempt attempt, Callable<? extends @Nullable Object> rest)
             throws Exception;
 
     /**
-     * Around the method itself.
+     * Runs the application's method itself, and reports to the attempt how the method ends.
      *
-     * @throws Exception what the method threw, or that it may no longer start
+     * @throws Exception the method's exception, or a rejection if it is too late for the method to start
      */
     public abstract @Nullable Object atMethod(Attempt attempt, Callable<? extends @Nullable Object> method)
             throws Exception;
 
-    /** The same work, which marks its transaction before the commit point sees what {@link TransactionRules#rollbackOn} lists. */
+    /**
+     * Wraps the work, so that an exception that {@link TransactionRules#rollbackOn} lists marks the transaction for
+     * rollback before the library records the call's outcome.
+     */
     public final Callable<@Nullable Object> withRollback(
             Operation operation, Callable<? extends @Nullable Object> work) {
         return () -> {
@@ -163,18 +176,24 @@ public abstract sealed class CallDriver permits SyncDriver, AsyncDriver {
         };
     }
 
-    /** Runs the invocation, and ends the attempt with it. */
+    /** Runs the invocation, and reports its result or exception to the attempt, which may then end. */
     abstract @Nullable Object complete(Attempt attempt, Callable<? extends @Nullable Object> invocation)
             throws Exception;
 
-    /** A result that needs no run, in the form that the method returns. */
+    /**
+     * Returns a result for which the method does not run, such as a replay. The driver of an asynchronous method wraps
+     * the result in a completed stage.
+     */
     abstract @Nullable Object immediately(Callable<? extends @Nullable Object> result) throws Exception;
 
     final @Nullable Object run(Attempt attempt, Caller caller, Invocation invocation) throws Exception {
         return complete(attempt, entering(attempt, caller, invocation));
     }
 
-    /** The invocation as the innermost one of its thread. Notes which transaction may be the caller's. */
+    /**
+     * Wraps the invocation, so that its attempt is the innermost attempt of the thread while it runs. The wrapper first
+     * records in the attempt which transaction may belong to the caller.
+     */
     final Callable<@Nullable Object> entering(Attempt attempt, Caller caller, Invocation invocation) {
         return () -> {
             Optional<Transaction> callers =
@@ -187,7 +206,11 @@ public abstract sealed class CallDriver permits SyncDriver, AsyncDriver {
         };
     }
 
-    /** An idempotent call around this one would be stored in spite of a rollback, unless it is in the same transaction. */
+    /**
+     * Returns whether the caller's transaction may be that of the JAX-RS resource method. It does not count if an
+     * enclosing idempotent call runs outside that transaction, because that call would be stored in spite of a
+     * rollback.
+     */
     private boolean mayBeOfResource(Transaction callers) {
         return gate.innermost().map(outer -> outer.state().isIn(callers)).orElse(true);
     }
@@ -207,7 +230,7 @@ public abstract sealed class CallDriver permits SyncDriver, AsyncDriver {
         return result;
     }
 
-    /** Reports that the call returned, and throws if its result must not reach the caller. */
+    /** Reports to the attempt that the call has returned, and throws if the result must not reach the caller. */
     final void returned(Attempt attempt, Optional<Attempt> outer, @Nullable Object result) {
         CallState exit = attempt.returned(result);
         require(attempt, recorder.report(attempt, state -> state.exited(exit)).caller());
@@ -221,7 +244,10 @@ public abstract sealed class CallDriver permits SyncDriver, AsyncDriver {
         }
     }
 
-    /** Reports that the call threw. Its exception leaves untouched, with whatever else goes wrong suppressed under it. */
+    /**
+     * Reports to the attempt that the call has thrown. The call's exception is not replaced: any further failure is
+     * added to it as suppressed.
+     */
     static CallerResult threw(Attempt attempt, Throwable failure, Supplier<CompletionDecision> report) {
         try {
             CallerResult result = report.get().caller();

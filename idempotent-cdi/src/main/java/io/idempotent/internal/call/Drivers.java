@@ -17,7 +17,10 @@ import io.idempotent.internal.attempt.UnreleasedKeys;
 import io.idempotent.internal.operation.Operation;
 import io.idempotent.internal.state.Transaction;
 
-/** The drivers of one application, which share its gate and its recorder. Thread-safe. */
+/**
+ * Creates and holds the drivers of one application, which all share one {@link Gate} and one {@link OutcomeRecorder}.
+ * Thread-safe.
+ */
 public final class Drivers {
     private final Gate gate;
     private final RunningCalls running;
@@ -26,7 +29,7 @@ public final class Drivers {
     private final HttpDriver http;
     private final Supplier<BatchDriver> batches;
 
-    /** Connects them for an application that serves no requests. */
+    /** Creates the drivers for an application that serves no HTTP requests. */
     public Drivers(
             Supplier<Optional<Transaction>> transactions,
             Renewals renewals,
@@ -38,15 +41,15 @@ public final class Drivers {
     }
 
     /**
-     * Connects them.
+     * Creates the drivers.
      *
-     * @param transactions the transaction of the calling thread, if it is in one
-     * @param renewals renews leases
-     * @param waiting lets duplicates wait
-     * @param background runs what cannot be done while a transaction ends
-     * @param ticker the clock of leases
-     * @param events reports what becomes of calls
-     * @param resources the calls of the transactional resource method that the calling thread serves, if it serves one
+     * @param transactions returns the transaction of the calling thread, if there is one
+     * @param renewals renews the leases of running attempts
+     * @param waiting lets duplicates wait for the first call
+     * @param background runs the work that cannot be done while a transaction ends
+     * @param ticker the clock that measures leases
+     * @param events publishes the outcome of each call
+     * @param resources returns the calls of the transactional resource method that the calling thread serves, if any
      */
     public Drivers(
             Supplier<Optional<Transaction>> transactions,
@@ -84,17 +87,17 @@ public final class Drivers {
         return http;
     }
 
-    /** A driver for one batch. */
+    /** Creates a driver, which serves exactly one batch. */
     public BatchDriver newBatch() {
         return batches.get();
     }
 
-    /** The driver that fits what an operation's method returns. */
+    /** Returns the driver for an operation, depending on whether its method is asynchronous. */
     public CallDriver of(Operation operation) {
         return operation.isAsync() ? async : sync;
     }
 
-    /** The innermost attempt that runs on the calling thread. */
+    /** Returns the innermost attempt that runs on the calling thread. */
     public Optional<Attempt> innermost() {
         return gate.innermost();
     }

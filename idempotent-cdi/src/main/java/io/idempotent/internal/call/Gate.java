@@ -57,8 +57,9 @@ import io.idempotent.spi.Reservation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether a call may run. The only way to a {@link Decision} with an attempt is a store's {@code Acquired}. It knows the
- * attempts that run on each thread, since a call within the same call is a part of that.
+ * Decides whether a call runs, gets a replay or is rejected. It begins an {@link Attempt} only if the store has replied
+ * {@code Acquired} for the call's key. It also tracks the attempts that run on each thread, because a nested call with
+ * the same key runs as a part of the enclosing call.
  */
 final class Gate {
     private static final String JOINED_RECONCILIATION =
@@ -74,9 +75,12 @@ final class Gate {
     private final Clock clock = Clock.systemUTC();
 
     /**
-     * The innermost attempt that runs on a thread. Not static: one per deployed application. After its last attempt a thread keeps
-     * an empty place, which holds nothing of the application and goes when that is gone; to take it away after every call costs
-     * more than to read it.
+     * The innermost attempt that runs on each thread. The field is not static, because each deployed application needs
+     * its own.
+     *
+     * <p>After its last attempt, a thread retains an entry with the value null, because removing the entry after every
+     * call would cost more than reading it. The entry refers to nothing of the application, and is dropped after
+     * undeployment.
      */
     @SuppressWarnings("ThreadLocalUsage")
     private final ThreadLocal<@Nullable Frame> running = new ThreadLocal<>();
@@ -96,26 +100,26 @@ final class Gate {
         this.recorder = recorder;
     }
 
-    /** What becomes of a call that is not rejected. */
+    /** The decision for a call that is not rejected. */
     sealed interface Decision {
         /**
-         * Its method runs.
+         * The call has acquired its key, so its method runs.
          *
-         * @param tookOver whether another attempt had left the key behind without an end
+         * @param tookOver whether the key was taken over from an earlier attempt whose end was never recorded
          */
         record Run(Attempt attempt, boolean tookOver) implements Decision {}
 
-        /** It gets a stored outcome. */
+        /** The call is a duplicate, and gets the stored outcome of the first call. */
         record Replay(Bytes outcome) implements Decision {}
 
-        /** The same call already runs on this thread, around this one: its method runs as a part of that. */
+        /** An enclosing call on this thread has the same key, so the method runs as a part of that call's attempt. */
         record Join() implements Decision {}
     }
 
-    /** An attempt that runs on a thread, and those around it. */
+    /** An entry in a thread's stack of running attempts. It links to the entry of the enclosing attempt. */
     private record Frame(Attempt attempt, @Nullable Frame around) {}
 
-    /** The innermost attempt that runs on the calling thread. */
+    /** Returns the innermost attempt that runs on the calling thread. */
     Optional<Attempt> innermost() {
         return Optional.ofNullable(running.get()).map(Frame::attempt);
     }
@@ -129,7 +133,7 @@ final class Gate {
         return Optional.empty();
     }
 
-    /** Runs the invocation of an attempt, which is the innermost one of the calling thread meanwhile. */
+    /** Runs an invocation, and makes its attempt the innermost attempt of the calling thread for that time. */
     @Nullable
     Object during(Attempt attempt, Callable<? extends @Nullable Object> invocation) throws Exception {
         Frame around = running.get();
@@ -142,17 +146,18 @@ final class Gate {
     }
 
     /**
-     * Decides on a call, or rejects it with an exception.
+     * Decides whether a call runs or gets a replay, or rejects the call with an exception.
      *
-     * @param begin when the call began, for its events
+     * @param begin the time at which the call began, which its events need
      */
     Decision admit(Call call, long begin) {
         return reported(call, () -> decide(call, true), begin);
     }
 
     /**
-     * The same for a known caller. An EJB timer with a period reserves its key although its transaction has begun: a claim would end
-     * with a transaction timeout or with DDL, and let the next run overlap this one.
+     * Decides whether a call runs, and takes into account whether its caller has a transaction. An EJB timer with a
+     * period reserves its key, although its transaction has already begun. A claim in that transaction would end with a
+     * transaction timeout or a DDL statement, and the next run could then overlap this run.
      */
     Decision admit(Call call, CallDriver.Caller caller, long begin) {
         boolean reserves = call.definition().hasPeriod()
@@ -162,14 +167,18 @@ final class Gate {
         return reported(planned, () -> decide(planned, !reserves), begin);
     }
 
-    /** The same for a call whose attempt ends later than its method, so that the method's transaction cannot carry it. */
+    /**
+     * Decides whether the call of an HTTP request runs. The key is reserved, and never claimed in a transaction,
+     * because the attempt ends with the response, which is later than the method's transaction.
+     */
     Decision admitRequest(Call call, long begin) {
         return reported(call, () -> decide(call, false), begin);
     }
 
     /**
-     * The admissions of calls with different keys of one operation, none of which {@link #isHeldHere}. They are to be taken in order,
-     * until one rejects its call; the transaction must then roll back.
+     * Returns one admission for each call of a batch. The calls must belong to one operation and have different keys,
+     * and {@link #isHeldHere} must be false for each. The caller runs the admissions in order. If one of them rejects
+     * its call, the caller must stop and roll the transaction back.
      */
     List<Supplier<Decision>> admitAll(List<Call> calls, long begin) {
         List<Supplier<Decision>> admissions = new ArrayList<>();
@@ -189,7 +198,7 @@ final class Gate {
         return admissions;
     }
 
-    /** Whether the calling thread or its transaction has an attempt with this key. */
+    /** Returns whether the calling thread or its transaction already has an attempt with this call's key. */
     boolean isHeldHere(Call call) {
         return running(call.digest()).isPresent()
                 || transactions.get().flatMap(found -> found.get(call.digest())).isPresent();
@@ -222,9 +231,11 @@ final class Gate {
         Optional<Attempt> held = transaction
                 .flatMap(found -> found.get(call.digest()))
                 .map(Attempt.class::cast)
-                // An asynchronous call that fails releases its key before the transaction ends.
+                // Skip an attempt that has ended: a failed asynchronous call releases its key before the transaction
+                // ends.
                 .filter(attempt -> attempt.state().store() instanceof StoreState.Open);
-        // After the commit point, as from an observer before the commit, the same call is a duplicate.
+        // A nested call with the same key joins the enclosing attempt only until that has written its outcome. A later
+        // call, for example from an observer before the commit, is a duplicate.
         Optional<Attempt> around = running(call.digest())
                 .filter(attempt ->
                         attempt.completion().flatMap(Completion::outcome).isEmpty())
@@ -244,7 +255,8 @@ final class Gate {
             return fromOwnTransaction(
                     call, held.get(), joins || call.operation().isAsync());
         }
-        // A key that the transaction holds and has released is its own until it ends, for a fast store, too.
+        // If this transaction has held and released the key, use the same owner again. The key belongs to the
+        // transaction until that ends, also in a cache in front of the database.
         Owner owner = held.map(attempt -> attempt.hold().owner()).orElseGet(Owner::fresh);
         long askedAt = ticker.getAsLong();
         return joins && mayClaim && call.operation().recordsInTransaction()
@@ -252,7 +264,10 @@ final class Gate {
                 : decide(call, ask(call, transaction.isPresent(), owner, askedAt), askedAt);
     }
 
-    /** The method joins the caller's transaction, which then carries the record, too. */
+    /**
+     * Claims the key in the caller's transaction, which the method joins. The record then commits or rolls back with
+     * that transaction.
+     */
     private Decision claim(Call call, Transaction transaction, Owner owner, long askedAt) {
         Operation operation = call.operation();
         if (operation.reconciles()) {
@@ -260,8 +275,8 @@ final class Gate {
         }
         Acquisition reply;
         if (SkipCheck.appliesTo(call)) {
-            // A provisional claim that is about to be released has no holder. Other calls retry, and need not block
-            // their connection.
+            // Wait for a pending release of this key, because a provisional claim that is about to be released has no
+            // holder. Only calls that may be skipped wait here: other calls retry, and need not block their connection.
             recorder.awaitEnd(call);
             reply = SkipCheck.ask(call, recorder.unreleased(), store -> claimIn(store, call, owner));
         } else {
@@ -288,7 +303,8 @@ final class Gate {
             return new Decision.Run(attempt, acquired.tookOver());
         }
         if (reply instanceof Acquisition.Refused rejected && reply.isUnavailable()) {
-            // It failed within this transaction, which some databases continue without its earlier work.
+            // The claim failed inside this transaction, and some databases then continue the transaction without its
+            // earlier work.
             transaction.setRollbackOnly();
             throw new TransactionLostException(
                     call.operation().name(),
@@ -304,7 +320,7 @@ final class Gate {
                 ? SkipCheck.ask(call, recorder.unreleased(), store -> acquire(store, call, owner))
                 : acquire(call.operation().store(), call, owner);
         if (inTransaction) {
-            // A transaction that waits for another attempt may hold what that attempt needs.
+            // Do not wait inside a transaction, which may hold locks or a connection that the other attempt needs.
             return first;
         }
         return waitLimit(call, first)
@@ -319,7 +335,10 @@ final class Gate {
         return EarlierRecords.recheckMismatch(store, call, reply);
     }
 
-    /** A duplicate that is replayed whether or not the awaited response comes need not be rejected meanwhile. */
+    /**
+     * Returns how long a duplicate waits for the first call, or empty if it does not wait. Even without {@code WAIT},
+     * it waits for a response that has yet to be stored, if it would get a replay whether or not that response arrives.
+     */
     private Optional<Duration> waitLimit(Call call, Acquisition reply) {
         if (call.definition().whenInProgress() == WhenInProgress.WAIT
                 && untilSent(call, reply) instanceof Acquisition.InProgress) {
@@ -339,7 +358,10 @@ final class Gate {
                 : reply;
     }
 
-    /** Returns the outcome if its sent response has yet to be stored. Until then, the request counts as in progress. */
+    /**
+     * Returns the outcome if the HTTP response that was sent for it has yet to be stored. Until then, the request
+     * counts as in progress.
+     */
     private Optional<FilteredOutcome> awaited(Call call, Bytes outcome) {
         return call.operation()
                 .outcomes()
@@ -351,7 +373,10 @@ final class Gate {
                         filtered.isAwaited(clock.instant(), call.definition().lease()));
     }
 
-    /** Every try is a new attempt, whose lease counts from then: a waiter must not be taken for its own earlier try. */
+    /**
+     * Asks the store again for a duplicate that is waiting. Each try has a new owner, so that the duplicate is not
+     * mistaken for its own earlier try. If the try acquires the key, the lease counts from this try.
+     */
     private Acquisition askAgain(Call call, long askedAt) {
         Duration waited = Duration.ofNanos(ticker.getAsLong() - askedAt);
         Acquisition reply = acquire(call.operation().store(), call, Owner.fresh());
@@ -361,8 +386,9 @@ final class Gate {
     }
 
     /**
-     * The present transaction holds the key: the store would wait for this very transaction. What it has recorded is no
-     * success to a method that runs apart from it.
+     * Replays or rejects a duplicate whose key the current transaction already holds. The store is not asked, because
+     * it would wait for this very transaction. The outcome is not committed yet, so it is replayed only to a method
+     * that joins the transaction.
      */
     private Decision fromOwnTransaction(Call call, Attempt held, boolean joins) {
         requireSameFingerprint(call, held);
@@ -388,7 +414,8 @@ final class Gate {
             return succeeded(call, done.outcome());
         }
         if (reply instanceof Acquisition.Refused rejected && rejected.lapsedNow()) {
-            // The attempt before it, whose end was never reported.
+            // This call has just put an earlier attempt in doubt, whose end was never reported. Fire that attempt's
+            // event.
             events.publish(call, Outcome.IN_DOUBT, askedAt);
         }
         throw rejectionOf(call, reply);
@@ -401,7 +428,8 @@ final class Gate {
         }
         Acquisition.Refused rejected = (Acquisition.Refused) reply;
         return switch (rejected.why()) {
-            // Within another attempt, "received" would acknowledge that one, which this exception fails.
+            // A nested call gets no acknowledging status. That status would also acknowledge the enclosing call, which
+            // fails with this exception.
             case IN_DOUBT ->
                 new InDoubtException(
                         operation,
@@ -440,8 +468,9 @@ final class Gate {
     }
 
     /**
-     * By this node's clock, for stores without one of their own; asked after the store has replied, so that what the store
-     * remembers of an earlier use was still there when it was looked for.
+     * Returns whether a one-time token has expired by this node's clock, for stores that do not check that themselves.
+     * It is called after the store has replied: if the token is still valid then, the record of an earlier use cannot
+     * have expired before the store looked for it.
      */
     private boolean isExpired(Call call) {
         return call.usableUntil()
@@ -449,7 +478,10 @@ final class Gate {
                 .isPresent();
     }
 
-    /** Also under RUN_AGAIN, whose own successes leave no record: what a former setting stored is not run over. */
+    /**
+     * Replays or rejects a call whose key has a completed record. This also applies under {@code RUN_AGAIN}, whose own
+     * successes leave no record: a record that was stored under an earlier setting still prevents a second run.
+     */
     private Decision succeeded(Call call, Bytes outcome) {
         Optional<Instant> unfinishedSince = ProvisionalClaim.timeOf(outcome);
         if (unfinishedSince.isPresent()) {

@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Resumption {
     /**
-     * How long the resuming thread waits for the method to return. The wait is limited, because the method may itself
-     * be waiting for that thread.
+     * The maximum time for which the resuming thread waits for the method to return. The wait is limited, because the
+     * method may itself be waiting for that thread.
      */
     private static final long WAIT_SECONDS = 1;
 

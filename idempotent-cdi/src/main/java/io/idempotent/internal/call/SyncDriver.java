@@ -25,7 +25,10 @@ import io.idempotent.internal.state.Transaction.End;
 import io.idempotent.internal.state.TransactionState;
 import org.jspecify.annotations.Nullable;
 
-/** Drives a method that has ended when it returns. Its attempt ends when both the call and its transaction have. */
+/**
+ * Drives the call of a synchronous method, whose work has ended when the method returns. The attempt ends when both the
+ * call and its transaction have ended.
+ */
 public final class SyncDriver extends CallDriver {
     private final CommitPoint commitPoint;
 
@@ -49,7 +52,10 @@ public final class SyncDriver extends CallDriver {
         return MethodRuns.run(attempt, method);
     }
 
-    /** Both, if no interceptor lies between the transaction and the method. */
+    /**
+     * Runs {@link #inTransaction} and {@link #atMethod} together, for a call that has no interceptor between its
+     * transaction and its method.
+     */
     public @Nullable Object inside(Attempt attempt, Callable<? extends @Nullable Object> method) throws Exception {
         return inTransaction(attempt, () -> atMethod(attempt, method));
     }
@@ -90,7 +96,10 @@ public final class SyncDriver extends CallDriver {
         return recorder.report(attempt, state -> state.exited(exit));
     }
 
-    /** Whether a durable operation relies on a transaction, since it names no recovery, and the calling thread is in none. */
+    /**
+     * Returns whether the operation relies on a transaction, but the calling thread has none. A durable, transactional
+     * operation relies on its transaction if it does not set {@code recovery}.
+     */
     public boolean missesTransaction(Operation operation) {
         return operation.definition().recovery() == Recovery.UNSPECIFIED
                 && operation.transaction().isTransactional()
@@ -98,24 +107,28 @@ public final class SyncDriver extends CallDriver {
                 && transactions.get().isEmpty();
     }
 
-    /** Whether the calling thread is in a transaction. */
+    /** Returns whether the calling thread is in a transaction. */
     public boolean isInTransaction() {
         return transactions.get().isPresent();
     }
 
-    // A call that claims its key in its own transaction.
+    // The following methods serve a call that claims its key in the method's own transaction.
 
-    /** Whether {@link #call} is to be called only when the operation's own transaction has begun. */
+    /**
+     * Returns whether the operation claims its key in a transaction that has yet to begin. {@link #call} must then be
+     * called inside that transaction.
+     */
     public boolean claimsInOwnTransaction(Operation operation) {
         return operation.definition().durability() == Durability.CLAIMED
                 && transactions.get().isEmpty();
     }
 
     /**
-     * Runs the transaction of such a call, and decides on its result again once that has ended.
+     * Runs the transaction of a call that claims its key in that transaction. Afterwards it asks the policy again
+     * whether the caller may get the result, because only then is it known whether the transaction has committed.
      *
      * @param transaction begins the transaction, makes the call in it, and ends it
-     * @param last the attempt of the last transaction, if that had one
+     * @param last returns the attempt of the last transaction, if that transaction had an attempt
      */
     public @Nullable Object aroundOwnClaim(
             Callable<? extends @Nullable Object> transaction, Supplier<Optional<Attempt>> last) throws Exception {
@@ -137,7 +150,10 @@ public final class SyncDriver extends CallDriver {
         return result;
     }
 
-    /** A commit would have been reported by now. */
+    /**
+     * Records that a transaction which still seems active has ended with an unknown outcome. If it had committed, its
+     * callback would have reported that by now.
+     */
     private static AttemptState withEndedTransaction(AttemptState state) {
         return state.transaction() instanceof TransactionState.Active active
                 ? state.transactionEnded(active.transaction(), End.UNKNOWN)

@@ -59,18 +59,18 @@ import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.ConfigProvider;
 
 /**
- * Starts the library, or fails deployment if something is wrong, and holds what it has started.
+ * Starts the library, or fails deployment if something is wrong, and holds the components that it has started.
  *
- * @param drivers run calls
+ * @param drivers the drivers, which run the calls
  * @param operations the idempotent operations
- * @param isAfterCommit whether the calling thread is in a transaction that has committed
- * @param secrets what the nodes of the application share
- * @param stores the stores
- * @param numbers document numbers, if there is a database
- * @param records the records for operators, if there is a database
- * @param monitoring how the library does
+ * @param isAfterCommit returns whether the calling thread is in a transaction that has committed
+ * @param secrets the secrets that all nodes of the application share
+ * @param stores the configured stores
+ * @param numbers issues document numbers, if there is a database
+ * @param records gives operators access to the records, if there is a database
+ * @param monitoring reports the health and activity of the library
  * @param shutdown waits for running calls
- * @param resources what must be closed, in this order
+ * @param resources the resources to close when the application stops, in this order
  */
 record Bootstrap(
         Drivers drivers,
@@ -90,7 +90,10 @@ record Bootstrap(
             "idempotent.store",
             "there is no store; set idempotent.datasource, idempotent.redis.address, or both");
 
-    /** Empty if the application does not use the library yet: nothing is annotated, and no store is configured. */
+    /**
+     * Starts the library. Returns empty if the application does not use the library yet: no method is annotated, and no
+     * store is configured.
+     */
     static Optional<Bootstrap> start(DeployedApplication application) {
         Config config = ConfigProvider.getConfig();
         ByteOrderMarks.warnings(config).forEach(Warnings::log);
@@ -109,7 +112,7 @@ record Bootstrap(
         }
     }
 
-    /** Closes everything, whatever one of the resources does. */
+    /** Closes all resources. If closing one of them fails, the failure is logged and the others are still closed. */
     private static void close(List<AutoCloseable> resources) {
         for (AutoCloseable resource : resources) {
             try {
@@ -129,18 +132,22 @@ record Bootstrap(
         close(resources);
     }
 
-    /** The application's migrations have run: checks the database, unless that has been done. */
+    /** Checks the database now that the application's migrations have run, unless it has been checked before. */
     void applicationStarted() {
         stores.databases().ifPresent(databases -> failDeployment(databases.applicationStarted()));
     }
 
-    /** A wrong setting counts as its default, so that everything else that is wrong is found as well. */
+    /**
+     * Checks the deployment, and creates all components. An invalid setting is replaced by its default for the checks,
+     * so that one failed deployment also reports all other problems.
+     */
     private static Optional<Bootstrap> started(
             DeployedApplication application, Settings settings, List<AutoCloseable> resources) {
         CdiLookup server = application.server();
         List<Problem> problems = new ArrayList<>(settings.problems());
         List<BeanMethod> methods = application.idempotentMethods();
-        // Quarkus removes interceptors that no remaining bean uses, and the builder API needs none.
+        // Skip this check on Quarkus if no bean has an idempotent method: Quarkus then removes the interceptors, and
+        // the builder API does not need them.
         if (!Quarkus.isArc(server.container()) || application.hasBeanOf(methods)) {
             problems.addAll(InterceptorOrder.problems(server.container()));
         }
@@ -172,7 +179,8 @@ record Bootstrap(
         Renewals renewals = Renewals.started(System::nanoTime, DaemonThreads.of(server, "renewals"));
         resources.add(0, renewals);
         Optional<Databases> databases = stores.databases();
-        // First to be closed: what runs in the background uses the rest, and its leases are renewed until it has ended.
+        // The background executor is closed before the renewals and the stores, because its tasks use the stores, and
+        // need their leases renewed until they end.
         Background background = databases.orElse(null) instanceof DatabasePerTenant
                 ? Background.unbounded(server)
                 : Background.of(server);
@@ -203,7 +211,7 @@ record Bootstrap(
                 .map(doubts -> new ReconciliationJob(
                         doubts, operations.reconciled(), server::reconcile, events, settings.reconcile()));
         reconciliation.ifPresent(job -> {
-            // First to be closed: from then on no reconciler is asked.
+            // The job is closed before the background executor, so that no reconciler is called from then on.
             resources.add(0, job);
             job.startOn(background);
         });
@@ -253,12 +261,15 @@ record Bootstrap(
                 List.copyOf(resources)));
     }
 
-    /** For an application that does not use the library yet: no store can be down. */
+    /**
+     * Returns the monitoring of an application that does not use the library yet, and so has no store that could be
+     * down.
+     */
     static Monitoring withoutStores() {
         return new NodeMonitoring("database", Optional.empty(), Optional.empty(), List::of, CLOCK);
     }
 
-    @SuppressWarnings("deprecation") // Still thrown.
+    @SuppressWarnings("deprecation") // The deprecated exception is still thrown, because applications catch it.
     private static long next(Databases databases, String series) {
         try {
             return databases.current().numbers().next(series);

@@ -17,8 +17,8 @@ import io.idempotent.internal.background.DaemonThreads;
  */
 final class DefaultTenant {
     /**
-     * How long to wait for the new thread. The wait is limited, because the resolver may need a lock that the calling
-     * thread holds.
+     * The maximum time to wait for the new thread. The wait is limited, because the resolver may need a lock that the
+     * calling thread holds.
      */
     private static final int WAIT_SECONDS = 2;
 

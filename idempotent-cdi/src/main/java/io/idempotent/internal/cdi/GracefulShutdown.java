@@ -17,8 +17,9 @@ import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.settings.Warnings;
 
 /**
- * Waits for running calls and their HTTP requests at each step of a shutdown. All steps share one timeout. It releases no key, and rejects no
- * call: a consumer would send a rejected message to its dead letter queue. Thread-safe.
+ * Waits for running calls and their HTTP requests at each step of a shutdown. All steps share one timeout. This class
+ * releases no key. Nor does it reject new calls, because a consumer would send a rejected message to its dead letter
+ * queue. Thread-safe.
  */
 final class GracefulShutdown implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger("io.idempotent");
@@ -36,17 +37,26 @@ final class GracefulShutdown implements AutoCloseable {
         return running.requests();
     }
 
-    /** Waits for the requests that run now. The application has not been told of the shutdown yet, so its jobs may not end. */
+    /**
+     * Waits for the HTTP requests that are running now. It does not wait for jobs, which may not end before the
+     * application is notified of the shutdown.
+     */
     void awaitRequests() {
         await(requests().begunSoFar());
     }
 
-    /** Waits also for the calls, except jobs, that run now. One of them may serve a request that nothing has reported. */
+    /**
+     * Waits for the HTTP requests and the calls that are running now, except for periodic jobs. Calls count, too,
+     * because a call may serve a request that no filter or listener has reported.
+     */
     void awaitBegunExceptJobs() {
         await(running.begunSoFarExceptJobs(), requests().begunSoFar());
     }
 
-    /** Waits for the calls and requests that run now. Consumers have not stopped yet, so the node may never be idle. */
+    /**
+     * Waits for the calls and requests that are running now, but not for later ones. Message consumers have not stopped
+     * yet, so the node may never become idle.
+     */
     void awaitBegun() {
         await(running.begunSoFar(), requests().begunSoFar());
     }

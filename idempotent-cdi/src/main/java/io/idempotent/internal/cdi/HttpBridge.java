@@ -37,7 +37,10 @@ import io.idempotent.spi.KeyedRequest;
 import io.idempotent.spi.ServedRequest;
 import org.jspecify.annotations.Nullable;
 
-/** Drives the protocol for requests. */
+/**
+ * Implements {@link Attempts}, through which the HTTP module finds the operation of a resource method and begins the
+ * attempt of a request.
+ */
 @ApplicationScoped
 public class HttpBridge implements Attempts {
     private final IdempotencyRuntime runtime;
@@ -46,19 +49,22 @@ public class HttpBridge implements Attempts {
     private volatile @Nullable Findings findings;
     private volatile @Nullable Boolean rejectsSuccessAfterRollback;
 
-    /** Spares applications without transactional resources a look into the request scope, which throws if there is none. */
+    /**
+     * This flag is set by the first request of a transactional resource method. Until then, calls do not look into the
+     * request scope, which throws an exception if it is not active.
+     */
     private volatile boolean hasTransactionalRequests;
 
-    /** For client proxies. */
+    /** Exists only so that CDI can create a client proxy. */
     protected HttpBridge() {
         this(new IdempotencyRuntime(), new RequestState());
     }
 
     /**
-     * For the container.
+     * Creates the bean. Only the container calls this constructor.
      *
-     * @param runtime the protocol
-     * @param state the present request's
+     * @param runtime the library's runtime
+     * @param state the state of the current request
      */
     @Inject
     public HttpBridge(IdempotencyRuntime runtime, RequestState state) {
@@ -99,7 +105,10 @@ public class HttpBridge implements Attempts {
         }
     }
 
-    /** Reads the setting once, because every request of a transactional resource method asks for it. */
+    /**
+     * Returns {@code idempotent.http.reject-success-after-rollback}. The value is cached, because every request of a
+     * transactional resource method needs it.
+     */
     private boolean rejectsSuccessAfterRollback() {
         Boolean known = rejectsSuccessAfterRollback;
         if (known == null) {
@@ -109,7 +118,10 @@ public class HttpBridge implements Attempts {
         return known;
     }
 
-    /** Returns the calls of the present request, if {@link #watchTransaction} has been called for it. */
+    /**
+     * Returns the idempotent calls of the current request, if {@link #watchTransaction} has been called for that
+     * request.
+     */
     Optional<JoinedCalls> joinedCalls() {
         try {
             return hasTransactionalRequests ? state.joinedCalls() : Optional.empty();
@@ -143,7 +155,7 @@ public class HttpBridge implements Attempts {
         return runtime.application().settings().replays().repeatableProviders();
     }
 
-    /** The class may be that of a proxy. */
+    /** Returns whether the class is a CDI bean. Its superclasses count, too, because the class may be a proxy. */
     private boolean isBean(Class<?> type) {
         return DeclaredTypes.superclasses(type).stream().anyMatch(runtime::isBean);
     }
@@ -155,7 +167,10 @@ public class HttpBridge implements Attempts {
         return resource.isSuspended() || resource.isAsync() ? RequestMode.ASYNC : RequestMode.JOINED;
     }
 
-    /** Without interceptors there is no commit point. */
+    /**
+     * Returns the mode for a resource that is not a CDI bean, and so has no interceptors. It rejects an operation that
+     * needs an interceptor: to read the key from the arguments, or to write the outcome in the method's transaction.
+     */
     private static RequestMode alone(Method method, Operation idempotent) {
         if (!idempotent.definition().isForRequests()) {
             throw new Problem(
@@ -176,7 +191,10 @@ public class HttpBridge implements Attempts {
         return RequestMode.ALONE;
     }
 
-    /** Not those of the start, which may create beans that ask for them. */
+    /**
+     * Returns the HTTP settings. They are read without starting the library, because the start may create beans that
+     * ask for these settings.
+     */
     @Override
     public HttpSettings settings() {
         HttpSettings known = settings;
@@ -215,7 +233,7 @@ public class HttpBridge implements Attempts {
         return runtime.application().idempotentClasses();
     }
 
-    /** An idempotent method whose responses are stored. */
+    /** The operation of one resource method, as the HTTP module sees it. */
     private final class KeyedMethod implements KeyedOperation {
         private final BeanMethod resource;
         private final Operation idempotent;

@@ -51,7 +51,10 @@ import io.idempotent.spi.Monitoring;
 import io.idempotent.spi.RunningRequests;
 import org.jspecify.annotations.Nullable;
 
-/** The library within one application: started with it, stopped with it. It makes what applications inject. Thread-safe. */
+/**
+ * Starts the library with its application, stops it with the application, and produces the beans that applications
+ * inject. Thread-safe.
+ */
 @ApplicationScoped
 public class IdempotencyRuntime {
     private final Optional<Instance<Object>> beans;
@@ -64,32 +67,32 @@ public class IdempotencyRuntime {
     private volatile boolean rejectsRequests;
     private volatile Runnable removeShutdownHandler = () -> {};
 
-    /** For client proxies. */
+    /** Exists only so that CDI can create a client proxy. */
     protected IdempotencyRuntime() {
         this.beans = Optional.empty();
         this.container = Optional.empty();
     }
 
     /**
-     * For the container.
+     * Creates the bean. Only the container calls this constructor.
      *
      * @param beans selects beans of any type. As an {@code Instance<Object>} it would keep Quarkus from removing unused
      *     beans, and {@link BeanContainer#createInstance} would never destroy the dependent ones
-     * @param container knows who observes events
+     * @param container finds the observers of events
      */
     @Inject
-    @SuppressWarnings("unchecked") // Only select(type) is called, which replaces the required type.
+    @SuppressWarnings("unchecked") // The cast is safe: only select(type) is called, which replaces the required type.
     public IdempotencyRuntime(@Any Instance<RetainedBeans> beans, BeanContainer container) {
         this.beans = Optional.of((Instance<Object>) (Instance<?>) beans);
         this.container = Optional.of(container);
     }
 
-    /** See {@link Discovery}. */
+    /** Receives the components that the extension {@link Discovery} has found in all modules of the application. */
     void deployed(Components all) {
         components = Optional.of(all);
     }
 
-    /** Early, so that what the application does at its own start can be intercepted. */
+    /** Starts the library before the application's own observers run, so that their idempotent calls work. */
     void start(
             @Observes @Initialized(ApplicationScoped.class) @Priority(Interceptor.Priority.LIBRARY_BEFORE)
                     Object application) {
@@ -101,12 +104,15 @@ public class IdempotencyRuntime {
         }
     }
 
-    /** The later start, for servers that have no datasource before. */
+    /** Starts the library if the earlier event has not done so, because the server had no datasource at that time. */
     void startUp(@Observes @Priority(Interceptor.Priority.LIBRARY_BEFORE) Startup event) {
         startOnce();
     }
 
-    /** After the application's own observers, which may migrate its database. */
+    /**
+     * Checks the database after the application's own observers, which may migrate it. If {@link ServletStartup} will
+     * report the start, the check waits for that report.
+     */
     void afterStartup(@Observes @Priority(Integer.MAX_VALUE) Startup event) {
         if (awaitsServlets) {
             return;
@@ -114,28 +120,36 @@ public class IdempotencyRuntime {
         try {
             startOnce().ifPresent(Bootstrap::applicationStarted);
         } catch (RuntimeException failed) {
-            // A container that fails to start does not destroy its beans.
+            // Stop the library here, because a container that fails to start does not destroy its beans.
             stop();
             throw failed;
         }
     }
 
     /**
-     * See {@link ServletStartup}. A failure does not stop the library: some servers go on without the servlet, and the checks are then
-     * repeated. Public, like {@link #deliver}.
+     * Checks the database when {@link ServletStartup} reports that the web application has started. A failure does not
+     * stop the library, because some servers continue without the failed servlet, and the checks are then repeated.
+     * This method is public for the same reason as {@link #deliver}.
      */
     public void servletsInitialized() {
         startOnce().ifPresent(Bootstrap::applicationStarted);
     }
 
-    /** See {@link ServletStartup}. Other servers may call that listener before the application's own. */
+    /**
+     * Checks the database when the context listener of {@link ServletStartup} is called, but only on Payara and
+     * GlassFish. Other servers may call that listener before the application's own listeners have migrated the
+     * database.
+     */
     public void listenersInitialized() {
         if (GlassFish.firesStartupEarly(new CdiLookup(beans.orElseThrow(), container.orElseThrow()))) {
             servletsInitialized();
         }
     }
 
-    /** Quarkus fires the first event while it prepares beans that depend on the settings of the run. */
+    /**
+     * Returns whether the runtime is Quarkus, where the library must not start with CDI's first event. Quarkus fires
+     * that event before the beans that depend on runtime settings are ready.
+     */
     private boolean isBuiltEarlier() {
         return Quarkus.isArc(container.orElseThrow());
     }
@@ -144,12 +158,18 @@ public class IdempotencyRuntime {
         return started().drivers();
     }
 
-    /** See {@link InterceptedObservers}. Public, since Weld's client proxy does what is needed for public methods only. */
+    /**
+     * Runs the notification of an idempotent observer method. {@link InterceptedObservers} calls this method through
+     * the client proxy, so that Weld intercepts the observer. Weld's proxy has that effect only for public methods.
+     */
     public void deliver(Runnable notification) {
         notification.run();
     }
 
-    /** Only for operations that want a transaction of ours. */
+    /**
+     * Returns the bean that begins and suspends container transactions. It is looked up at its first use, because only
+     * some operations need the library to manage a transaction.
+     */
     ContainerTransactions transactions() {
         ContainerTransactions known = transactions;
         if (known == null) {
@@ -160,8 +180,9 @@ public class IdempotencyRuntime {
     }
 
     /**
-     * Runs a call apart from what its caller has left on the thread. Narayana would let {@code REQUIRED} join a transaction
-     * that has committed, so the call of an {@code AFTER_SUCCESS} observer would run without one.
+     * Runs a call separated from the transaction state that its caller has left on the thread. For example, Narayana
+     * would let {@code REQUIRED} join a transaction that has committed, so the call of an {@code AFTER_SUCCESS}
+     * observer would run without a transaction.
      */
     <T extends @Nullable Object> T separated(Warnings warnings, TransactionBoundary boundary, Callable<T> call)
             throws Exception {
@@ -185,15 +206,18 @@ public class IdempotencyRuntime {
     }
 
     /**
-     * The records under {@code idempotent.store=memory}, for tests.
+     * Returns the store of {@code idempotent.store=memory}, for tests.
      *
-     * @return the store; empty if another one holds the records
+     * @return the store; empty if another store holds the records
      */
     public Optional<MemoryStore> memory() {
         return started().operations().memory();
     }
 
-    /** Also of a module whose beans the library does not see, as that of a WAR from the lib directory of an EAR. */
+    /**
+     * Returns whether the class is a CDI bean. It also finds the beans of a module that the library does not see, for
+     * example of a WAR if the library is in the lib directory of an EAR.
+     */
     boolean isBean(Class<?> type) {
         Instance<Object> known = beans.orElseThrow();
         return components.filter(all -> all.intercepted().contains(type)).isPresent()
@@ -205,7 +229,10 @@ public class IdempotencyRuntime {
                         .isPresent();
     }
 
-    /** An EJB with a business interface is known by that alone. */
+    /**
+     * Returns whether the class is a bean of this module. Its interfaces are looked up, too, because an EJB with a
+     * business interface does not have its class as a bean type.
+     */
     private static boolean isBean(Class<?> type, BeanContainer module) {
         return !module.getBeans(type).isEmpty()
                 || Arrays.stream(type.getInterfaces())
@@ -213,7 +240,7 @@ public class IdempotencyRuntime {
                         .anyMatch(bean -> bean.getBeanClass() == type);
     }
 
-    /** Whether the calling thread runs in an application server, which tells the name of its application. */
+    /** Returns whether the calling thread runs in an application server, which binds the application's name in JNDI. */
     boolean isInServer() {
         return new CdiLookup(beans.orElseThrow(), container.orElseThrow())
                 .jndi(Object.class, "java:app/AppName")
@@ -229,7 +256,10 @@ public class IdempotencyRuntime {
         return known != null ? known : startOnce().orElseThrow(() -> Bootstrap.NO_STORE.refusal("startup"));
     }
 
-    /** Also if a call comes before the start event, as from another bean's start. */
+    /**
+     * Starts the library unless it has started. A call can trigger this before the start event, for example from
+     * another bean's initialization. Returns empty if the application does not use the library.
+     */
     private synchronized Optional<Bootstrap> startOnce() {
         if (started == null && !isUnused) {
             DeployedApplication application = application();
@@ -243,40 +273,54 @@ public class IdempotencyRuntime {
         return Optional.ofNullable(started);
     }
 
-    /** Runs after the application's own observers, which may tell a long job to end. */
+    /**
+     * Waits for the running calls. This observer runs after the application's own, which may tell a long job to end.
+     */
     void shutDown(@Observes @Priority(Integer.MAX_VALUE) Shutdown event) {
         awaitRunningCalls();
     }
 
-    /** See {@link ServletStartup}. It is public for the same reason as {@link #deliver}. */
+    /**
+     * Waits for the calls and requests that are running now. The context listener of {@link ServletStartup} calls this
+     * method, which is public for the same reason as {@link #deliver}.
+     */
     public void awaitRunningCalls() {
         shutdown().ifPresent(GracefulShutdown::awaitBegun);
     }
 
-    /** See {@link Helidon}. A job may end only after the application's observers have run, so the later wait covers jobs. */
+    /**
+     * Rejects new requests and waits for the running ones, before {@link Helidon} stops its server. Jobs are left to
+     * the later wait, because a job may end only after the application's observers have run.
+     */
     private void beforeServerStops() {
         rejectsRequests = true;
         shutdown().ifPresent(GracefulShutdown::awaitBegunExceptJobs);
     }
 
-    /** By now, messaging connectors have stopped. The beans, among them datasources, are destroyed next. */
+    /**
+     * Waits until no call is running, just before the beans, among them datasources, are destroyed. Messaging
+     * connectors have stopped by now, so they start no new calls.
+     */
     void beforeDestroyed(
             @Observes @BeforeDestroyed(ApplicationScoped.class) @Priority(Integer.MAX_VALUE) Object application) {
         shutdown().ifPresent(GracefulShutdown::awaitIdle);
     }
 
-    /** Is empty if the library has not started. */
+    /** Returns the object that waits for running calls, or empty if the library has not started. */
     private Optional<GracefulShutdown> shutdown() {
         return Optional.ofNullable(started).map(Bootstrap::shutdown);
     }
 
-    /** Has no scope, so that the JAX-RS runtime can use the bean even if it stops after CDI. */
+    /**
+     * Produces the bean through which the HTTP module reports its requests. It has no scope, so that the JAX-RS runtime
+     * can use it even if that runtime stops after CDI.
+     */
     @Produces
     RunningRequests runningRequests() {
         return new RunningRequests() {
             @Override
             public Request begin() {
-                // Nothing waits for a request that begins before the library has started.
+                // A shutdown does not wait for a request that began before the library had started.
                 return shutdown()
                         .map(GracefulShutdown::requests)
                         .orElseGet(OpenRequests::new)
@@ -304,7 +348,8 @@ public class IdempotencyRuntime {
         removeShutdownHandler.run();
     }
 
-    // What applications inject. The library starts with the first use of one of these, if it has not started before.
+    // The following methods produce the beans that applications inject. The first use of such a bean starts the
+    // library, if it has not started before.
 
     @Produces
     @ApplicationScoped
@@ -312,7 +357,10 @@ public class IdempotencyRuntime {
         return new RunningContext(this::innermost);
     }
 
-    /** To ask does not start the library: before, no attempt runs. */
+    /**
+     * Returns the innermost attempt of the calling thread. It does not start the library, because no attempt can run
+     * before the start.
+     */
     private Optional<Attempt> innermost() {
         return Optional.ofNullable(started).flatMap(known -> known.drivers().innermost());
     }
@@ -374,9 +422,9 @@ public class IdempotencyRuntime {
     }
 
     /**
-     * The context of an attempt.
+     * Implements {@link IdempotencyContext} by delegating to an attempt.
      *
-     * @param attempt which one: the one that runs on the calling thread, or always the same
+     * @param attempt returns the attempt of the calling thread or, for a captured context, always the same attempt
      */
     private record RunningContext(Supplier<Optional<Attempt>> attempt) implements IdempotencyContext {
         @Override

@@ -22,33 +22,42 @@ import io.idempotent.internal.operation.Operation;
 import io.idempotent.spi.ServedRequest;
 import org.jspecify.annotations.Nullable;
 
-/** Where the attempt of a request waits for the interceptor of the method that serves it. */
+/**
+ * Passes the attempt of an HTTP request from the JAX-RS filter to the interceptor of the resource method. If the key is
+ * in the method's arguments, it passes the request instead, and the interceptor begins the attempt.
+ */
 @RequestScoped
 public class RequestState {
-    /** The method that serves the request. */
+    /** The resource method that serves the request. */
     private @Nullable Method serving;
 
-    /** Empty if the request needs no attempt. */
+    /** The attempt that the interceptor will join. It is empty if the request needs no attempt. */
     private Optional<RequestAttempt> waiting = Optional.empty();
 
-    /** Present if the key is in the method's arguments. */
+    /**
+     * The request that a filter has offered to the interceptor. It is present if the key is in the method's arguments.
+     */
     private volatile Optional<Offer> offer = Optional.empty();
 
-    /** Present if the method is transactional, and the HTTP module checks its response. */
+    /**
+     * The idempotent calls in the resource method's transaction. They are collected only if that method is
+     * transactional, and the HTTP module checks its response.
+     */
     private volatile Optional<JoinedCalls> joinedCalls = Optional.empty();
 
     /**
-     * A request whose attempt the interceptor begins.
+     * A request whose key is in the method's arguments, so that the interceptor and not the filter begins its attempt.
      *
-     * @param caller what the filter knew of the method's transaction
-     * @param isOpen whether no call has taken it; a request has one response, and so one attempt
+     * @param caller whether the method's caller may have a transaction, as the filter saw it
+     * @param isOpen whether no call has taken the offer yet. Only the first call may, since a request has one response
      */
     record Offer(ServedRequest request, Caller caller, boolean isOpen) {}
 
     /**
-     * Takes the request that a method serves; empty if Java code calls it.
+     * Returns the request that the called method serves, and marks the offer as taken. Returns empty if Java code calls
+     * the method outside such a request.
      *
-     * @param state a client proxy, which may have no request behind it
+     * @param state a client proxy, whose request scope may be inactive
      */
     static Optional<Offer> offered(RequestState state, Method called) {
         try {
@@ -69,16 +78,16 @@ public class RequestState {
         serving = method;
     }
 
-    /** The interceptor has begun the attempt of the offered request. */
+    /** Records the attempt that the interceptor has begun for the offered request. */
     synchronized void begun(RequestAttempt attempt) {
         waiting = Optional.of(attempt);
     }
 
     /**
-     * The attempt that a method which serves a request takes over; empty if it needs none: a request that only reads
-     * needs none, nor does a method that is annotated by its class alone and serves no other requests.
+     * Returns the attempt that the filter began, or empty if the call needs no key. A request that only reads needs no
+     * key, nor does a method that is annotated only through its class and serves no other requests.
      *
-     * @param state a client proxy, which may have no request behind it
+     * @param state a client proxy, whose request scope may be inactive
      */
     static Optional<RequestAttempt> joined(RequestState state, Operation operation, Method called) {
         try {
@@ -95,9 +104,10 @@ public class RequestState {
     }
 
     /**
-     * Whether Java code calls a method whose header is optional. Such a call has no key, even if its request has one.
+     * Returns whether Java code, and not the JAX-RS runtime, calls a method with {@code OPTIONAL_HEADER}. Such a call
+     * has no key, even if the current request has one.
      *
-     * @param state a client proxy, which may have no request behind it
+     * @param state a client proxy, whose request scope may be inactive
      * @param running the innermost attempt of the calling thread
      */
     static boolean isKeylessJavaCall(
@@ -112,7 +122,10 @@ public class RequestState {
         }
     }
 
-    /** A method that calls itself is a Java caller. A retry by an outer interceptor is not, and must keep the key. */
+    /**
+     * Returns whether this call is the one that serves the request. If the method calls itself, the inner call is a
+     * Java call and does not count. A retry by an outer interceptor does count, because it must keep the request's key.
+     */
     synchronized boolean awaits(Method called, Optional<Attempt> running) {
         return isServedBy(called)
                 && (waiting.isEmpty() || running.filter(waiting.get()::is).isEmpty());
@@ -139,7 +152,10 @@ public class RequestState {
         return Optional.empty();
     }
 
-    /** On some runtimes the method is known as its interface declares it. */
+    /**
+     * Returns whether the called method is the request's resource method. The signatures are compared, because some
+     * runtimes report the method as its interface declares it.
+     */
     private boolean isServedBy(Method called) {
         Method method = serving;
         return method != null
@@ -158,7 +174,7 @@ public class RequestState {
         serving = method;
     }
 
-    /** Begins to collect the calls that join a transaction of this request. */
+    /** Begins to collect the idempotent calls that join a transaction of this request. */
     JoinedCalls collectJoinedCalls(boolean rejectsUndoneSuccess) {
         JoinedCalls calls = new JoinedCalls(rejectsUndoneSuccess);
         joinedCalls = Optional.of(calls);
@@ -169,7 +185,10 @@ public class RequestState {
         return joinedCalls;
     }
 
-    /** The last moment: some runtimes show the response to a failed request to no filter. */
+    /**
+     * Ends the attempt if no response was reported for it, because some runtimes pass the response of a failed request
+     * to no filter.
+     */
     @PreDestroy
     void end() {
         attempt().ifPresent(RequestAttempt::endedWithoutResponse);

@@ -19,11 +19,12 @@ import jakarta.servlet.ServletResponse;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells the library when a web application has started. CDI's events can come before {@code @Startup} singletons and context
- * listeners, which is where applications migrate. Loaded only if there are servlets.
+ * Notifies the library when a web application has started, so that the database is checked only then. CDI's events can
+ * come before {@code @Startup} singletons and context listeners, in which applications migrate their database. This
+ * class is loaded only if the Servlet API is present.
  *
- * <p>No {@code ServletContainerInitializer}: Open Liberty loads one even if it hides the Servlet API from the application, which then
- * does not start.
+ * <p>It is not a {@code ServletContainerInitializer}, because Open Liberty loads such a class even if it hides the
+ * Servlet API from the application, which then does not start.
  */
 public final class ServletStartup {
     private static final String SERVLET = "io.idempotent.startup";
@@ -31,7 +32,8 @@ public final class ServletStartup {
     private ServletStartup() {}
 
     /**
-     * Adds a servlet that is initialized after all listeners, if the payload of CDI's first event is a web application that allows it.
+     * Adds a servlet that is initialized after all listeners. That is possible only if the payload of CDI's first event
+     * is a {@link ServletContext} that still accepts servlets.
      *
      * @return whether that servlet will report the start
      */
@@ -42,7 +44,7 @@ public final class ServletStartup {
         try {
             ServletRegistration.Dynamic servlet = web.addServlet(SERVLET, new LastServlet());
             if (servlet != null) {
-                // Some servers take the largest value for "not at startup".
+                // Stay below Integer.MAX_VALUE, which some servers read as "do not load at startup".
                 servlet.setLoadOnStartup(Integer.MAX_VALUE - 1);
             }
             return true;
@@ -64,15 +66,16 @@ public final class ServletStartup {
     }
 
     /**
-     * For Payara and GlassFish, which give a library no {@code ServletContext}. They call the listener of
-     * {@code META-INF/idempotent.tld} after the application's own.
+     * Reports the start and the stop of the application on Payara and GlassFish, which give a library no
+     * {@code ServletContext}. They call this listener, which {@code META-INF/idempotent.tld} declares, after the
+     * application's own listeners.
      */
     public static final class LastListener implements ServletContextListener {
         private volatile @Nullable IdempotencyRuntime runtime;
 
-        /** For the container. */
+        /** Creates the listener. Only the container calls this constructor. */
         public LastListener() {
-            // Nothing to initialize.
+            // There is nothing to initialize.
         }
 
         @Override
@@ -83,20 +86,26 @@ public final class ServletStartup {
             });
         }
 
-        /** These servers destroy the EJBs, which running calls may need, before CDI reports the shutdown. */
+        /**
+         * Waits for the running calls. Payara and GlassFish destroy the EJBs, which those calls may need, before CDI
+         * reports the shutdown.
+         */
         @Override
         public void contextDestroyed(ServletContextEvent event) {
             Optional.ofNullable(runtime).ifPresent(IdempotencyRuntime::awaitRunningCalls);
         }
     }
 
-    /** It has no mapping. No GenericServlet: a Quarkus build without servlets warns of a missing superclass. */
+    /**
+     * A servlet without a mapping, whose initialization reports that the application has started. It does not extend
+     * {@code GenericServlet}, because a Quarkus build without servlets would warn of a missing superclass.
+     */
     public static final class LastServlet implements Servlet {
         private volatile @Nullable ServletConfig config;
 
-        /** For the container. */
+        /** Creates the servlet, which the container initializes after the application's listeners. */
         public LastServlet() {
-            // Nothing to initialize.
+            // There is nothing to initialize.
         }
 
         @Override
@@ -122,7 +131,7 @@ public final class ServletStartup {
 
         @Override
         public void destroy() {
-            // The library stops with its beans.
+            // There is nothing to do here, because the library stops when its beans are destroyed.
         }
     }
 }

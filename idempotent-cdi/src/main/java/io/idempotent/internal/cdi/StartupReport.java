@@ -62,7 +62,8 @@ record StartupReport(DeployedApplication application, Settings settings, Stores 
         stores.whenOpen(open -> {
             String database;
             try {
-                // The first call may open the database, and its transaction must not enlist these connections.
+                // The application's first call may open the database. The connections for this report must not join
+                // that call's transaction.
                 database = (transaction.get().isPresent()
                                 ? server.bean(ContainerTransactions.class)
                                         .map(OwnTransactions::new)

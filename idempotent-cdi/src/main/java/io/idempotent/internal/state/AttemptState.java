@@ -14,11 +14,12 @@ import io.idempotent.spi.PendingAnswer.Kind;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Everything that is known of an attempt. Each event is a method that returns the next state. None of them decides anything:
- * {@link CompletionPolicy} does.
+ * The immutable state of an attempt. Each event is a method that returns the next state. These methods only record
+ * facts, from which {@link CompletionPolicy} decides what to do.
  *
- * @param transaction the one that carries the record
- * @param start the one in which an asynchronous method started. It carries no record, but its rollback undoes the call
+ * @param transaction the transaction in which the outcome is written
+ * @param start the transaction in which an asynchronous method started. No outcome is written in it, but its rollback
+ *     undoes the call
  */
 public record AttemptState(
         Ownership key,
@@ -40,17 +41,22 @@ public record AttemptState(
             new ResponseState.NoRequest(),
             StoreState.OPEN);
 
-    /** How the attempt holds its key. */
+    /** Describes how the attempt holds its key. */
     public enum Ownership {
-        /** By a record of its own, with a lease. */
+        /** The key is reserved: its record was committed before the method ran, and has a lease. */
         RESERVED,
-        /** By a record in the transaction that it joined, which commits or rolls back with that. */
+        /**
+         * The key is claimed: its record was inserted in the method's transaction, and commits or rolls back with it.
+         */
         CLAIMED
     }
 
-    // Queries.
+    // The following methods query the state.
 
-    /** Whether the caller still waits and the key is still held for it. */
+    /**
+     * Returns whether the caller is still waiting for the call, and the library has not begun to record the attempt's
+     * end.
+     */
     public boolean isInProgress() {
         return call instanceof CallState.InProgress && store instanceof StoreState.Open;
     }
@@ -59,7 +65,10 @@ public record AttemptState(
         return isInProgress() && !(method instanceof MethodState.Skipped);
     }
 
-    /** Whether a transaction is known to have begun for this call. */
+    /**
+     * Returns {@code OWN} if the transaction is known to have begun for this call, and {@code SHARED} if it may be the
+     * caller's.
+     */
     public Scope scopeOf(Transaction found) {
         return call instanceof CallState.InProgress entered
                         && !entered.callersTransaction().equals(Optional.of(found))
@@ -67,18 +76,18 @@ public record AttemptState(
                 : Scope.SHARED;
     }
 
-    /** Whether the method runs, or has started, in this transaction. */
+    /** Returns whether the method runs in this transaction or, if it is asynchronous, has started in it. */
     public boolean isIn(Transaction found) {
         return methodsTransaction() instanceof Active active
                 && active.transaction().equals(found);
     }
 
-    /** The transaction whose rollback undoes the call. */
+    /** Returns the transaction whose rollback undoes the call. */
     TransactionState methodsTransaction() {
         return transaction instanceof TransactionState.None ? start : transaction;
     }
 
-    // Events of the call.
+    // The following methods record the events of the call.
 
     public AttemptState claimed() {
         return new AttemptState(Ownership.CLAIMED, call, method, transaction, start, result, response, store);
@@ -95,13 +104,16 @@ public record AttemptState(
                 : with(exit);
     }
 
-    /** An interceptor can fail after it has handed an asynchronous method to another thread. */
+    /**
+     * Records that an asynchronous call threw instead of returning a stage. An interceptor can fail after it has handed
+     * the method to another thread, so the call counts as detached if the method still runs or has had its effect.
+     */
     public AttemptState failedToStart(CallState.Threw exit) {
         boolean hasEffect = method.runs().anyReturned() && !start.endedAs(End.ROLLED_BACK);
         return exited(method.runs().active() > 0 || hasEffect ? new CallState.Detached() : exit);
     }
 
-    // Events of the method.
+    // The following methods record the events of the application's method.
 
     public AttemptState methodStarted() {
         return mayStartMethod() ? with(method.started()) : this;
@@ -126,7 +138,10 @@ public record AttemptState(
         return status == method.runs().status() ? this : onMethod(known -> known.reported(status));
     }
 
-    /** Whether {@link #markedNotDone} can still count. */
+    /**
+     * Returns whether the method is running for a caller that still waits. Only then does {@link #markedNotDone} have
+     * an effect.
+     */
     public boolean isMethodRunning() {
         return isInProgress() && method instanceof MethodState.Running;
     }
@@ -135,14 +150,17 @@ public record AttemptState(
         return isMethodRunning() ? with(method.markedNotDone()) : this;
     }
 
-    /** What a method does after its caller has left counts only in a transaction that can still commit it. */
+    /**
+     * Applies an event of the method. After the caller has stopped waiting, the event is ignored, unless a transaction
+     * can still commit the method's work.
+     */
     private AttemptState onMethod(UnaryOperator<MethodState> event) {
         return isInProgress() || transaction instanceof Active ? with(event.apply(method)) : this;
     }
 
-    // Events of the transaction.
+    // The following methods record the events of the transaction.
 
-    /** What an earlier run has recorded no longer counts. */
+    /** Records that the method is about to run in this transaction, and discards the result of any earlier run. */
     public AttemptState runsIn(Transaction joined, Scope scope) {
         boolean hasFailedRun =
                 transaction instanceof Active active && active.transaction().equals(joined) && active.hasFailedRun();
@@ -166,7 +184,7 @@ public record AttemptState(
                 : this;
     }
 
-    // Events of the result.
+    // The following methods record the events of the result.
 
     public AttemptState written(ResultState.StoreEntry entry) {
         return with(result.written(entry));
@@ -180,7 +198,7 @@ public record AttemptState(
         return with(new ResultState.Vetoed(reason));
     }
 
-    // Events of the request.
+    // The following methods record the events of the HTTP request.
 
     public AttemptState calledByResource() {
         return response instanceof ResponseState.NoRequest ? with(new ResponseState.OfCaller()) : this;
@@ -199,7 +217,10 @@ public record AttemptState(
         return this;
     }
 
-    /** Only the first response counts. One that is sent while an asynchronous method runs, such as a timeout's, is not the method's. */
+    /**
+     * Records the request's response. Only the first response counts. A response that is sent while an asynchronous
+     * method still runs, for example after a timeout, does not come from the method and is ignored.
+     */
     public AttemptState responded(Response sent) {
         if (response instanceof ResponseState.Unjoined unjoined) {
             return with(new ResponseState.Bypassed(unjoined.mode(), sent));
@@ -213,9 +234,9 @@ public record AttemptState(
         return isLate ? with(new ResponseState.Late(sent)) : this;
     }
 
-    // Events of the store.
+    // The following methods record the events of the store.
 
-    /** The calling thread carries out an action. */
+    /** Records that the calling thread is about to carry out an action, so that no other thread does so as well. */
     public AttemptState performing(Action action) {
         return switch (action) {
             case WAIT -> this;

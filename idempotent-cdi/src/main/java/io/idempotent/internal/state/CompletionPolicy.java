@@ -20,8 +20,8 @@ import io.idempotent.internal.state.TransactionState.Scope;
 import io.idempotent.spi.PendingAnswer.Kind;
 
 /**
- * Decides how an attempt ends, from its state alone. A checked exception can commit and a normal return can roll back, so it takes
- * both the end of the transaction and the end of the call:
+ * Decides how an attempt ends, from its state alone. A checked exception can commit and a normal return can roll back,
+ * so the decision needs both the end of the transaction and the end of the call:
  *
  * <pre>
  *   transaction            call                        action       the caller gets
@@ -61,12 +61,12 @@ public record CompletionPolicy(
         return new CompletionDecision(action, callerResult(state), event);
     }
 
-    // Before the transaction ends.
+    // The following methods decide before the transaction ends.
 
     /**
-     * Decides at the commit point.
+     * Decides what to do at the commit point, which is the end of the method while its transaction is still open.
      *
-     * @param exit how the call comes back to it
+     * @param exit the result or exception with which the call has reached the commit point
      * @param canCommit whether the transaction is still able to commit
      */
     public CommitStep atCommitPoint(AttemptState state, CallState exit, boolean canCommit) {
@@ -78,19 +78,22 @@ public record CompletionPolicy(
                     : CommitStep.ROLL_BACK;
         }
         if (!canCommit) {
-            // Containers return the result of a transaction that they roll back in silence.
+            // A container would roll the transaction back and still return the method's result, so a success is
+            // rejected.
             boolean claimsSuccess = isOwnResult && ((CallState.Returned) exit).status() == Kind.SUCCESS;
             return claimsSuccess ? CommitStep.REJECT : CommitStep.NOTHING;
         }
         if (exit instanceof CallState.Threw threw) {
-            // A method that a circuit breaker or a validation prevented from running has left no effect.
+            // If a circuit breaker or a validation kept the method from starting, there is no effect, and the key is
+            // released.
             boolean isResult = method.hasStarted() || threw.type().isReplayed();
             boolean asksForRetry = (threw.status() == Kind.NOT_DONE || threw.status() == Kind.UNAVAILABLE)
                     && meaning(threw.status(), state) == Meaning.NOT_DONE;
             return isResult && !asksForRetry ? CommitStep.WRITE_FAILURE : CommitStep.WRITE_RELEASE;
         }
         if (!isOwnResult) {
-            // A fallback responded. What the method wrote before it failed must not commit.
+            // A fallback returned the result in the method's place. If the method wrote anything before it failed, that
+            // must not commit.
             return method.hasStarted() ? CommitStep.ROLL_BACK : CommitStep.WRITE_RELEASE;
         }
         return switch (meaning(((CallState.Returned) exit).status(), state)) {
@@ -100,7 +103,10 @@ public record CompletionPolicy(
         };
     }
 
-    /** Whether the library rolls back what the container would commit. An exception never marks a caller's transaction. */
+    /**
+     * Returns whether the library must roll back a transaction that the container would commit. An exception alone
+     * never makes the library roll back a transaction of the caller.
+     */
     private boolean mustRollBack(AttemptState state, CallState exit, Scope scope) {
         return isNotDone(state)
                 || (exit instanceof CallState.Returned returned
@@ -109,7 +115,10 @@ public record CompletionPolicy(
                 || (scope == Scope.OWN && exit instanceof CallState.Threw threw && threw.rollsBack());
     }
 
-    /** The same for an asynchronous method. Most containers do not see that a stage has failed. */
+    /**
+     * Returns whether the library must roll back the transaction in which an asynchronous method started. That includes
+     * a stage that fails with an unchecked exception, because most containers do not see that a stage has failed.
+     */
     public boolean mustRollBackStart(AttemptState state, CallState exit, Scope scope) {
         return mustRollBack(state, exit, scope)
                 || (scope == Scope.OWN
@@ -126,19 +135,24 @@ public record CompletionPolicy(
         return status == Kind.NOT_DONE || status == Kind.UNAVAILABLE || status == Kind.ERROR;
     }
 
-    /** Whether a result would hide from the caller that the library rolls back. An error status hides nothing from an HTTP client. */
+    /**
+     * Returns whether returning the method's result would hide from the caller that the library rolls back the caller's
+     * transaction. An error status that reaches an HTTP client does not hide the rollback.
+     */
     public static boolean losesCallersWork(AttemptState state, Scope scope) {
         return scope == Scope.SHARED && (isNotDone(state) || state.response() instanceof ResponseState.NoRequest);
     }
 
-    /** Whether the call has returned an error status for which the library rolls back its caller's transaction. */
+    /**
+     * Returns whether the call has returned an error status for which the library rolls back the caller's transaction.
+     */
     public boolean hasRolledBackCaller(AttemptState state) {
         boolean isLost = state.transaction() instanceof TransactionState.Active
                 || state.methodsTransaction().seemsLost();
         return hasReturnedInSharedTransaction(state) && rollsBack(status(state)) && isLost;
     }
 
-    /** Whether the call has returned a success, and its caller's transaction has then rolled back. */
+    /** Returns whether the call has returned a success, and the caller's transaction has then rolled back. */
     public static boolean isUndoneByCaller(AttemptState state) {
         return hasReturnedInSharedTransaction(state)
                 && status(state) == Kind.SUCCESS
@@ -151,7 +165,7 @@ public record CompletionPolicy(
                 && state.methodsTransaction().scope() == Scope.SHARED;
     }
 
-    // The action.
+    // The following methods choose the next action.
 
     private Action action(AttemptState state) {
         if (state.store() instanceof StoreState.Open) {
@@ -172,7 +186,8 @@ public record CompletionPolicy(
         if (state.response() instanceof ResponseState.Bypassed bypassed) {
             return withoutInterceptor(state, bypassed);
         }
-        // A transaction that times out under a running method does not end the attempt.
+        // Wait until both the call and its transaction have ended. A transaction timeout alone does not end the
+        // attempt, because the method may still be running.
         if (state.call() instanceof CallState.InProgress || transaction instanceof TransactionState.Active) {
             return Action.WAIT;
         }
@@ -185,11 +200,13 @@ public record CompletionPolicy(
     private Action afterCommit(AttemptState state) {
         Optional<StoreEntry> entry = state.result().latest();
         if (entry.isEmpty()) {
-            // Its status decided nothing; or the method committed by itself, so that there is an effect but no result.
+            // The transaction committed without an outcome. Either the returned status left it open whether the call is
+            // done, or the method committed by itself, so that there is an effect but no result.
             boolean isUndecided = meaning(status(state), state) == Meaning.UNKNOWN;
             return isUndecided ? release(state) : Action.COMPLETE;
         }
-        // A form that an exception mapper rejects with a 4xx can be corrected and sent again.
+        // Release the one-time token if an exception mapper responded with a 4xx, so that the form can be corrected and
+        // sent again.
         boolean returnsToken = isToken
                 && !reconciles()
                 && entry.get().outcome() == Outcome.FAILED_BUT_COMMITTED
@@ -197,7 +214,7 @@ public record CompletionPolicy(
         return returnsToken ? Action.REVOKE : Action.CONFIRM;
     }
 
-    /** There was no transaction, or it is not known to have committed. */
+    /** Chooses the action if there was no transaction, or the transaction is not known to have committed. */
     private Action withoutCommit(AttemptState state) {
         boolean isAbandoned = state.transaction() instanceof TransactionState.None && isAbandoned(state);
         if (state.result() instanceof ResultState.Unstorable) {
@@ -229,7 +246,8 @@ public record CompletionPolicy(
             return false;
         }
         if (state.call() instanceof CallState.Threw threw) {
-            // After a rollback a redirect would speak of an effect that is not there.
+            // A thrown redirect is not stored after a rollback, because it would confirm an effect that has been
+            // undone.
             return isReplayed(threw) || (hasEffect && isRedirect(state, threw));
         }
         return hasEffect
@@ -246,7 +264,10 @@ public record CompletionPolicy(
         return state.response().isOfOwnRequest() && threw.status() == Kind.SUCCESS;
     }
 
-    /** Whether the call came back while its work may go on, or without the result of a run that had its effect. */
+    /**
+     * Returns whether the call has ended while its work may continue, or has ended without the result of a run that had
+     * its effect.
+     */
     private static boolean isAbandoned(AttemptState state) {
         MethodState method = state.method();
         return method.mayStillRun()
@@ -256,11 +277,15 @@ public record CompletionPolicy(
                 || (state.call() instanceof CallState.Threw threw && threw.timedOut());
     }
 
-    /** The method did not run, or has no interceptors: the response alone reports what happened. */
+    /**
+     * Chooses the action for a request whose attempt no interceptor has joined, because the method did not run or has
+     * no interceptors. Only the response's status shows what happened.
+     */
     private Action withoutInterceptor(AttemptState state, ResponseState.Bypassed bypassed) {
         Optional<Kind> status = bypassed.response().status();
         if (bypassed.mode() != RequestMode.ALONE) {
-            // A success can come from an object that CDI did not create. Then the effect is there.
+            // A success without the interceptor can come from a resource object that CDI did not create. The method has
+            // then had its effect.
             boolean isResult =
                     bypassed.response().is(Kind.SUCCESS) || bypassed.response().is(Kind.LISTED);
             return isResult ? Action.COMPLETE : Action.RELEASE;
@@ -299,7 +324,7 @@ public record CompletionPolicy(
         };
     }
 
-    // The caller's result.
+    // The following methods choose what the caller gets.
 
     private static CallerResult callerResult(AttemptState state) {
         Optional<Replied> last = lastReply(state.store());
@@ -339,7 +364,7 @@ public record CompletionPolicy(
         return action == Action.COMPLETE || action == Action.CONFIRM;
     }
 
-    // The event.
+    // The following methods choose the outcome that the attempt's IdempotencyEvent reports.
 
     private static Outcome event(AttemptState state, Replied last) {
         return switch (last.action()) {
@@ -360,7 +385,10 @@ public record CompletionPolicy(
         };
     }
 
-    /** A response takes the place of a replayed exception. A failure that committed stays a failure. */
+    /**
+     * Returns the outcome that the event of a stored call reports. If an HTTP response is stored in place of a replayed
+     * exception, the call counts as executed. A failure that has committed stays a failure.
+     */
     private static Outcome stored(AttemptState state, Optional<StoreEntry> entry) {
         Outcome outcome = entry.map(StoreEntry::outcome).orElse(Outcome.EXECUTED);
         boolean isReplaced = state.response().response().content().isPresent()
@@ -376,16 +404,19 @@ public record CompletionPolicy(
         };
     }
 
-    // What the state reports of the method's effect.
+    // The following members derive from the state whether the method has had its effect.
 
-    /** What an HTTP status reports of the effect. */
+    /** Describes whether, by its HTTP status, a call has had its effect. */
     private enum Meaning {
         DONE,
         NOT_DONE,
         UNKNOWN
     }
 
-    /** A server error can hide an effect, unless a transaction or the operation says more. */
+    /**
+     * Returns whether a call with this status counts as done. A call can have its effect in spite of a server error, so
+     * the meaning of that status depends on the operation's recovery and on whether there was a transaction.
+     */
     private Meaning meaning(Kind status, AttemptState state) {
         return switch (status) {
             case SUCCESS, REFUSAL, LISTED -> Meaning.DONE;
@@ -402,7 +433,7 @@ public record CompletionPolicy(
         };
     }
 
-    /** Whether a call that has returned leaves nothing for a retry to do. */
+    /** Returns whether a call that has returned counts as done, so that a retry would not run the method again. */
     public boolean isDone(AttemptState state) {
         boolean isRolledBack = state.transaction().seemsLost()
                 || state.start().seemsLost()
@@ -419,7 +450,7 @@ public record CompletionPolicy(
                 : state.method().runs().status();
     }
 
-    /** Whether the method may have had effects that no rollback undoes, and that a reconciler must look for. */
+    /** Returns whether the method may have had effects that no rollback undoes, and that a reconciler must look for. */
     public boolean isInDoubt(AttemptState state) {
         return reconciles()
                 && state.method().hasStarted()

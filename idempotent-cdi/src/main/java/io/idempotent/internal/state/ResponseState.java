@@ -7,36 +7,44 @@ import java.util.Optional;
 import io.idempotent.spi.Bytes;
 import io.idempotent.spi.PendingAnswer.Kind;
 
-/** The HTTP response, if the key came with a request. */
+/**
+ * The state of the HTTP response that belongs to an attempt. It is {@link NoRequest} or {@link OfCaller} if the key did
+ * not come with a request.
+ */
 public sealed interface ResponseState {
 
     record NoRequest() implements ResponseState {}
 
-    /** The call has no request of its own. A transactional resource method makes it, whose response is checked for a rollback. */
+    /**
+     * The call has no request of its own. Its caller is a transactional resource method, and the library checks that
+     * this method's response does not hide a rollback.
+     */
     record OfCaller() implements ResponseState {}
 
-    /** The filter has begun the attempt; no interceptor has joined it. */
+    /** The request filter has begun the attempt, and the method's interceptor has not joined it yet. */
     record Unjoined(RequestMode mode) implements ResponseState {}
 
-    /** The method responds before it returns, and the attempt ends with the response. */
+    /** The interceptor of a synchronous method has joined the attempt, which ends when the response is reported. */
     record Awaited() implements ResponseState {}
 
-    /** The method is asynchronous: the attempt ends with its work, and the response comes after that. */
+    /**
+     * The method is asynchronous. The attempt ends when the method's work ends, and the response is sent afterwards.
+     */
     record Deferred() implements ResponseState {}
 
     record Sent(Response response) implements ResponseState {}
 
-    /** The deferred response has come, and the store does not have it yet. */
+    /** The response of an asynchronous method has been reported after the attempt ended, and has yet to be stored. */
     record Late(Response response) implements ResponseState {}
 
-    /** The request ended, and no interceptor had joined. */
+    /** The request has ended, and no interceptor had joined its attempt. */
     record Bypassed(RequestMode mode, Response response) implements ResponseState {}
 
     /**
-     * How a request ended.
+     * Describes how a request ended.
      *
-     * @param status empty if the request ended without a response
-     * @param content what duplicates get; empty if it cannot be stored
+     * @param status the kind of the response's status; empty if the request ended without a response
+     * @param content the serialized response that duplicates get; empty if there is none to store
      */
     record Response(Optional<Kind> status, Optional<Bytes> content) {
         public static final Response NONE = new Response(Optional.empty(), Optional.empty());
@@ -46,7 +54,7 @@ public sealed interface ResponseState {
         }
     }
 
-    /** Whether the key came with a request. */
+    /** Returns whether the attempt's key came with an HTTP request. */
     default boolean isOfOwnRequest() {
         return !(this instanceof NoRequest || this instanceof OfCaller);
     }

@@ -59,7 +59,7 @@ public interface Transaction {
      */
     Optional<Object> get(Object key);
 
-    /** How a transaction ended, as far as the transaction manager knows. */
+    /** Describes how a transaction ended, as far as the transaction manager knows. */
     enum End {
         /** There was no transaction. */
         NONE,
