@@ -39,8 +39,8 @@ public final class Background implements AutoCloseable {
     private static final int IDLE_SECONDS = 10;
 
     /**
-     * How long {@link #close()} waits for running tasks. This is enough for a healthy store, and less than servers give
-     * an application to stop.
+     * The maximum time for which {@link #close()} waits for running tasks. This is enough for a healthy store, and less
+     * than servers give an application to stop.
      */
     private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(5);
 

@@ -19,8 +19,8 @@ public abstract class LazyDatabase {
     public static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
 
     /**
-     * How long a caller waits while another thread is opening the database. This matches the usual timeout of
-     * connection pools.
+     * The maximum time for which a caller waits while another thread is opening the database. This matches the usual
+     * timeout of connection pools.
      */
     private static final Duration LOCK_TIMEOUT = Duration.ofSeconds(30);
 

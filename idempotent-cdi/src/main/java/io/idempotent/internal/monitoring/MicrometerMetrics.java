@@ -36,8 +36,8 @@ import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
  */
 public final class MicrometerMetrics implements Consumer<IdempotencyEvent>, AutoCloseable {
     /**
-     * How often the set of registered series is updated. Micrometer reads values at each export, but has no callback
-     * that could add or remove a series at that time.
+     * The interval at which the set of registered series is updated. Micrometer reads values at each export, but has no
+     * callback that could add or remove a series at that time.
      */
     private static final Duration REFRESH = Duration.ofSeconds(1);
 

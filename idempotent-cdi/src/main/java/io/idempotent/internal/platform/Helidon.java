@@ -12,22 +12,27 @@ import io.idempotent.internal.settings.ServerLookup;
 import io.idempotent.internal.settings.Warnings;
 
 /**
- * Helidon MP, which fires no {@code Shutdown} event, and interrupts running requests in its first observer of {@code @BeforeDestroyed}.
- * An observer with a negative priority cannot precede that reliably: Weld subtracts priorities, which overflows if another observer has
+ * Lets the library wait for running requests before Helidon MP stops. Helidon fires no {@code Shutdown} event, and
+ * interrupts running requests in its first observer of {@code @BeforeDestroyed}. An observer with a negative priority
+ * cannot reliably run earlier, because Weld compares priorities by subtraction, which overflows if another observer has
  * {@code Integer.MAX_VALUE}.
  *
  * <p>Products: Helidon 4.2. Test: {@code ShutdownIT.helidon}.
  */
 public final class Helidon {
-    /** Helidon runs the heaviest handler first. The handler that stops CDI weighs 200. */
+    /**
+     * The weight of the library's shutdown handler. Helidon runs the handler with the highest weight first, and the
+     * handler that stops CDI has 200.
+     */
     private static final double WEIGHT = 1000;
 
     private Helidon() {}
 
     /**
-     * Registers a {@code HelidonShutdownHandler} that runs after SIGTERM and before CDI stops. It does nothing on other runtimes.
+     * Registers a {@code HelidonShutdownHandler} that runs after SIGTERM and before CDI stops. It does nothing on other
+     * runtimes.
      *
-     * @return what removes the handler
+     * @return a task that removes the handler again
      */
     public static Runnable beforeServerStops(Runnable wait) {
         if (!ServerLookup.hasClass("io.helidon.microprofile.server.ServerCdiExtension")) {

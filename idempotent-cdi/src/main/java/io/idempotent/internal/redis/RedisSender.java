@@ -53,7 +53,8 @@ final class RedisSender implements AutoCloseable {
     private volatile @Nullable ConnectionManager nodes;
 
     /**
-     * True after the first reply. Until then all steps use {@link RScript}, because only that makes the client connect.
+     * This is true after the first reply. Until then all steps use {@link RScript}, because only that makes the client
+     * connect.
      */
     private volatile boolean isConnected;
 

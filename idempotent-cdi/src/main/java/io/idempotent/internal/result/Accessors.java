@@ -24,7 +24,7 @@ final class Accessors {
     private static final Pattern COMMAND = Pattern.compile("get(?:And|Or|Next)(?:\\p{Lu}.*)?");
     private static final Pattern CONVERSION = Pattern.compile(
             "value|id|get|text|raw|format(?:ted)?|(?:as|to)(?:\\w*String|Text|Int|Long)|(?:int|long|string)Value");
-    /** These methods of the JDK hide no part of a value. */
+    /** Matches the JDK methods that only normalize or check a value, and so hide no part of it. */
     private static final Pattern NORMALIZATION = Pattern.compile(
             "java\\..*#(?:trim|strip\\w*|to(?:Lower|Upper)Case|ROOT|requireNonNull\\w*|unmodifiable\\w+)");
 
@@ -83,7 +83,10 @@ final class Accessors {
                                 .matches());
     }
 
-    /** Returns whether callers can read a field, unless the field only caches the result of a method. */
+    /**
+     * Returns whether callers can read a field, directly or through a public method. A field that only caches the
+     * result of a method does not count.
+     */
     static boolean isExposed(Field field, Class<?> owner) {
         return Modifier.isPublic(field.getModifiers())
                 || Arrays.stream(owner.getMethods())

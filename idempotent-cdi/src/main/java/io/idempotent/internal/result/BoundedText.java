@@ -6,12 +6,18 @@ import java.io.Writer;
 
 import io.idempotent.internal.types.UnusableValueException;
 
-/** Collects the text of a result, and stops its writer at the size limit. One thread writes one text. */
+/**
+ * Collects the serialized text of a result, and throws an exception as soon as the text exceeds the size limit. Only
+ * one thread uses an instance.
+ */
 final class BoundedText extends Writer {
     private final StringBuilder text = new StringBuilder();
     private final int limit;
 
-    /** Takes the limit in bytes. It counts characters, since each takes at least one byte. */
+    /**
+     * Creates a text with a limit in bytes. Characters are counted instead of bytes, since each takes at least one
+     * byte.
+     */
     BoundedText(int limit) {
         this.limit = limit;
     }

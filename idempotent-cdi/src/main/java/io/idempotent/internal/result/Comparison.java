@@ -39,7 +39,10 @@ import org.jspecify.annotations.Nullable;
  * thread uses one instance for one result.
  */
 final class Comparison {
-    /** JSON-P is optional, since an application with its own codec does not need it. */
+    /**
+     * The class {@code JsonValue}, if it is present. JSON-P is optional, since an application with its own codec does
+     * not need it.
+     */
     private static final Optional<Class<?>> JSON_VALUE = jsonValue();
 
     /**
@@ -60,7 +63,10 @@ final class Comparison {
             "jakarta.persistence.Entity", "jakarta.persistence.MappedSuperclass", "jakarta.persistence.Embeddable");
 
     private static final PerClass<Boolean> IS_ENTITY = new PerClass<>(Comparison::isEntity);
-    /** A method reference would load {@link Visibility} and JSON-B, even if the application has no JSON-B. */
+    /**
+     * Caches the properties that each class hides from JSON. This is a lambda, because a method reference would load
+     * {@link Visibility} and JSON-B even if the application has no JSON-B.
+     */
     private static final PerClass<Set<String>> IGNORED = new PerClass<>(type -> Visibility.ignored(type));
 
     private static final PerClass<Boolean> EXTENDS_FOREIGN_STATE = new PerClass<>(Comparison::extendsForeignState);
@@ -98,12 +104,15 @@ final class Comparison {
         return metNull;
     }
 
-    /** Returns a difference that rules out a replay. It does not fail the call, since earlier releases accepted it. */
+    /**
+     * Returns a difference between the result and its copy that prevents a replay. Such a difference does not fail the
+     * call, since earlier releases accepted it.
+     */
     Optional<String> deviation() {
         return deviations.stream().findFirst();
     }
 
-    /** Returns whether the result has one of the {@link InitializedFields}. */
+    /** Returns whether the result has a field that its class sets itself; see {@link InitializedFields}. */
     boolean metInitializedField() {
         return metInitializedField;
     }
@@ -131,8 +140,8 @@ final class Comparison {
     }
 
     /**
-     * Adds the place to a difference that begins with a space. Any other difference already names a place further
-     * inside.
+     * Completes the message about a difference by putting the place, such as a field's name, in front. Only a message
+     * that begins with a space lacks its place; any other already names a place deeper in the result.
      */
     private static @Nullable String at(String place, @Nullable String difference) {
         return difference != null && difference.startsWith(" ") ? place + difference : difference;
@@ -192,7 +201,7 @@ final class Comparison {
      * Compares two single values. Dates, calendars and time zones are compared by their time and rules instead of
      * {@code equals}, because their subclasses vary, for example if a JDBC driver creates them.
      */
-    @SuppressWarnings("JavaUtilDate") // results have them
+    @SuppressWarnings("JavaUtilDate") // Results can contain java.util.Date.
     private static boolean isSame(Object first, Object again) {
         if (first instanceof Date date && again instanceof Date other) {
             return date.compareTo(other) == 0;
@@ -255,8 +264,9 @@ final class Comparison {
     }
 
     /**
-     * Removes and returns the copy of a set's element. That is an equal element, or else one whose fields are equal. If
-     * there is neither, any element is taken, so that the message can show a difference.
+     * Finds the copy of a set's element among the copies that are left, and removes it from them. The copy is an equal
+     * element, or else one whose fields are equal. If there is neither, any element is taken, so that the message can
+     * show a difference.
      */
     private static @Nullable Object partner(@Nullable Object element, Map<Object, Object> left) {
         Object found = left.containsKey(element)
@@ -325,7 +335,7 @@ final class Comparison {
 
     private @Nullable String field(Field field, Object first, Object again) {
         if (Modifier.isTransient(field.getModifiers())) {
-            // A transient field may be a cache, which its getter fills.
+            // Call the getter first, because a transient field may be a cache that its getter fills.
             getter(field).ifPresent(getter -> List.of(first, again).forEach(owner -> read(getter, owner)));
         }
         Object value = value(field, first);

@@ -20,7 +20,10 @@ import io.idempotent.internal.platform.Weaving;
 import io.idempotent.internal.types.DeclaredTypes;
 import io.idempotent.internal.types.JdkClasses;
 
-/** Finds JPA relations in a result type that often cannot be stored. It reads annotations by name, since JPA is optional. */
+/**
+ * Finds the lazy or two-way JPA relations in a result type, because results with such relations often cannot be stored.
+ * It reads annotations by name, since JPA is optional.
+ */
 public final class EntityRelations {
     private static final Pattern RELATION =
             Pattern.compile("jakarta\\.persistence\\.(?:(?:One|Many)To(?:One|Many)|ElementCollection)");

@@ -25,7 +25,7 @@ import io.idempotent.internal.types.UnusableValueException;
  *   {"GregorianCalendar": [millis, Gregorian change, first day of week, minimal days in first week, lenient, "zone"]}
  * </pre>
  */
-@SuppressWarnings("JavaUtilDate") // results have them
+@SuppressWarnings("JavaUtilDate") // Results can contain java.util.Date.
 final class ExactDates {
     /** The classes of JDBC are loaded by name, since that module is optional. */
     private static final String JDBC = "java.sql.";

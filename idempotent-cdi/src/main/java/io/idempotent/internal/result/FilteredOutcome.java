@@ -26,22 +26,34 @@ import io.idempotent.spi.Bytes;
  * </pre>
  */
 public record FilteredOutcome(Rule rule, long awaitedAt, Bytes unfiltered, Bytes response) {
-    /** How long a response is awaited under {@link Rule#TIMED}, and how long a duplicate blocks for a response. */
+    /**
+     * The time for which a record waits for its response under {@link Rule#TIMED}, and for which a duplicate blocks
+     * until that response is stored.
+     */
     public static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(5);
 
     private static final int HEAD = Long.BYTES + Integer.BYTES;
 
-    /** Says how long the response is awaited, and who may have the unfiltered outcome if no response comes. */
+    /**
+     * Describes how long a record waits for the sent response, and how the method's outcome may be used if no response
+     * is stored.
+     */
     public enum Rule {
         /** A response that takes longer than {@link #RESPONSE_TIMEOUT} counts as never sent, until it is stored. */
         TIMED,
-        /** The node renews the wait until it has stored the response. If the node dies, the outcome is replayed. */
+        /**
+         * The node that sends the response renews the record's wait until it has stored the response. If that node
+         * dies, the method's outcome is replayed.
+         */
         EXACT,
-        /** The node renews the wait likewise, but the outcome only serves to compare a rebuilt response with the sent one. */
+        /**
+         * The node renews the record's wait as under {@link #EXACT}. But the method's outcome is only used to rebuild a
+         * response that is compared with the sent one.
+         */
         EXACT_RESTRICTED
     }
 
-    /** Returns nothing for an envelope of another kind, and for a damaged one. */
+    /** Parses a stored outcome. Returns empty if the outcome is of another kind, or is damaged. */
     public static Optional<FilteredOutcome> read(Bytes envelope) {
         if (!isFiltered(envelope)) {
             return Optional.empty();
@@ -75,8 +87,8 @@ public record FilteredOutcome(Rule rule, long awaitedAt, Bytes unfiltered, Bytes
     }
 
     /**
-     * Returns what remains of any outcome if its request has ended without a response. Under the exact rules no
-     * response is ever rebuilt from it, since a filter may have thrown in order to hold the response back.
+     * Returns the outcome to store if its request has ended without a response. Under exact replay, no response is ever
+     * rebuilt from that outcome, since a filter may have thrown in order to hold the response back.
      */
     public static Bytes unsent(Bytes envelope) {
         return read(envelope).map(FilteredOutcome::unsent).orElse(envelope);
@@ -89,19 +101,25 @@ public record FilteredOutcome(Rule rule, long awaitedAt, Bytes unfiltered, Bytes
         return isWithheld() ? with(Bytes.empty()) : unfiltered;
     }
 
-    /** Returns the envelope with a wait that begins again now. */
+    /** Returns the stored outcome with a new timestamp, so that duplicates keep waiting for its response. */
     public static Bytes renewed(Bytes envelope, Instant now) {
         return read(envelope)
                 .map(read -> new FilteredOutcome(read.rule, now.toEpochMilli(), read.unfiltered, read.response).write())
                 .orElse(envelope);
     }
 
-    /** Returns how long an exact wait lasts without a renewal. After that time, its node counts as dead. */
+    /**
+     * Returns how long a record waits for its response under exact replay, unless the wait is renewed. After that time,
+     * the node that was sending the response counts as dead.
+     */
     public static Duration exactTimeout(Duration lease) {
         return lease.compareTo(RESPONSE_TIMEOUT) > 0 ? lease : RESPONSE_TIMEOUT;
     }
 
-    /** Returns whether the response may still be on its way. The clock of the node that sends it can be ahead. */
+    /**
+     * Returns whether the response may still be stored. A timestamp in the future counts, too, because the clock of the
+     * sending node can be ahead.
+     */
     public boolean isAwaited(Instant now, Duration lease) {
         Duration timeout = rule == Rule.TIMED ? RESPONSE_TIMEOUT : exactTimeout(lease);
         return Duration.between(Instant.ofEpochMilli(awaitedAt), now).abs().compareTo(timeout) < 0;

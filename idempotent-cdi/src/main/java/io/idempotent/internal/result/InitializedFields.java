@@ -19,8 +19,8 @@ import jakarta.json.bind.annotation.JsonbProperty;
 import io.idempotent.internal.types.PerClass;
 
 /**
- * Finds the fields that a class sets itself, for example from the clock. The round-trip check makes its copy in the
- * same instant, so such a field is equal there even if reading does not restore it.
+ * Finds the fields that a class sets itself, for example from the clock. {@link RoundTripCheck} makes its copy of a
+ * result in the same instant, so such a field can be equal in the copy although deserialization does not restore it.
  */
 final class InitializedFields {
     private static final PerClass<List<Field>> OF = new PerClass<>(InitializedFields::find);
@@ -37,7 +37,10 @@ final class InitializedFields {
                 .anyMatch(value -> value != null && !Comparison.isEmpty(value));
     }
 
-    /** Returns a field that the constructor of this new object has set to a time, and that no format restores. */
+    /**
+     * Returns a field that the constructor of this new object has set to a time, and that neither plain nor typed JSON
+     * restores. A replay would show a new time there.
+     */
     static Optional<Field> lostTime(Object created) {
         Class<?> type = created.getClass();
         return Arrays.stream(Comparison.state(created))
@@ -51,8 +54,8 @@ final class InitializedFields {
     }
 
     /**
-     * Finds the final fields and times that JSON-B does not set. It skips a final field, and the setter of another
-     * property may overwrite a time.
+     * Finds the final fields and the date or time fields that JSON-B may not restore. JSON-B skips a final field, and
+     * the setter of another property may overwrite a time.
      */
     private static List<Field> find(Class<?> type) {
         return type.isRecord()

@@ -133,14 +133,17 @@ public final class JsonbResultCodec implements ResultCodec {
                 .withAdapters(CURRENCY, LOCALE, YEAR, XML_DATE);
     }
 
-    /** The adapter for instants is for reading alone: with it, JSON-B cannot write a map that has them as keys. */
+    /**
+     * Returns the configuration for reading. Only this one has the adapter for {@code Instant}, because with that
+     * adapter JSON-B cannot write a map whose keys are instants.
+     */
     private static JsonbConfig reading() {
         return standard().withPropertyVisibilityStrategy(Visibility.ALL).withAdapters(INSTANT);
     }
 
     /**
-     * Serves an application's codec that wraps this one. It returns the typed format only if that can be replayed and
-     * plain JSON cannot.
+     * Writes a result on behalf of an application's codec that wraps this codec. It returns {@link TypedJson} only if
+     * that format can be replayed and plain JSON cannot.
      */
     @Override
     public byte[] write(Object result, Type type) {
@@ -245,7 +248,8 @@ public final class JsonbResultCodec implements ResultCodec {
     }
 
     /**
-     * Reads strictly. It returns null if a record has gained components, or if the stored JSON cannot be read at all.
+     * Reads stored JSON with the reader that rejects missing components. Returns null if a record class has gained
+     * components, or if the JSON cannot be read at all.
      */
     private @Nullable Object whole(String stored, Type type) {
         try {
@@ -287,7 +291,8 @@ public final class JsonbResultCodec implements ResultCodec {
     }
 
     /**
-     * The members of a JSON document by their paths, with the numbers at each, whatever their order.
+     * Summarizes a JSON document by the paths of its members, so that two documents can be compared regardless of their
+     * order.
      *
      * @param numbers the numbers at each path
      * @param present the paths that have a value other than null

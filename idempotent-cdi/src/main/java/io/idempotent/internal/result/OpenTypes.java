@@ -75,7 +75,10 @@ final class OpenTypes {
         return WITHIN.containsKey(declared);
     }
 
-    /** Returns the types that a value of an open type may have, by their simple names. */
+    /**
+     * Returns the types that a value may have if it is declared with an open type such as {@code Object}, by their
+     * simple names.
+     */
     static Map<String, Type> within(Class<?> declared) {
         return WITHIN.getOrDefault(declared, Map.of());
     }

@@ -48,7 +48,7 @@ public final class OutcomeCipher {
         this.warnings = warnings;
     }
 
-    /** Returns how many bytes these keys add to an outcome. */
+    /** Returns the number of bytes that encryption with these keys adds to an outcome. */
     public static int overhead(EncryptionKeys keys) {
         return keys.primary().map(id -> ID_OFFSET + id.length() + NONCE + TAG).orElse(0);
     }
@@ -94,7 +94,8 @@ public final class OutcomeCipher {
         if (OutcomeKind.isEncrypted(stored)) {
             return authenticated(record, stored);
         }
-        // A ciphertext with an altered version must not pass for an outcome from before encryption was turned on.
+        // Try to decrypt even an outcome that looks unencrypted. Otherwise a ciphertext with an altered version byte
+        // would pass for an outcome that was stored before encryption was turned on.
         boolean isPlain = keys.secrets().isEmpty()
                 || (OutcomeKind.isPlain(stored) && authenticated(record, stored).isEmpty());
         return isPlain ? Optional.of(stored) : Optional.empty();

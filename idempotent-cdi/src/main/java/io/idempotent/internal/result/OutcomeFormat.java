@@ -32,7 +32,10 @@ import io.idempotent.spi.ResultCodec;
 import io.idempotent.spi.ServedRequest;
 import org.jspecify.annotations.Nullable;
 
-/** Writes and replays the outcomes of one operation. Each is stored in the envelope of its {@link OutcomeKind}. */
+/**
+ * Serializes and replays the outcomes of one operation. Each outcome is stored in an <em>envelope</em>, whose header
+ * has the format version and the {@link OutcomeKind}.
+ */
 public final class OutcomeFormat {
     /** At most this many causes of a codec's failure are reported, because causes can form a cycle. */
     private static final int MAX_CAUSES = 10;
@@ -55,8 +58,8 @@ public final class OutcomeFormat {
     private final Optional<ServedRequest> request;
 
     /**
-     * This is when the method ended. It is set once, so serializing twice gives equal bytes. Each request has its own
-     * format.
+     * The time at which the method ended. It is set once, so serializing twice gives equal bytes. Requests do not share
+     * this field, because each request has its own {@code OutcomeFormat}.
      */
     private final AtomicLong endedAt = new AtomicLong();
 
@@ -136,7 +139,7 @@ public final class OutcomeFormat {
     /**
      * Returns a format that stores the trace of each call with its outcome.
      *
-     * @param present the ids of the present trace and span, 16 and 8 bytes; nothing if there is none
+     * @param present returns the ids of the current trace and span, 16 and 8 bytes, or zero bytes if there is no trace
      * @return the format
      */
     public OutcomeFormat tracedBy(Supplier<Bytes> present) {
@@ -148,12 +151,12 @@ public final class OutcomeFormat {
         return new OutcomeFormat(this, isReplayed, responses, replayStatuses, reader, trace, warnings, request);
     }
 
-    /** Returns a format that reports the results that commit but cannot be replayed to this consumer. */
+    /** Returns a format that sends a warning to this consumer if a result commits but cannot be replayed. */
     public OutcomeFormat warningTo(BiConsumer<Message, String> consumer) {
         return new OutcomeFormat(this, isReplayed, responses, replayStatuses, statusReader, trace, consumer, request);
     }
 
-    /** Returns a format for the call that serves a request, and ends before its response is sent. */
+    /** Returns a format for a call that serves an HTTP request, but whose attempt ends before the response is sent. */
     public OutcomeFormat serving(ServedRequest served) {
         return new OutcomeFormat(
                 this,
@@ -166,7 +169,9 @@ public final class OutcomeFormat {
                 Optional.of(served));
     }
 
-    /** Returns the format of the HTTP response that the outcome becomes, if it becomes one. */
+    /**
+     * Returns the format of the HTTP response that is built from the outcome, or empty if no response is built from it.
+     */
     public Optional<AnswerFormat> http() {
         return request.map(ServedRequest::format).or(() -> responses);
     }
@@ -194,7 +199,7 @@ public final class OutcomeFormat {
         }
         boolean isAwaited = http.get().awaitsResponse(outcome);
         Bytes serialized = unfiltered.get();
-        // Serializing the result may have shown that only its response can be stored.
+        // Choose the rule only now, because serializing the result may have shown that only its response can be stored.
         Rule rule;
         if (http.get().awaitsExactResponse()) {
             rule = http.get().restrictsOutcome() ? Rule.EXACT_RESTRICTED : Rule.EXACT;
@@ -207,7 +212,10 @@ public final class OutcomeFormat {
         return new FilteredOutcome(rule, endedAt.get(), serialized, Bytes.empty()).write();
     }
 
-    /** Returns the outcome of a sent response. A result or exception stays beside it for other callers. */
+    /**
+     * Returns the outcome to store once the response has been sent. The method's result or exception is retained beside
+     * the response if other callers may need it.
+     */
     public Bytes sent(Bytes before, Bytes response) {
         if (response.length() == 0 && FilteredOutcome.isExact(before)) {
             return FilteredOutcome.unsent(before);
@@ -366,14 +374,20 @@ public final class OutcomeFormat {
         }
     }
 
-    /** The application's codec sees everything that is stored of an outcome, so that it can encrypt it. */
+    /**
+     * Puts content into an envelope. An application's own codec writes the content first, so that it can encrypt
+     * everything that is stored of an outcome.
+     */
     private Bytes coded(OutcomeKind plain, OutcomeKind coded, byte[] content) {
         return codec instanceof JsonbResultCodec
                 ? envelope(plain, content)
                 : envelope(coded, writable(() -> codec.write(content, byte[].class)));
     }
 
-    /** Returns what a result means for the key, by its HTTP status if it has one. */
+    /**
+     * Classifies a result by its HTTP status, which decides whether the key is completed or released. A result without
+     * a status is a success.
+     */
     public PendingAnswer.Kind kind(@Nullable Object result) {
         if (result == null) {
             return PendingAnswer.Kind.SUCCESS;
@@ -381,7 +395,8 @@ public final class OutcomeFormat {
         if (isResponse()) {
             return responses.orElseThrow().kind(result, replayStatuses);
         }
-        // An operation that stores no responses keeps its key at any status, unless it treats that as a server error.
+        // If an operation stores no responses, a status alone does not release its key. So a status that would release
+        // the key counts as a server error.
         PendingAnswer.Kind kind =
                 statusReader.map(reader -> reader.kind(result, replayStatuses)).orElse(PendingAnswer.Kind.SUCCESS);
         return kind == PendingAnswer.Kind.NOT_DONE || kind == PendingAnswer.Kind.UNAVAILABLE
@@ -394,7 +409,10 @@ public final class OutcomeFormat {
         return responses.isPresent() && responses.get().covers(type);
     }
 
-    /** Returns what an exception means for the key. A call that was not done can be retried, even if it commits. */
+    /**
+     * Classifies an exception, to decide whether the key is completed or released. A call that was not done can be
+     * retried, even if its transaction commits.
+     */
     public PendingAnswer.Kind kindOfFailure(Throwable failure) {
         return isRejection(failure) ? PendingAnswer.Kind.LISTED : kind(failure);
     }
@@ -468,12 +486,12 @@ public final class OutcomeFormat {
                 : rejected();
     }
 
-    /** Returns the outcome of a final rejection whose content is not stored. */
+    /** Returns an outcome that records that the call ended with a final business error, but not the error's content. */
     public Bytes rejected() {
         return envelope(OutcomeKind.REJECTION, EMPTY);
     }
 
-    /** Returns the event for a call that was recorded with this completion. */
+    /** Returns the {@link Outcome} that the event reports for a call that was recorded with this completion. */
     public Outcome ending(Completion completion) {
         return completion.outcome().isPresent()
                 ? OutcomeKind.of(completion.outcome().get()).event()
@@ -546,11 +564,11 @@ public final class OutcomeFormat {
     }
 
     /**
-     * Replays an outcome to a request.
+     * Prepares the replay of an outcome to an HTTP request.
      *
      * @param outcome a stored envelope
-     * @return what to respond with
-     * @throws io.idempotent.IdempotencyException why nothing can be replayed
+     * @return the stored response, result or exception from which the request responds
+     * @throws io.idempotent.IdempotencyException if the outcome cannot be replayed
      */
     public Beginning beginning(Bytes outcome) {
         return switch (OutcomeKind.of(outcome)) {

@@ -23,9 +23,9 @@ public enum OutcomeKind {
     NOTHING(0, Outcome.EXECUTED),
     /** A result, as the codec wrote it. */
     RESULT(1, Outcome.EXECUTED),
-    /** A listed exception, as {@link RejectionFormat} writes it. */
+    /** An exception that {@code replayOn} lists, as {@link RejectionFormat} writes it. */
     REJECTION(2, Outcome.REJECTED),
-    /** An exception that is not listed, and whose transaction committed. */
+    /** An exception that {@code replayOn} does not list, and whose transaction committed. */
     FAILURE(3, Outcome.FAILED_BUT_COMMITTED),
     /** A success whose result cannot be replayed. */
     GONE(4, Outcome.EXECUTED),
@@ -33,15 +33,15 @@ public enum OutcomeKind {
     RESPONSE(5, Outcome.EXECUTED),
     /** An HTTP response that has also passed the application's codec. */
     CODED_RESPONSE(6, Outcome.EXECUTED),
-    /** A listed exception, written by the application's codec. */
+    /** An exception that {@code replayOn} lists, written by the application's codec. */
     CODED_REJECTION(7, Outcome.REJECTED),
     /** A {@link FilteredOutcome} of a method that returned. Release 1.0.0 reads it as {@link #GONE}. */
     FILTERED(8, Outcome.EXECUTED),
-    /** A {@link FilteredOutcome} of a listed exception. */
+    /** A {@link FilteredOutcome} of an exception that {@code replayOn} lists. */
     FILTERED_REJECTION(9, Outcome.REJECTED),
     /** A {@link FilteredOutcome} of a method that returned under exact replay. Release 1.1.0 reads it as {@link #GONE}. */
     EXACT(10, Outcome.EXECUTED),
-    /** A {@link FilteredOutcome} of a listed exception under exact replay. */
+    /** A {@link FilteredOutcome} of an exception that {@code replayOn} lists, under exact replay. */
     EXACT_REJECTION(11, Outcome.REJECTED);
 
     static final byte ENCRYPTED = 3;

@@ -15,8 +15,8 @@ import io.idempotent.spi.ResultCodec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores the HTTP response that a method returns to a caller other than a request. Nothing will report how that
- * response was sent. So it is stored when the method returns, and the call fails if that is impossible.
+ * Stores the HTTP response that a method returns to a Java caller instead of the JAX-RS runtime. Nothing will report
+ * how that response was sent. So it is stored when the method returns, and the call fails if that is impossible.
  *
  * @param limit the size of the largest response that is stored, in bytes
  */

@@ -38,7 +38,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Takes the records and classes of an application apart into their fields, and builds them again. */
 final class ResultClasses {
-    /** These annotations do not change the stored value. Any other one, such as an adapter, may mask or encrypt it. */
+    /**
+     * The JSON-B annotations that do not change the stored value. Any other annotation, such as an adapter, may mask or
+     * encrypt the value.
+     */
     private static final Set<Class<?>> NEUTRAL = Set.of(
             JsonbProperty.class,
             JsonbPropertyOrder.class,
@@ -180,7 +183,8 @@ final class ResultClasses {
     }
 
     /**
-     * Returns whether a method can show a field of another name. A getter can, and so can a method of a value object.
+     * Returns whether a method may return a field although it is not named after that field. That holds for a getter,
+     * and for a method of a value object with one field.
      */
     private static boolean mayShow(Method method, List<Field> fields) {
         return Accessors.isGetter(method)
@@ -188,8 +192,8 @@ final class ResultClasses {
     }
 
     /**
-     * Checks the field's type, too, because a final field can hold a list that a method such as {@code drain()}
-     * empties.
+     * Returns whether a field is final and has an immutable type. Being final is not enough, because a method such as
+     * {@code drain()} can empty the list in a final field.
      */
     private static boolean isImmutable(Field field) {
         Class<?> type = field.getType();
@@ -215,7 +219,7 @@ final class ResultClasses {
                 }
                 return built;
             } catch (ReflectiveOperationException rejected) {
-                // The next one may accept them. The failure is not reported, since it can quote a value.
+                // The next constructor may accept the values. The failure is not reported, since it can quote a value.
             }
         }
         throw new UnusableValueException(

@@ -70,7 +70,7 @@ public final class ResultTypes {
             Enumeration.class,
             File.class,
             Path.class);
-    /** These types are listed by name, since their libraries are optional. */
+    /** The names of further asynchronous types. They are listed by name, since their libraries are optional. */
     private static final Set<String> ASYNCHRONOUS_NAMES = Set.of(
             "org.reactivestreams.Publisher",
             "io.smallrye.mutiny.Uni",
@@ -89,7 +89,10 @@ public final class ResultTypes {
                     + "|time\\.(?!Clock)\\w+" + "|util\\.(?:Optional\\w*|Date|\\w*Calendar|\\w*TimeZone|Locale))"
                     + "|javax\\.xml\\.datatype\\.XML\\w+");
 
-    /** In a model whose classes all refer to each other, a full sample would have millions of objects. */
+    /**
+     * The number of objects at which a sample stops growing. In a model whose classes all refer to each other, a full
+     * sample would have millions of objects.
+     */
     private static final int MAX_OBJECTS = 100;
 
     private final Use use;
@@ -97,8 +100,8 @@ public final class ResultTypes {
     private final Set<Type> around = new HashSet<>();
 
     /**
-     * These problems occur only if a result has a value in a certain field. A correct program may avoid that, so they
-     * only warn.
+     * The problems that occur only if a result has a value in a certain field. A correct program may avoid that, so
+     * these problems only cause a warning.
      */
     private final List<String> doubts = new ArrayList<>();
 
@@ -110,7 +113,7 @@ public final class ResultTypes {
         this.use = use;
     }
 
-    /** How the results of an operation are stored. */
+    /** Describes how the results of an operation are stored. */
     public enum Use {
         /** No result is stored, because no duplicate gets one. */
         NONE,
@@ -139,7 +142,7 @@ public final class ResultTypes {
         if (problem.isPresent() && check.objects <= MAX_OBJECTS) {
             return problem;
         }
-        // A partial sample proves nothing.
+        // A sample that was cut off at MAX_OBJECTS proves nothing, so its problem only causes a warning.
         problem.or(() -> check.doubts.stream().findFirst())
                 .ifPresent(doubt -> warning.accept("the result type may not be storable: " + doubt));
         return Optional.empty();
@@ -169,7 +172,10 @@ public final class ResultTypes {
         }
     }
 
-    /** Returns whether a large model already has its one warning. JSON-B would take seconds to find a second one. */
+    /**
+     * Returns whether the sample has exceeded {@link #MAX_OBJECTS} and a warning has been found. The check then stops,
+     * because JSON-B would take seconds to find a second warning.
+     */
     private boolean isSettled() {
         return objects > MAX_OBJECTS && !doubts.isEmpty();
     }
@@ -194,7 +200,7 @@ public final class ResultTypes {
                 : Optional.empty();
     }
 
-    /** Builds a sample result; null if that is impossible, or there is nothing to check. */
+    /** Builds a sample result of this type. Returns null if that is impossible, or there is nothing to check. */
     private @Nullable Object of(Type type) {
         if (!around.add(type)) {
             return null;
@@ -321,7 +327,7 @@ public final class ResultTypes {
         if (!ResultClasses.isMappedByJsonb(type)) {
             doubting(() -> verify(bean(type), type));
         } else if (!ResultClasses.hasAdapter(type)) {
-            // A format may round the values of a sample, so only the types of the fields are checked.
+            // A JSON-B format annotation may round the values of a sample, so only the types of the fields are checked.
             doubting(() -> {
                 Arrays.stream(Comparison.stateOf(type)).forEach(this::of);
                 Arrays.stream(type.getConstructors())
@@ -337,7 +343,7 @@ public final class ResultTypes {
         } catch (UnusableValueException unusual) {
             doubts.add(String.valueOf(unusual.getMessage()));
         } catch (RuntimeException | StackOverflowError | LinkageError causedBySample) {
-            // The first call is checked instead.
+            // The sample cannot be checked at deployment, so the result of the first call is checked instead.
         }
     }
 

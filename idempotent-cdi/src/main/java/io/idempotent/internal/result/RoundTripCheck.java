@@ -50,7 +50,7 @@ final class RoundTripCheck {
             "return a record with what duplicates should get, set whenSucceeded = REJECT if they need no result, or"
                     + " provide a ResultCodec, which can also encrypt what must not be stored in clear text";
 
-    /** These are the types of single values, each with a sample value. */
+    /** Maps each type that is stored as a single JSON value to a sample value. */
     static final Map<Class<?>, Object> SINGLE_VALUES = Map.ofEntries(
             Map.entry(String.class, "a"),
             Map.entry(Object.class, "a"),
@@ -104,7 +104,7 @@ final class RoundTripCheck {
         this(codec, type, Integer.MAX_VALUE);
     }
 
-    /** Takes the size in bytes at which writing stops. */
+    /** Creates the check for one result type. The limit is the size in bytes at which writing stops. */
     RoundTripCheck(ResultCodec codec, Type type, int limit) {
         this.limit = limit;
         this.codec = codec;
@@ -118,10 +118,10 @@ final class RoundTripCheck {
      *
      * @param deviation how a replay would differ, if the call may commit nevertheless
      */
-    @SuppressWarnings("ArrayRecordComponent") // never compared
+    @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
     record Written(byte[] content, Optional<String> deviation) {}
 
-    /** Returns the bytes of {@link #check}, and ignores a deviation. It throws like that method. */
+    /** Writes and checks a result like {@link #check}, but returns only the bytes, even if a replay would differ. */
     byte[] write(Object result) {
         return check(result).content();
     }
@@ -130,9 +130,9 @@ final class RoundTripCheck {
      * Writes a result, and checks that it can be replayed.
      *
      * @param result the result
-     * @return what the codec wrote
-     * @throws UnusableValueException if it would come back as another one
-     * @throws RuntimeException if it cannot be written, or not be read again
+     * @return the bytes that the codec wrote
+     * @throws UnusableValueException if the copy that is read back differs from the result
+     * @throws RuntimeException if the result cannot be written, or cannot be read back
      */
     Written check(Object result) {
         if (!(codec instanceof JsonbResultCodec json)) {
@@ -168,7 +168,7 @@ final class RoundTripCheck {
             if (!isAccepted) {
                 throw failure;
             }
-            // Earlier releases committed such a result unchecked.
+            // Earlier releases committed such a result without a check, so the failure does not fail the call.
             String why = failure instanceof UnusableValueException
                     ? String.valueOf(failure.getMessage())
                     : "it cannot be read back";
@@ -185,7 +185,10 @@ final class RoundTripCheck {
         }
     }
 
-    /** Returns the typed format if that preserves the result exactly, and fits the limit. */
+    /**
+     * Writes the result as {@link TypedJson}. Returns empty unless that format preserves the result exactly and fits
+     * the limit.
+     */
     private Optional<Written> exact(Object result, JsonbResultCodec json) {
         try {
             return Optional.of(typed(result, json))

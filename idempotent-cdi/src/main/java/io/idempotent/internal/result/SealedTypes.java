@@ -18,7 +18,10 @@ import io.idempotent.internal.types.JdkClasses;
 final class SealedTypes {
     private SealedTypes() {}
 
-    /** Excludes enums and JDK types, although an enum whose constants have bodies is sealed, as are some JDK types. */
+    /**
+     * Returns whether the type is a sealed type of the application. Enums and JDK types do not count, although an enum
+     * whose constants have bodies is sealed, as are some JDK types.
+     */
     static boolean hasVariants(Class<?> type) {
         return type.isSealed() && !type.isEnum() && !JdkClasses.contains(type);
     }
@@ -49,7 +52,10 @@ final class SealedTypes {
                 : Stream.concat(below, Stream.of(type));
     }
 
-    /** For a {@code Result<Order>}, the variant {@code Ok<T> implements Result<T>} is an {@code Ok<Order>}. */
+    /**
+     * Returns the variant with the type arguments of the sealed type. For a {@code Result<Order>}, the variant {@code
+     * Ok<T> implements Result<T>} is an {@code Ok<Order>}.
+     */
     private static Type withArguments(Class<?> variant, Type sealed) {
         List<Type> variables = List.of(variant.getTypeParameters());
         if (variables.isEmpty() || !(sealed instanceof ParameterizedType given)) {

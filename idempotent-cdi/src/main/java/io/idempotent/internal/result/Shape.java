@@ -29,7 +29,10 @@ sealed interface Shape {
     /** A value that JSON-B writes and reads. */
     record Leaf(Type type) implements Shape {}
 
-    /** One of the named types: the variants of a sealed type, or what an open type such as {@code Object} may hold. */
+    /**
+     * A value that has one of several named types: a variant of a sealed type, or a type that is allowed for an open
+     * type such as {@code Object}.
+     */
     record Choice(Map<String, Type> types) implements Shape {
         /**
          * Returns the name of the first type that the value is an instance of. A subclass fails the round-trip check
@@ -48,10 +51,10 @@ sealed interface Shape {
 
     record Array(Type element) implements Shape {}
 
-    /** A collection, which is read into the one that {@code empty} creates. */
+    /** A collection. Its elements are read into the new collection that {@code empty} creates. */
     record Elements(Type element, Supplier<Collection<@Nullable Object>> empty) implements Shape {}
 
-    /** A map, which is read into the one that {@code empty} creates. */
+    /** A map. Its entries are read into the new map that {@code empty} creates. */
     record Entries(Type key, Type value, Supplier<Map<@Nullable Object, @Nullable Object>> empty) implements Shape {}
 
     /** A node of Jackson or Gson. */

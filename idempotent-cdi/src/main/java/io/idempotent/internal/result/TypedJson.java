@@ -40,7 +40,10 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  */
 final class TypedJson {
-    /** No JSON begins like this, so a release that knows only plain JSON reports the result as gone, and never misreads it. */
+    /**
+     * The prefix of this format. No JSON begins like this, so a release that knows only plain JSON reports the result
+     * as gone, and never misreads it.
+     */
     static final String MARK = "@1";
 
     private static final int MAX_DEPTH = 200;
@@ -52,8 +55,8 @@ final class TypedJson {
     }
 
     /**
-     * Returns false if the result type itself is open. Otherwise a method that returns {@code Object} would deploy, and
-     * then fail for every class of the application.
+     * Returns whether this format may store results of the declared type. It may not for an open type such as
+     * {@code Object}, because such a method would deploy, and then fail for every class of the application.
      */
     static boolean isFor(Type declared) {
         return !OpenTypes.isOpen(Shape.raw(declared));
@@ -139,7 +142,10 @@ final class TypedJson {
         return DeclaredTypes.resolved(field.getGenericType(), owner);
     }
 
-    /** Writes a part of the result. If a message begins with a space, it still lacks its place, and gets this one. */
+    /**
+     * Writes a part of the result, and adds that part's place to the message of a failure. Only a message that begins
+     * with a space still lacks its place.
+     */
     private static void at(Supplier<String> place, Runnable writing) {
         try {
             writing.run();
@@ -203,7 +209,7 @@ final class TypedJson {
             return all;
         }
         if (shape instanceof Shape.Tree tree) {
-            // Release 1.0 stored some single nodes by their fields.
+            // Release 1.0 stored some nodes of a JSON tree by their fields, so that form is read, too.
             return json instanceof JsonArray wrapped
                     ? tree.type()
                             .cast(tree.library()

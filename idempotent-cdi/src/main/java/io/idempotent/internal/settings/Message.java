@@ -10,8 +10,9 @@ import static io.idempotent.internal.settings.Message.Severity.SUPPRESSIBLE_ERRO
 import static io.idempotent.internal.settings.Message.Severity.WARNING;
 
 /**
- * The catalogue of both jars' messages, in the sections of {@code docs/messages.md}. A number is never given to another
- * message. The HTTP jar names its messages by number, since a client can use that jar without this one.
+ * Lists the messages of both jars with their numbers, grouped like the sections of {@code docs/messages.md}. A number
+ * is never given to another message. The HTTP jar names its messages by number, since a client can use that jar without
+ * this one.
  */
 public enum Message {
     // Methods
@@ -239,13 +240,19 @@ public enum Message {
     SHUTDOWN_CANNOT_WAIT(610, WARNING),
     SHUTDOWN_TIMED_OUT(542, WARNING);
 
-    /** The most that a message does. A check that is not certain reports an error's message as a warning. */
+    /**
+     * Describes the most severe effect that a message can have. If a check is not certain, it logs even the message of
+     * an error as a warning.
+     */
     public enum Severity {
         /** The message is logged, unless it is suppressed. */
         WARNING,
-        /** The deployment or the call fails. The check can misjudge a program, so it can be suppressed. */
+        /**
+         * The deployment or the call fails. The check can misjudge a correct program, so the application can suppress
+         * it.
+         */
         SUPPRESSIBLE_ERROR,
-        /** The operation cannot work as it is declared. */
+        /** The deployment or the call fails, because the operation cannot work as it is declared. */
         ERROR
     }
 

@@ -14,8 +14,8 @@ public final class DryRun {
     private DryRun() {}
 
     /**
-     * Is thrown after the work has finished, to roll the transaction back. It is a separate class so that a real
-     * database error is never mistaken for it.
+     * This exception is thrown after the work has finished, to roll the transaction back. It is a separate class so
+     * that a real database error is never mistaken for it.
      */
     private static final class Finished extends SQLException {}
 

@@ -15,8 +15,8 @@ final class NetworkTimeout {
     private final int millis;
 
     /**
-     * Is true once the driver has rejected network timeouts, so that it is not asked again. GlassFish logs a stack
-     * trace for each call that a driver does not support.
+     * This is true once the driver has rejected network timeouts, so that the driver is not asked again. GlassFish logs
+     * a stack trace for each call that a driver does not support.
      */
     private volatile boolean isUnsupported;
 

@@ -34,8 +34,8 @@ final class SqlAcquisition {
     private static final int ROUNDS = 5;
 
     /**
-     * How long a row is retained after its key has expired. This is longer than a statement can wait between checking
-     * the key's expiry and writing the row.
+     * The time for which a row is retained after its key has expired. This is longer than a statement can wait between
+     * checking the key's expiry and writing the row.
      */
     private static final Duration EXPIRY_MARGIN = Duration.ofHours(1);
 

@@ -168,7 +168,9 @@ public enum SqlStatement implements Sql {
     LOCK_LEASES(Locks.SEVERAL, """
             SELECT reservation_id FROM {lease} WHERE reservation_id IN (:ids) FOR UPDATE SKIP LOCKED""");
 
-    /** How long the row of a released key is retained. The row blocks no call, but operators can inspect it. */
+    /**
+     * The time for which the row of a released key is retained. The row blocks no call, but operators can inspect it.
+     */
     public static final Duration RELEASED_RETENTION = Duration.ofMinutes(10);
 
     /** The minimum time for which the purge leaves the expired row of a periodic job in place. */

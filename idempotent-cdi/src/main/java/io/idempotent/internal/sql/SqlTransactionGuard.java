@@ -30,7 +30,7 @@ record SqlTransactionGuard(SqlDatabase database) implements TransactionGuard {
     private static final Duration MARKER_RETENTION = Duration.ofDays(1);
 
     /**
-     * How long other threads get to roll back their aborted transactions, before {@link #hasNoAbortedTransaction}
+     * The time that other threads get to roll back their aborted transactions, before {@link #hasNoAbortedTransaction}
      * returns false.
      */
     private static final Duration ROLLBACK_WAIT = Duration.ofSeconds(1);

@@ -22,14 +22,17 @@ import io.idempotent.internal.background.DaemonThreads;
  * with the number of hanging databases, not with the number of tenants. Thread-safe.
  */
 public final class FanOut implements AutoCloseable {
-    /** How long a database may take to respond before it counts as down. This is longer than the statement timeouts. */
+    /**
+     * The maximum time that a database may take to respond before it counts as down. This is longer than the statement
+     * timeouts.
+     */
     static final Duration TIMEOUT = Duration.ofSeconds(8);
 
     private static final Duration HEAD_START = Duration.ofMillis(100);
 
     /**
-     * How long {@link #close} waits for running work. This is enough for a healthy database, and less than servers give
-     * an application to stop.
+     * The maximum time for which {@link #close} waits for running work. This is enough for a healthy database, and less
+     * than servers give an application to stop.
      */
     private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(5);
 

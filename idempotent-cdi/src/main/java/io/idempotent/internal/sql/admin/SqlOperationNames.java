@@ -19,8 +19,8 @@ import io.idempotent.internal.sql.SqlDatabase;
  */
 public final class SqlOperationNames {
     /**
-     * How many of the highest row ids are examined. Reading a fixed range of the primary key keeps the cost independent
-     * of the table's size.
+     * The number of row ids that are examined, counted from the highest. Reading a fixed range of the primary key keeps
+     * the cost independent of the table's size.
      */
     public static final int RECENT_IDS = 10_000;
 

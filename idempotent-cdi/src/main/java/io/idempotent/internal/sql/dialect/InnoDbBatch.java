@@ -46,7 +46,7 @@ abstract class InnoDbBatch {
             LEFT JOIN {lease} l ON l.reservation_id = r.id AND l.owner = r.owner
             WHERE r.digest IN (:digests)""");
 
-    /** What the batch has found out about one key so far. */
+    /** Describes what the batch has found out about one key so far. */
     sealed interface Status {
         record Inserted(long id) implements Status {}
 
