@@ -7,14 +7,16 @@ import jakarta.enterprise.context.RequestScoped;
 
 import io.idempotent.spi.RunningRequests;
 
-/** What is known of the current request on its own thread: whether its method runs, and what ends with it. */
+/** Holds whether the current request has begun an attempt, and the tasks that must run when its request scope ends. */
 @RequestScoped
 class CurrentRequest {
     private volatile boolean isBegun;
     private volatile Runnable cleanup = () -> {};
     private volatile Runnable afterCleanup = () -> {};
 
-    /** Whether an idempotent method runs, so that what is thrown comes from inside of it. */
+    /**
+     * Returns whether the request has begun its attempt, so that an exception comes from inside the idempotent method.
+     */
     boolean isBegun() {
         return isBegun;
     }
@@ -27,12 +29,15 @@ class CurrentRequest {
         cleanup = last;
     }
 
-    /** Lets a shutdown go on when the request scope ends. */
+    /** Reports the request as ended when the request scope ends, so that a shutdown stops waiting for it. */
     void ends(RunningRequests.Request running) {
         afterCleanup = running::end;
     }
 
-    /** Some runtimes show the response of a failed request, or one whose client has left, to no filter. */
+    /**
+     * Cleans up when the request scope ends. A response filter cannot do this, because some runtimes call no filter for
+     * a failed request, or for a request whose client has disconnected.
+     */
     @PreDestroy
     void end() {
         try {

@@ -32,8 +32,8 @@ import io.idempotent.spi.HttpSettings;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Registers the filters for each idempotent resource method, sub-resources included. Another method only gets
- * {@link RollbackFilters}, if it is transactional.
+ * Registers the library's filters for each idempotent resource method, including the methods of sub-resources. A method
+ * that is transactional but not idempotent gets only the {@link RollbackFilters}.
  */
 @Provider
 @ApplicationScoped
@@ -48,9 +48,9 @@ public class IdempotencyFeature implements DynamicFeature {
     private volatile @Nullable Classifier classifier;
     private final AtomicBoolean hasCheckedMapper = new AtomicBoolean();
 
-    /** For the server. */
+    /** Creates the feature. Only the server calls this constructor. */
     public IdempotencyFeature() {
-        // The server injects what is asked for.
+        // The server injects the @Context fields afterwards.
     }
 
     @Override

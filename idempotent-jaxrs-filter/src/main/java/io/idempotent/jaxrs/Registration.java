@@ -13,9 +13,10 @@ import io.idempotent.jaxrs.internal.platform.TransactionMappers;
 import io.idempotent.jaxrs.internal.problem.ProblemPages;
 
 /**
- * Registers this module if the server does not scan for it, for example under an application that lists its classes itself.
- * Found by the service loader, which JAX-RS 3.1 asks for features. What is registered already is not registered again.
- * Resources cannot be registered this way on every server: such an application lists {@link TokenResource} itself.
+ * Registers this module's providers if the server does not scan for them, for example because the application lists its
+ * classes itself. JAX-RS 3.1 finds this feature through the service loader. A provider that is already registered is
+ * not registered again. Not every server lets a feature register resources, so such an application must list
+ * {@link TokenResource} itself.
  *
  * <p><b>Not for applications.</b> It is public for the service loader.
  */

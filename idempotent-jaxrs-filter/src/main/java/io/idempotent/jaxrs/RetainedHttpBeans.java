@@ -11,11 +11,17 @@ import io.idempotent.jaxrs.internal.request.RequestReader;
 import io.idempotent.jaxrs.internal.token.Tokens;
 import io.idempotent.spi.RunningRequests;
 
-/** Declares the types that this module looks up, for containers that remove beans without an injection point. */
+/**
+ * Declares an injection point for each bean that this module looks up at run time, because some containers remove the
+ * beans that nothing injects.
+ */
 @Dependent
 @SuppressWarnings("UnusedVariable") // The injection points only have to exist.
 class RetainedHttpBeans {
-    /** The event is never fired. A bean that has an observer counts as used. */
+    /**
+     * Observes an event that is never fired. The container retains a bean that has an observer, and so also the beans
+     * that these parameters inject.
+     */
     void retain(
             @Observes RetainedHttpBeans never,
             Instance<CurrentRequest> request,

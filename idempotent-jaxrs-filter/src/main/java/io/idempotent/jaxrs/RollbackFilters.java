@@ -18,11 +18,15 @@ import io.idempotent.jaxrs.internal.replay.ResponsePipeline;
 import io.idempotent.spi.Attempts;
 
 /**
- * Checks the responses of a transactional resource method, whether it is idempotent or not. An idempotent call in its transaction
- * can then return an error status and roll back, because the client cannot get a success in place of that status.
+ * Prevents a transactional resource method, idempotent or not, from responding with a success after an idempotent call
+ * has rolled its transaction back. Because of this check, such a call can return its error status, and need not throw
+ * an exception.
  */
 final class RollbackFilters {
-    /** Holds the check, since the request scope is gone if another thread responds. */
+    /**
+     * The name of the request property that holds the check. A request-scoped bean cannot hold it, because the request
+     * scope is not active if another thread responds.
+     */
     private static final String PROPERTY = "io.idempotent.jaxrs.rollback-check";
 
     private RollbackFilters() {}
@@ -43,7 +47,10 @@ final class RollbackFilters {
         }
     }
 
-    /** It runs before the filters that can move a request to another thread. */
+    /**
+     * Starts to collect the request's idempotent calls. It runs before the filters that can move a request to another
+     * thread.
+     */
     @Priority(ResponsePipeline.INNERMOST - 2)
     private static final class BeforeMethod implements ContainerRequestFilter {
         private final Attempts attempts;
@@ -58,7 +65,10 @@ final class RollbackFilters {
         }
     }
 
-    /** It runs before all other response filters. The runtime maps its exception like one of the method. */
+    /**
+     * Runs the check if the status is below 400, before all other response filters. The runtime maps an exception of
+     * the check like an exception of the resource method.
+     */
     @Priority(ResponsePipeline.INNERMOST + 1)
     @LeavesEntity
     private static final class AfterMethod implements ContainerResponseFilter {

@@ -85,8 +85,9 @@ final class RunningRequestFilter implements ContainerRequestFilter {
     }
 
     /**
-     * Ends a request after all other providers, since some servers never destroy the request scope of an asynchronous request. Its
-     * priority is below that of the providers which store the response.
+     * Reports the end of an asynchronous request after all other providers have run, since some servers never destroy
+     * the request scope of such a request. Its priority value is below that of the providers which store the response,
+     * so it finishes after them.
      */
     @Priority(-2)
     @LeavesEntity

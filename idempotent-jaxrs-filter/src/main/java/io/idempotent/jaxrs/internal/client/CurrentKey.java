@@ -10,21 +10,25 @@ import jakarta.ws.rs.client.ClientRequestContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The key that one thread holds while it runs {@code during}, or a task that has inherited the key. The thread-local is
- * static, because a client is not bound to an application's container.
+ * The idempotency key that a thread sends with its outgoing requests, while it runs {@code OutgoingKey.during} or a
+ * task that has inherited the key. The thread-local is static, because a client is not bound to an application's
+ * container.
  *
  * <p>A task also runs the callbacks and dependent stages of its request, which may send unrelated requests. So once the
- * {@link KeyScope} has closed, the key goes only with the request that a task was started for, and with retries.
+ * {@link KeyScope} has closed, the key is sent only with the request that the task was started for, and with retries.
  */
 public final class CurrentKey {
     private static final ThreadLocal<@Nullable CurrentKey> CURRENT = new ThreadLocal<>();
 
-    /** Runs a task without a key, even if its thread has one. */
+    /** The snapshot without a key. A task that runs with it sends no key, even if its thread has one. */
     public static final Snapshot NONE = new Snapshot(null, false);
 
     private final KeyScope scope;
 
-    /** This is true until a task that was handed over in an open scope has sent its own request. */
+    /**
+     * This is true for a task that inherited the key while the scope was open, until the task has sent its first
+     * request. That request gets the key even if the scope has closed meanwhile.
+     */
     private volatile boolean awaitsOwnRequest;
 
     private CurrentKey(KeyScope scope, boolean awaitsOwnRequest) {
@@ -32,7 +36,10 @@ public final class CurrentKey {
         this.awaitsOwnRequest = awaitsOwnRequest;
     }
 
-    /** The key of a thread at the moment when it hands a task over. Any thread may apply it, any number of times. */
+    /**
+     * A copy of a thread's key, taken when the thread hands a task to another thread. Any thread may apply the copy,
+     * any number of times.
+     */
     public static final class Snapshot {
         private final @Nullable KeyScope scope;
         private final boolean awaitsOwnRequest;
@@ -68,7 +75,10 @@ public final class CurrentKey {
         }
     }
 
-    /** Runs a call in a new scope. Stages that depend on its result get the key that the caller had before. */
+    /**
+     * Runs a call whose outgoing requests get this key. Stages that the caller chains to the call's result get the key
+     * that the caller had before.
+     */
     public static <T> T during(String key, Callable<T> call) throws Exception {
         Snapshot outside = snapshot();
         KeyScope scope = new KeyScope(key);

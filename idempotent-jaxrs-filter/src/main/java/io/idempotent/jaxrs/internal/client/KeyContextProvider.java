@@ -7,7 +7,10 @@ import java.util.Map;
 import org.eclipse.microprofile.context.spi.ThreadContextProvider;
 import org.eclipse.microprofile.context.spi.ThreadContextSnapshot;
 
-/** Lets MicroProfile Context Propagation carry the {@link CurrentKey} to other threads. Only its service loader loads this class. */
+/**
+ * Lets MicroProfile Context Propagation carry the {@link CurrentKey} to other threads. Only the service loader of that
+ * API loads this class, so the API stays optional.
+ */
 public final class KeyContextProvider implements ThreadContextProvider {
     @Override
     public String getThreadContextType() {

@@ -22,7 +22,10 @@ final class KeyScope {
     private volatile boolean hasReturned;
     private volatile @Nullable Future<?> result;
 
-    /** The host is left out, because a retry may go to another instance of the service. */
+    /**
+     * Identifies the target of a request. The host is left out, because a retry may go to another instance of the
+     * service.
+     */
     private record Endpoint(
             String method, @Nullable String path, @Nullable String query) {
         static Endpoint of(ClientRequestContext request) {
@@ -37,7 +40,9 @@ final class KeyScope {
         this.key = key;
     }
 
-    /** Reports that {@code during} has ended. The argument is its result, or null if it threw. */
+    /**
+     * Reports that {@code OutgoingKey.during} has ended. The argument is the call's result, or null if the call threw.
+     */
     void returned(@Nullable Object value) {
         result = value instanceof Future<?> future ? future : null;
         hasReturned = true;
@@ -61,13 +66,16 @@ final class KeyScope {
         return key;
     }
 
-    /** Returns whether the request repeats one that has carried the key. */
+    /** Returns whether the request is a retry of an earlier request that has carried this key. */
     boolean isRetry(ClientRequestContext request) {
         Optional<Object> sent = sentEntities.get(Endpoint.of(request));
         return sent != null && mayBeEqual(sent.orElse(null), request.getEntity());
     }
 
-    /** A retry may build its entity again. If the entity's class has no {@code equals}, only that class is compared. */
+    /**
+     * Returns whether two request entities may be equal, since a retry may build its entity again. If the entities'
+     * class does not override {@code equals}, only their classes are compared.
+     */
     private static boolean mayBeEqual(@Nullable Object sent, @Nullable Object entity) {
         return Objects.deepEquals(sent, entity)
                 || (sent != null

@@ -18,9 +18,9 @@ import io.idempotent.jaxrs.internal.log.Warnings;
 import io.idempotent.jaxrs.internal.platform.Quarkus;
 
 /**
- * Reports the requests of one client that have no key. A filter cannot tell a key that was lost on another thread from one that
- * was never set. So it fails only the request of an asynchronous method with automatic retries that has sent keys before, and
- * warns of the others. Thread-safe.
+ * Reports the outgoing requests of one client that have no key. A filter cannot tell a key that was lost on another
+ * thread from a key that was never set. So a request fails only if its Rest Client method is asynchronous, has
+ * {@code @Retry}, and has sent a key before. Any other POST or PATCH without a key causes a warning. Thread-safe.
  */
 public final class MissingKeyCheck {
     /** Every MicroProfile Rest Client sets this request property to the interface method that was called. */
@@ -28,7 +28,10 @@ public final class MissingKeyCheck {
 
     private static final String RETRY = "org.eclipse.microprofile.faulttolerance.Retry";
 
-    /** HTTP defines PUT and DELETE as idempotent. */
+    /**
+     * The HTTP methods for which a missing key causes a warning. PUT and DELETE need no key, because HTTP defines them
+     * as idempotent.
+     */
     private static final Set<String> NEED_A_KEY = Set.of("POST", "PATCH");
 
     /** This set of logged warnings is static, because some applications build a client for each call. */
@@ -49,7 +52,7 @@ public final class MissingKeyCheck {
     /**
      * Warns of a request without a key, or fails it if it may be a retry that has lost its key.
      *
-     * @throws IllegalStateException if it must not be sent
+     * @throws IllegalStateException if the request must not be sent
      */
     public void keyMissing(ClientRequestContext request) {
         Optional<Method> method = invokedMethod(request);

@@ -7,8 +7,9 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Separates the stages that are composed inside {@code during} from those that its caller adds. Both run on the thread that
- * completes the request, which has the key. So the caller gets a copy of the future, which completes without that key.
+ * Keeps the key of {@code OutgoingKey.during} from the stages that its caller chains to the returned future. Those
+ * stages would run on the thread that completes the request, which has the key. So the caller gets a copy of the
+ * future, which completes without that key.
  *
  * @param inside the result by which the {@link KeyScope} sees whether the call has completed
  * @param outside the result that the caller of {@code during} gets
@@ -17,7 +18,10 @@ record StageBoundary<T>(@Nullable Object inside, T outside) {
     private static final Class<?> MINIMAL_STAGE =
             CompletableFuture.completedStage("").getClass();
 
-    /** Only the JDK's own futures are copied, because the caller may expect the class of any other result. */
+    /**
+     * Creates the boundary for a call's result. Only the JDK's own unfinished futures are copied, because the caller
+     * may rely on the class of any other result.
+     */
     @SuppressWarnings("unchecked") // The copy has the class of the result.
     static <T> StageBoundary<T> around(T result, CurrentKey.Snapshot callersKey) {
         if (result instanceof CompletableFuture<?> future) {
@@ -34,7 +38,10 @@ record StageBoundary<T>(@Nullable Object inside, T outside) {
         return new StageBoundary<>(result, result);
     }
 
-    /** If the caller cancels the copy, or completes it with a timeout, the original ends in the same way. */
+    /**
+     * Returns a future that completes like the original, but with the caller's key on the thread. If the caller cancels
+     * the copy, or completes it with a timeout, the original ends in the same way.
+     */
     @SuppressWarnings("FutureReturnValueIgnored") // Each future reports its own failure.
     private static <V> CompletableFuture<V> copy(CompletableFuture<V> original, CurrentKey.Snapshot callersKey) {
         CompletableFuture<V> copy = new CompletableFuture<>();

@@ -4,10 +4,10 @@
 /**
  * Gives outgoing requests the key of an {@code OutgoingKey}.
  *
- * <p>Each call of {@code during} opens a {@link KeyScope}, and puts it into the thread's {@link CurrentKey}.
- * {@code OutgoingKey.executor} and {@link KeyContextProvider} carry it to other threads, and {@link StageBoundary}
- * keeps it from the stages that follow the call. {@code OutgoingKeyFilter} asks {@link CurrentKey} for each request's
- * key, and {@link MissingKeyCheck} reports a request that has none.
+ * <p>Each call of {@code OutgoingKey.during} opens a {@link KeyScope}, and puts it into the thread's
+ * {@link CurrentKey}. {@code OutgoingKey.executor} and {@link KeyContextProvider} carry the key to other threads, and
+ * {@link StageBoundary} keeps it from the stages that follow the call. {@code OutgoingKeyFilter} asks
+ * {@link CurrentKey} for each request's key, and {@link MissingKeyCheck} reports a request that has none.
  *
  * <p>Internal: may change any day.
  */

@@ -14,13 +14,14 @@ import jakarta.ws.rs.ext.Providers;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes the place of Jersey's {@code TransactionalExceptionMapper}, which responds to a failed commit with the last
- * {@code WebApplicationException} that a transactional bean has thrown. Jersey keeps that exception in a request-scoped bean with
- * package-private accessors. Payara defines the bean's client proxy in another class loader, so the proxy cannot override them, and
- * stores the exception itself, for all requests. A {@code WebApplicationException} needs no such help: it reaches Jersey unchanged,
- * unless the transaction fails to end.
+ * Replaces Jersey's {@code TransactionalExceptionMapper}, which responds to a failed commit with the last
+ * {@code WebApplicationException} that a transactional bean has thrown. Jersey holds that exception in a request-scoped
+ * bean with package-private accessors. Payara defines the bean's client proxy in another class loader, so the proxy
+ * cannot override those accessors. The proxy then stores the exception itself, and a later request can get it.
  *
- * <p>An application's own mapper of {@code TransactionalException} goes first; see {@link TransactionMappers#replace}.
+ * <p>This mapper stores no exception, because a {@code WebApplicationException} reaches Jersey unchanged, unless the
+ * transaction fails to end. An application's own mapper of {@code TransactionalException} takes precedence; see
+ * {@link TransactionMappers#replace}.
  */
 @Workaround(product = "Payara, GlassFish", versions = "6.2025, 7.2026, 7.0", test = "ServerGuaranteeIT#payara6")
 @Priority(Integer.MAX_VALUE / 2)
@@ -28,7 +29,10 @@ public final class FailedTransactionMapper implements ExceptionMapper<Transactio
     @Context
     private volatile @Nullable Providers providers;
 
-    /** Asks the application's mapper of a superclass. Jersey logs a rethrown exception, and responds with 500. */
+    /**
+     * Returns the error response of the application's mapper for {@code RuntimeException} or a superclass. Without such
+     * a response it rethrows the exception, which Jersey logs and turns into a 500.
+     */
     @Override
     public Response toResponse(TransactionalException failure) {
         ExceptionMapper<RuntimeException> general =

@@ -8,7 +8,10 @@ import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
-/** A stream to the client that is opened at its first use, since a writer can also end the response without one. */
+/**
+ * A stream to the client that is opened only at its first use, since a writer can also end the response without using a
+ * stream.
+ */
 @Workaround(product = "Quarkus REST", versions = "3.33", test = "ServerSuite#sameResponses")
 final class LazyStream extends OutputStream {
     private final Supplier<OutputStream> open;

@@ -19,9 +19,10 @@ import io.idempotent.spi.RunningRequests.Request;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps Jersey running until the idempotent requests have ended. Payara and GlassFish stop Jersey before they tell a context listener
- * or CDI, and a stopped Jersey cannot write a result. JAX-RS has no event for a shutdown or for the end of a request, so this class
- * implements Jersey's {@code ContainerLifecycleListener} and {@code ApplicationEventListener}. Thread-safe.
+ * Keeps Jersey running until the idempotent requests have ended. Payara and GlassFish stop Jersey before they notify a
+ * context listener or CDI, and a stopped Jersey cannot write a result. JAX-RS has no event for a shutdown or for the
+ * end of a request, so this class implements Jersey's {@code ContainerLifecycleListener} and
+ * {@code ApplicationEventListener}. Thread-safe.
  */
 @Workaround(product = "Jersey", versions = "3.1", test = "ShutdownIT#glassFish")
 public final class ShutdownListener {
@@ -32,7 +33,10 @@ public final class ShutdownListener {
     private final Method eventType;
     private final Method eventRequest;
 
-    /** Null before the first request, since CDI may start after Jersey. Empty in a module without the library's beans. */
+    /**
+     * The bean that tracks the requests. It is null before the first request, since CDI may start after Jersey, and
+     * empty in a module without the library's beans.
+     */
     @SuppressWarnings("NullableOptional")
     private volatile @Nullable Optional<RunningRequests> requests;
 
@@ -63,12 +67,18 @@ public final class ShutdownListener {
         }
     }
 
-    /** Returns the request if the listener will end it. */
+    /**
+     * Returns the handle that the listener has created for this request, if any. The listener reports that request's
+     * end itself.
+     */
     public static Optional<Request> requestOf(ContainerRequestContext request) {
         return request.getProperty(PROPERTY) instanceof Request running ? Optional.of(running) : Optional.empty();
     }
 
-    /** Whether Jersey serves the request without the listener, since it has not loaded the library's feature. */
+    /**
+     * Returns whether Jersey serves the request without this listener, because Jersey has not loaded the library's
+     * feature.
+     */
     public static boolean isMissing(ContainerRequestContext request) {
         return Jersey.owns(request) && requestOf(request).isEmpty();
     }
@@ -123,7 +133,7 @@ public final class ShutdownListener {
         return Objects.requireNonNull(Reflection.invoke(getter, event));
     }
 
-    /** Jersey keeps its listeners in sets. */
+    /** Adds the methods of {@code Object} to a proxy's handler, because Jersey holds its listeners in sets. */
     @SuppressWarnings("ReferenceEquality")
     private static InvocationHandler withIdentity(InvocationHandler listener) {
         return (proxy, method, arguments) -> switch (method.getName()) {

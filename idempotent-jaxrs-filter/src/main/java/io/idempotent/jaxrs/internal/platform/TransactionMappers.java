@@ -9,7 +9,10 @@ import jakarta.ws.rs.core.FeatureContext;
 
 import io.idempotent.jaxrs.internal.log.Warnings;
 
-/** Registers {@link FailedTransactionMapper} if Jersey has the mapper that it replaces. Other runtimes never load it. */
+/**
+ * Registers {@link FailedTransactionMapper} if Jersey has the mapper that it replaces. Other JAX-RS runtimes never load
+ * {@link FailedTransactionMapper}.
+ */
 @Workaround(product = "Payara, GlassFish", versions = "6.2025, 7.2026, 7.0", test = "ServerGuaranteeIT#payara6")
 public final class TransactionMappers {
     private static final String MAPPER =
@@ -18,8 +21,9 @@ public final class TransactionMappers {
     private TransactionMappers() {}
 
     /**
-     * Jersey compares the priorities with which mappers are registered, and its own has {@code USER}. Among equal ones it takes the
-     * first, in the order of their {@code @Priority} annotations, and its own last. So the application's mapper comes first, and ours second.
+     * Registers the library's mapper so that it ranks after the application's mapper and before Jersey's own. Jersey
+     * first compares the priorities with which mappers are registered, and its own mapper has {@code USER}. If those
+     * are equal, it follows the mappers' {@code @Priority} annotations, and puts its own mapper last.
      */
     public static void replace(FeatureContext context) {
         if (needsMapper(context, context.getConfiguration())) {
@@ -27,7 +31,10 @@ public final class TransactionMappers {
         }
     }
 
-    /** Logs IDEMPOTENT-601 if the application has turned off the service loader, so that nothing has replaced the mapper. */
+    /**
+     * Logs IDEMPOTENT-601 if Jersey's mapper has not been replaced, because the application has turned off the service
+     * loader.
+     */
     public static void checkReplaced(FeatureContext context, Configuration application) {
         if (needsMapper(context, application)) {
             Warnings.log(
@@ -46,7 +53,10 @@ public final class TransactionMappers {
                 && !application.isRegistered(FailedTransactionMapper.class);
     }
 
-    /** Under OSGi only the application sees the mapper. With isolated class loading, only Jersey does. */
+    /**
+     * Returns whether Jersey's mapper class exists. Two class loaders are asked: under OSGi only the application sees
+     * the class, and with isolated class loading only Jersey does.
+     */
     private static boolean isPresent(FeatureContext context) {
         return Reflection.type(MAPPER, TransactionMappers.class).isPresent()
                 || Reflection.type(MAPPER, context.getClass()).isPresent();

@@ -83,7 +83,8 @@ final class CallGraph {
         } else if (!used.owner().startsWith("[") && !Runtimes.isWoven(used.name())) {
             Class<?> owner = Class.forName(used.owner(), false, start.getClassLoader());
             if (used.name().equals("<init>")) {
-                // The platform can call any method that a new object overrides, such as those of a stream.
+                // The JDK or the server can call any method that a new object overrides, for example the methods of a
+                // stream.
                 enter(owner, method -> method.equals(used) || isCallback(owner, method));
             } else if (used.descriptor().startsWith("(")) {
                 call(owner.isAssignableFrom(start) ? start : owner, used);

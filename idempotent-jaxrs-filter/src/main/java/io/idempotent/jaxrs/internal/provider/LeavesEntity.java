@@ -7,7 +7,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** Marks this library's own providers, which hide nothing of an entity. */
+/** Marks this library's own JAX-RS providers, which hide no data of a response's entity. */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)
 public @interface LeavesEntity {}
