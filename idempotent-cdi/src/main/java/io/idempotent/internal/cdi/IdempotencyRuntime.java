@@ -136,9 +136,9 @@ public class IdempotencyRuntime {
     }
 
     /**
-     * Checks the database when the context listener of {@link ServletStartup} is called, but only on Payara and
-     * GlassFish. Other servers may call that listener before the application's own listeners have migrated the
-     * database.
+     * Checks the database when the context listener of {@link ServletStartup} is called, but only on the servers that
+     * {@link GlassFish#firesStartupEarly} recognizes. Other servers may call that listener before the application's own
+     * listeners have migrated the database.
      */
     public void listenersInitialized() {
         if (GlassFish.firesStartupEarly(new CdiLookup(beans.orElseThrow(), container.orElseThrow()))) {

@@ -404,7 +404,7 @@ public final class OutcomeFormat {
                 : kind;
     }
 
-    /** Returns whether the method returns an HTTP response. */
+    /** Returns whether the method's result is stored as an HTTP response. */
     private boolean isResponse() {
         return responses.isPresent() && responses.get().covers(type);
     }

@@ -15,7 +15,7 @@ import static io.idempotent.internal.settings.Message.Severity.WARNING;
  * this one.
  */
 public enum Message {
-    // Methods
+    // These messages are about the declaration of an idempotent method.
     NAME_LENGTH(101, ERROR),
     INVALID_OVERRIDE(102, ERROR),
     INVALID_DURATION(103, ERROR),
@@ -39,7 +39,7 @@ public enum Message {
     EXPRESSION_IN_NAME(500, WARNING),
     NAMELESS_PRINCIPAL(520, SUPPRESSIBLE_ERROR),
 
-    // Interception
+    // These messages are about methods that the container cannot intercept as required.
     PRIVATE_METHOD(105, ERROR),
     STATIC_METHOD(106, ERROR),
     FINAL_METHOD(107, ERROR),
@@ -60,7 +60,7 @@ public enum Message {
     ANNOTATED_REPOSITORY(391, ERROR),
     UNSEARCHABLE_ARCHIVE(392, WARNING),
 
-    // Transactions
+    // These messages are about transactions and periodic jobs.
     DURABLE_WITHOUT_TRANSACTION(114, ERROR),
     RECONCILE_IN_JOINED_TRANSACTION(125, ERROR),
     CHECKED_EXCEPTION_COMMITS(170, WARNING),
@@ -84,7 +84,7 @@ public enum Message {
     SEVERAL_TIMERS(445, WARNING),
     EXCEPTION_NOT_STORED(560, WARNING),
 
-    // Keys
+    // These messages are about keys and payloads.
     INVALID_EXPRESSION(110, ERROR),
     CONSTANT_KEY(160, SUPPRESSIBLE_ERROR),
     PLAIN_TEXT_EXPRESSION(161, ERROR),
@@ -99,14 +99,14 @@ public enum Message {
     PAYLOAD_OMITS_FIELD(502, WARNING),
     UNSUPPORTED_PAYLOAD(503, WARNING),
 
-    // Results
+    // These messages are about results that cannot be stored or replayed.
     UNSTORABLE_RESULT_TYPE(111, ERROR),
     NO_JSONB(163, ERROR),
     REPLAY_DIFFERS(323, WARNING),
     JPA_RELATION_IN_RESULT(324, WARNING),
     UNCHECKED_RESULT_TYPE(504, WARNING),
 
-    // HTTP endpoints
+    // These messages are about HTTP endpoints.
     SUB_RESOURCE_LOCATOR(130, ERROR),
     REPLAY_STATUSES_WITHOUT_RESPONSE(131, ERROR),
     NO_HTTP_MODULE(132, ERROR),
@@ -132,12 +132,12 @@ public enum Message {
     OPAQUE_PROVIDER(480, WARNING),
     UNSUPPORTED_QUARKUS_REST(484, ERROR),
 
-    // HTTP clients and OpenAPI
+    // These messages are about HTTP clients and OpenAPI.
     SENT_WITHOUT_KEY(176, WARNING),
     NO_OUTGOING_KEY(177, ERROR),
     INCOMPLETE_OPENAPI(178, WARNING),
 
-    // Settings and startup
+    // These messages are about settings and startup.
     UNUSED_OVERRIDE(180, WARNING),
     INVALID_SETTING(201, ERROR),
     NO_STORE(204, ERROR),
@@ -155,7 +155,7 @@ public enum Message {
     EMPTY_ENCRYPTION_KEYS(582, WARNING),
     UNUSABLE_METER_REGISTRY(583, WARNING),
 
-    // Database and Redis
+    // These messages are about the database and Redis.
     UNUSABLE_DATASOURCE(202, ERROR),
     UNUSABLE_REDIS(203, ERROR),
     NO_REDISSON(207, ERROR),
@@ -175,7 +175,7 @@ public enum Message {
     DATABASE_WITHOUT_PERSISTENCE_UNIT(395, WARNING),
     TEMPORARY_DATABASE(396, WARNING),
 
-    // Tenants
+    // These messages are about tenants.
     TABLES_IN_SEVERAL_SCHEMAS(250, WARNING),
     NOT_THE_DEFAULT_SCHEMA(251, WARNING),
     SCHEMA_WITHOUT_TABLES(252, WARNING),
@@ -190,7 +190,7 @@ public enum Message {
     OTHER_TENANT(376, SUPPRESSIBLE_ERROR),
     KEY_WITHOUT_TENANT(377, WARNING),
 
-    // Incidents at run time
+    // These messages report incidents at run time.
     RELEASE_FAILED(172, WARNING),
     IMPLICIT_COMMIT(345, WARNING),
     ROLLED_BACK_BY_DATABASE(346, SUPPRESSIBLE_ERROR),

@@ -38,12 +38,13 @@ import io.idempotent.spi.PendingAnswer.Kind;
  *   rolled back, unknown   threw anything else         RELEASE      its exception; its result if it had committed
  * </pre>
  *
- * <p>Under {@code RECONCILE} a method that has started goes in doubt instead of RELEASE and LET_EXPIRE. A claim commits or rolls back
- * with its transaction. If the key came with a request, what is to be stored waits for the response. An asynchronous method counts as
- * one without a transaction, but its result is stored only when the transaction in which it started has committed.
+ * <p>Under {@code RECONCILE}, an attempt whose method has started is put in doubt instead of RELEASE or LET_EXPIRE. A
+ * claim commits or rolls back with its transaction. If the key came with an HTTP request, an action that stores the
+ * outcome waits until the response is reported. An asynchronous method counts as a method without a transaction, but
+ * its result is stored only when the transaction in which it started has committed.
  *
  * @param recordsInTransaction whether the store writes in the method's transaction, and so knows whether that committed
- * @param replaysStatuses whether the response to a failed call can make it a result
+ * @param replaysStatuses whether {@code replayStatuses} can make the response to a failed call a stored result
  * @param isToken whether the key is a one-time token
  * @param onErrorStatus whether a returned error status rolls back
  */
