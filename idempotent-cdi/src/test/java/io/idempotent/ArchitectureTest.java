@@ -125,7 +125,7 @@ class ArchitectureTest {
             Map.entry("io.idempotent.internal.attempt.Lease.lost", "guarded by this"),
             Map.entry("io.idempotent.internal.cdi.RequestState.offer", "guarded by this"),
             Map.entry("io.idempotent.internal.cdi.RequestState.serving", "guarded by this"),
-            Map.entry("io.idempotent.internal.cdi.RequestState.waiting", "guarded by this"),
+            Map.entry("io.idempotent.internal.cdi.RequestState.requestAttempt", "guarded by this"),
             Map.entry("io.idempotent.internal.sql.Session.timeouts", "of one thread"),
             Map.entry("io.idempotent.internal.background.Background$HandOffs.closed", "guarded by its lock"),
             Map.entry("io.idempotent.internal.background.Background$HandOffs.open", "guarded by its lock"),

@@ -284,7 +284,7 @@ public abstract class InDoubtStoreContract extends StoreContract {
     void unknown_staysInDoubt_andIsDueAfterThePause() throws Exception {
         Hold hold = inDoubt();
 
-        assertThat(doubts().settle(turn(), ReconciliationDecision.open(Duration.ofMinutes(1), "looked")))
+        assertThat(doubts().settle(turn(), ReconciliationDecision.stillInDoubt(Duration.ofMinutes(1), "looked")))
                 .isTrue();
 
         assertThat(ask(hold)).isEqualTo(Acquisition.Refused.IN_DOUBT);
@@ -354,7 +354,7 @@ public abstract class InDoubtStoreContract extends StoreContract {
                 done("other"),
                 ReconciliationDecision.done(Optional.empty(), "other"),
                 ReconciliationDecision.notDone("other"),
-                ReconciliationDecision.open(Duration.ZERO, "other"));
+                ReconciliationDecision.stillInDoubt(Duration.ZERO, "other"));
     }
 
     /** The same in a fence's own words: who was told no fence knows no order. */

@@ -73,7 +73,7 @@ final class ArgumentKeyFilter implements ContainerRequestFilter {
             known.present().begins();
         }
         if (!pipeline.resource().isAsynchronous()) {
-            known.present().endsWith(pending::endedWithoutResponse);
+            known.present().cleanUpAtScopeEnd(pending::endedWithoutResponse);
         }
     }
 }

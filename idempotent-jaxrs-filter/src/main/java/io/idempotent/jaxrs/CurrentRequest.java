@@ -25,12 +25,12 @@ class CurrentRequest {
         isBegun = true;
     }
 
-    void endsWith(Runnable last) {
+    void cleanUpAtScopeEnd(Runnable last) {
         cleanup = last;
     }
 
     /** Reports the request as ended when the request scope ends, so that a shutdown stops waiting for it. */
-    void ends(RunningRequests.Request running) {
+    void reportAtScopeEnd(RunningRequests.Request running) {
         afterCleanup = running::end;
     }
 

@@ -91,7 +91,7 @@ final class IdempotentRequestFilter implements ContainerRequestFilter {
             return;
         }
         operation.checkThread();
-        Optional<RequestReader.Read> read;
+        Optional<RequestReader.BufferedRequest> read;
         try {
             read = known.requests().read(request, pipeline.resource(), source, rules, operation);
         } catch (MalformedBodyException malformed) {
@@ -105,7 +105,7 @@ final class IdempotentRequestFilter implements ContainerRequestFilter {
         }
     }
 
-    private void begin(ContainerRequestContext request, KeyedOperation operation, RequestReader.Read read, Beans known)
+    private void begin(ContainerRequestContext request, KeyedOperation operation, RequestReader.BufferedRequest read, Beans known)
             throws IOException {
         SpooledBody body = read.body();
         ResponseStatus statuses = statuses(operation, read);
@@ -133,7 +133,7 @@ final class IdempotentRequestFilter implements ContainerRequestFilter {
         }
     }
 
-    private ResponseStatus statuses(KeyedOperation operation, RequestReader.Read read) {
+    private ResponseStatus statuses(KeyedOperation operation, RequestReader.BufferedRequest read) {
         if (operation.type() == KeyType.TOKEN) {
             return ResponseStatus.OF_TOKEN;
         }
@@ -146,7 +146,7 @@ final class IdempotentRequestFilter implements ContainerRequestFilter {
     private void remember(CurrentRequest present, SpooledBody body) {
         present.begins();
         if (!pipeline.resource().isAsynchronous()) {
-            present.endsWith(body::close);
+            present.cleanUpAtScopeEnd(body::close);
         }
     }
 }

@@ -68,7 +68,7 @@ final class RunningRequestFilter implements ContainerRequestFilter {
             warnIfListenerIsMissing(request);
         }
         Request running = known.requests().begin();
-        known.present().ends(running);
+        known.present().reportAtScopeEnd(running);
         request.setProperty(PROPERTY, running);
         return running;
     }

@@ -18,7 +18,7 @@ class TokensTest {
 
     @Test
     void tokenOfAnotherTenantOrCaller_isNotSigned() {
-        TokenFormat.Read token = read(written(false));
+        TokenFormat.ParsedToken token = read(written(false));
 
         assertThat(token.isSignedBy(SECRET, ANN)).isTrue();
         assertThat(token.isSignedBy(SECRET, new TokenFormat.Audience(Optional.of("other"), "ann", "order")))
@@ -39,7 +39,7 @@ class TokensTest {
         for (int bit = 0; bit < token.length * 8; bit++) {
             byte[] changed = token.clone();
             changed[bit / 8] ^= (byte) (1 << (bit % 8));
-            Optional<TokenFormat.Read> read =
+            Optional<TokenFormat.ParsedToken> read =
                     TokenFormat.read(Base64.getUrlEncoder().withoutPadding().encodeToString(changed));
 
             assertThat(read.filter(found -> found.isSignedBy(SECRET, ANN))).isEmpty();
@@ -61,19 +61,19 @@ class TokensTest {
         TokenRate rate = new TokenRate(2, 10, now::get);
         TokenRate.Caller ann = new TokenRate.Caller(Optional.empty(), "ann");
 
-        assertThat(rate.retryAfter(ann)).isEmpty();
-        assertThat(rate.retryAfter(ann)).isEmpty();
-        assertThat(rate.retryAfter(ann)).isPresent();
+        assertThat(rate.takeOrGetDelay(ann)).isEmpty();
+        assertThat(rate.takeOrGetDelay(ann)).isEmpty();
+        assertThat(rate.takeOrGetDelay(ann)).isPresent();
         now.addAndGet(30_000_000_000L);
-        assertThat(rate.retryAfter(ann)).isEmpty();
-        assertThat(rate.retryAfter(ann)).isPresent();
+        assertThat(rate.takeOrGetDelay(ann)).isEmpty();
+        assertThat(rate.takeOrGetDelay(ann)).isPresent();
     }
 
     @Test
     void rateTable_isBounded() {
         TokenRate rate = new TokenRate(2, 100, System::nanoTime);
         for (int i = 0; i < 100_000; i++) {
-            rate.retryAfter(new TokenRate.Caller(Optional.empty(), "caller " + i));
+            rate.takeOrGetDelay(new TokenRate.Caller(Optional.empty(), "caller " + i));
         }
 
         assertThat(rate.size()).isEqualTo(100);
@@ -86,7 +86,7 @@ class TokensTest {
                 ANN);
     }
 
-    private static TokenFormat.Read read(String token) {
+    private static TokenFormat.ParsedToken read(String token) {
         return TokenFormat.read(token).orElseThrow();
     }
 }

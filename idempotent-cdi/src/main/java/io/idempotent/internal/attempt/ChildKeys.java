@@ -102,7 +102,7 @@ public final class ChildKeys {
     }
 
     /** Returns whether the use of child keys must be recorded for the next attempt when the key is released. */
-    boolean needNote() {
+    boolean mustRecordUse() {
         return store.isPresent() && (areUsed.get() || earlier.isPresent());
     }
 
@@ -111,7 +111,7 @@ public final class ChildKeys {
      * could not be recorded and needs a retry.
      */
     public Transition afterRelease(Transition reply) {
-        if (reply != Transition.APPLIED || !needNote()) {
+        if (reply != Transition.APPLIED || !mustRecordUse()) {
             return reply;
         }
         ChildKeyUse first = earlier.orElseGet(() -> new ChildKeyUse(

@@ -139,7 +139,7 @@ public final class CommitPoint {
             active.transaction().beforeCommit(() -> {
                 if (attempt.completion().isEmpty()) {
                     attempt.call()
-                            .gone()
+                            .successWithoutStoredResult()
                             .outcome()
                             .ifPresent(gone ->
                                     requireApplied(attempt, attempt.steps().rewrite(attempt, gone)));

@@ -32,7 +32,7 @@ public final class LateResponse implements PendingAnswer {
     }
 
     /** Registers the attempt with the HTTP request that it serves, if any, so that the response is reported to it. */
-    public static void await(Attempt attempt) {
+    public static void register(Attempt attempt) {
         attempt.outcomes().request().ifPresent(request -> request.begun(new LateResponse(attempt)));
     }
 

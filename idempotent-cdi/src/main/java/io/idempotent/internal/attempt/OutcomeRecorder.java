@@ -146,7 +146,7 @@ public final class OutcomeRecorder {
             case CONFIRM ->
                 attempt.state().response().response().content().isPresent()
                         || (releases(attempt, Action.CONFIRM)
-                                && attempt.childKeys().needNote())
+                                && attempt.childKeys().mustRecordUse())
                         || attempt.completion()
                                 .filter(written ->
                                         !withoutResponse(attempt, written).equals(written))
@@ -251,7 +251,7 @@ public final class OutcomeRecorder {
                 yield warnUnlessStored(attempt, attempt.steps().confirm(attempt, written, latest));
             }
             case CONFIRM_CLAIM -> {
-                attempt.committed(attempt.completion().orElseGet(attempt.call()::gone));
+                attempt.committed(attempt.completion().orElseGet(attempt.call()::successWithoutStoredResult));
                 yield Transition.APPLIED;
             }
             case DISCARD_CLAIM -> {
@@ -274,7 +274,7 @@ public final class OutcomeRecorder {
                 attempt,
                 state.result() instanceof ResultState.Serialized serialized
                         ? serialized.entry().completion()
-                        : attempt.call().gone());
+                        : attempt.call().successWithoutStoredResult());
         Transition reply = attempt.steps().complete(attempt, completion);
         // A cache must not learn of a success before the database. A cache also retains the first outcome that it gets,
         // so it is not notified while the response of an asynchronous method is outstanding.
@@ -287,7 +287,7 @@ public final class OutcomeRecorder {
     }
 
     private static void amend(Attempt attempt) {
-        Completion stored = attempt.completion().orElseGet(attempt.call()::gone);
+        Completion stored = attempt.completion().orElseGet(attempt.call()::successWithoutStoredResult);
         Completion latest = withResponse(attempt, stored);
         if (attempt.outcomes().awaitsResponse(stored)) {
             attempt.committed(latest);

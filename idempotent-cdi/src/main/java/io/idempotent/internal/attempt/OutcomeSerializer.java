@@ -27,7 +27,7 @@ final class OutcomeSerializer {
         boolean isReplaced = attempt.state().method() instanceof MethodState.Returned returned
                 && returned.wasInterrupted()
                 && !Objects.equals(returned.result(), result);
-        return of(attempt, isReplaced ? attempt.call().gone() : attempt.call().success(result), false);
+        return of(attempt, isReplaced ? attempt.call().successWithoutStoredResult() : attempt.call().success(result), false);
     }
 
     static StoreEntry failure(Attempt attempt, CallState.Threw threw) {
@@ -62,7 +62,7 @@ final class OutcomeSerializer {
                     .each(
                             Message.RESULT_NOT_STORED,
                             "Duplicates of this call will get no result. " + OutcomeFormat.describe(unstorable));
-            return of(attempt, attempt.call().gone(), false);
+            return of(attempt, attempt.call().successWithoutStoredResult(), false);
         }
     }
 

@@ -77,13 +77,13 @@ public final class Renewals implements AutoCloseable {
      * Creates an instance that starts renewing at once, on threads of its own.
      *
      * @param ticker the clock that measures leases, in nanoseconds
-     * @param made the factory for the threads
+     * @param threadFactory the factory for the threads
      * @return the instance, which must be closed when the application stops
      */
     @SuppressWarnings("FutureReturnValueIgnored") // Each round catches its own failures.
-    public static Renewals started(LongSupplier ticker, DaemonThreads made) {
-        ScheduledExecutorService clock = new ScheduledThreadPoolExecutor(1, made);
-        ExecutorService requests = made.unbounded();
+    public static Renewals started(LongSupplier ticker, DaemonThreads threadFactory) {
+        ScheduledExecutorService clock = new ScheduledThreadPoolExecutor(1, threadFactory);
+        ExecutorService requests = threadFactory.unbounded();
         Renewals renewals = new Renewals(ticker, requests, List.of(clock, requests));
         clock.scheduleWithFixedDelay(
                 renewals::surviveOneRound, PERIOD.toMillis(), PERIOD.toMillis(), TimeUnit.MILLISECONDS);

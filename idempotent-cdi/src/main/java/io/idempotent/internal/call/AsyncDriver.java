@@ -49,18 +49,18 @@ public final class AsyncDriver extends CallDriver {
             Gate gate,
             OutcomeRecorder recorder,
             EventPublisher events,
-            Supplier<Optional<JoinedCalls>> resources,
+            Supplier<Optional<JoinedCalls>> joinedCalls,
             Executor background) {
-        super(transactions, gate, recorder, events, resources);
+        super(transactions, gate, recorder, events, joinedCalls);
         this.background = background;
     }
 
     @Override
     @Nullable
-    Object after(Call call, Admission admission) throws Exception {
+    Object admitAndRun(Call call, Admission admission) throws Exception {
         Optional<CallersLoop> loop = CallersLoop.current();
         return loop.isEmpty() || isPartOfRunning(call)
-                ? super.after(call, admission)
+                ? super.admitAndRun(call, admission)
                 : fromEventLoop(loop.get(), admission);
     }
 

@@ -39,19 +39,19 @@ public abstract sealed class CallDriver permits SyncDriver, AsyncDriver {
     final Gate gate;
     final OutcomeRecorder recorder;
     private final EventPublisher events;
-    private final Supplier<Optional<JoinedCalls>> resources;
+    private final Supplier<Optional<JoinedCalls>> joinedCalls;
 
     CallDriver(
             Supplier<Optional<Transaction>> transactions,
             Gate gate,
             OutcomeRecorder recorder,
             EventPublisher events,
-            Supplier<Optional<JoinedCalls>> resources) {
+            Supplier<Optional<JoinedCalls>> joinedCalls) {
         this.transactions = transactions;
         this.gate = gate;
         this.recorder = recorder;
         this.events = events;
-        this.resources = resources;
+        this.joinedCalls = joinedCalls;
     }
 
     /** The rest of an intercepted call: the idempotent method and the remaining interceptors around it. */
@@ -99,7 +99,7 @@ public abstract sealed class CallDriver permits SyncDriver, AsyncDriver {
      */
     public final @Nullable Object call(Call call, Caller caller, Invocation invocation, Consumer<Exception> skipped)
             throws Exception {
-        return after(call, () -> admit(call, caller, invocation, skipped));
+        return admitAndRun(call, () -> admit(call, caller, invocation, skipped));
     }
 
     /** The first half of a call, which asks the store whether the call may run, and so may block. */
@@ -114,7 +114,7 @@ public abstract sealed class CallDriver permits SyncDriver, AsyncDriver {
 
     /** Runs the admission, which asks the store, and then the rest of the call that the admission returns. */
     @Nullable
-    Object after(Call call, Admission admission) throws Exception {
+    Object admitAndRun(Call call, Admission admission) throws Exception {
         return admission.decide().call();
     }
 
@@ -200,7 +200,7 @@ public abstract sealed class CallDriver permits SyncDriver, AsyncDriver {
                     caller.mayOwnTransaction(attempt.call().operation()) ? transactions.get() : Optional.empty();
             attempt.report(state -> state.calledIn(callers));
             callers.filter(this::mayBeOfResource)
-                    .flatMap(any -> resources.get())
+                    .flatMap(any -> joinedCalls.get())
                     .ifPresent(calls -> calls.add(attempt));
             return gate.during(attempt, () -> invocation.proceed(Optional.of(attempt)));
         };

@@ -49,7 +49,7 @@ public final class Drivers {
      * @param background runs the work that cannot be done while a transaction ends
      * @param ticker the clock that measures leases
      * @param events publishes the outcome of each call
-     * @param resources returns the calls of the transactional resource method that the calling thread serves, if any
+     * @param joinedCalls returns the calls of the transactional resource method that the calling thread serves, if any
      */
     public Drivers(
             Supplier<Optional<Transaction>> transactions,
@@ -58,15 +58,15 @@ public final class Drivers {
             Executor background,
             LongSupplier ticker,
             EventPublisher events,
-            Supplier<Optional<JoinedCalls>> resources) {
+            Supplier<Optional<JoinedCalls>> joinedCalls) {
         UnreleasedKeys unreleased = new UnreleasedKeys(background, ticker);
         renewals.afterEachRound(unreleased::retry);
         OutcomeRecorder recorder = new OutcomeRecorder(renewals, background, events, unreleased);
         this.running = recorder.running();
         renewals.afterEachRound(running::dropAbandoned);
         this.gate = new Gate(transactions, renewals, waiting, ticker, events, recorder);
-        this.sync = new SyncDriver(transactions, gate, recorder, events, resources);
-        this.async = new AsyncDriver(transactions, gate, recorder, events, resources, background);
+        this.sync = new SyncDriver(transactions, gate, recorder, events, joinedCalls);
+        this.async = new AsyncDriver(transactions, gate, recorder, events, joinedCalls, background);
         this.http = new HttpDriver(transactions, gate, recorder, events, sync, async);
         this.batches = () -> new BatchDriver(transactions, gate, recorder, events, sync);
     }

@@ -190,7 +190,7 @@ final class Gate {
         long askedAt = ticker.getAsLong();
         List<Acquisition> replies = store.claimAll(
                 calls.stream().map(call -> call.reservation(Owner.fresh())).toList(),
-                calls.get(0).presumed(clock));
+                calls.get(0).completionAtClaim(clock));
         for (Acquisition reply : replies) {
             Call call = calls.get(admissions.size());
             admissions.add(() -> reported(call, () -> claimed(call, active.get(), reply, askedAt), begin));
@@ -288,8 +288,8 @@ final class Gate {
     private Acquisition claimIn(IdempotencyStore store, Call call, Owner owner) {
         try {
             return call.definition().hasPeriod() && LayeredStore.innermost(store) instanceof HintedStore database
-                    ? database.claim(call.reservation(owner), call.presumed(clock), KeyHint.RECURRING)
-                    : store.claim(call.reservation(owner), call.presumed(clock));
+                    ? database.claim(call.reservation(owner), call.completionAtClaim(clock), KeyHint.RECURRING)
+                    : store.claim(call.reservation(owner), call.completionAtClaim(clock));
         } catch (StoreUnavailableException unopened) {
             return Acquisition.unavailable(unopened);
         }

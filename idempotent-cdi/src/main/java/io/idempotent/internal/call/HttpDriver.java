@@ -80,7 +80,7 @@ public final class HttpDriver {
             throws Exception {
         Operation operation = call.operation();
         CallDriver driver = driver(operation);
-        return driver.after(call, () -> {
+        return driver.admitAndRun(call, () -> {
             Beginning beginning = begin(call, operation.isAsync() ? RequestMode.ASYNC : RequestMode.JOINED, caller);
             if (beginning.pending().isEmpty()) {
                 Object replayed = driver.immediately(() -> request.replay(beginning));

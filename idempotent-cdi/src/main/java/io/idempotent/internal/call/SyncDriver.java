@@ -37,8 +37,8 @@ public final class SyncDriver extends CallDriver {
             Gate gate,
             OutcomeRecorder recorder,
             EventPublisher events,
-            Supplier<Optional<JoinedCalls>> resources) {
-        super(transactions, gate, recorder, events, resources);
+            Supplier<Optional<JoinedCalls>> joinedCalls) {
+        super(transactions, gate, recorder, events, joinedCalls);
         this.commitPoint = new CommitPoint(transactions, recorder);
     }
 

@@ -118,7 +118,7 @@ final class Batch<E> {
         for (int index = 0; index < values.size(); index++) {
             Optional<Exception> unusable = readKey(index);
             if (unusable.isPresent()) {
-                failures.requireItemsFault(unusable.get());
+                failures.throwIfNoItemIsAtFault(unusable.get());
                 report(index, Status.FAILED, unusable);
             }
         }

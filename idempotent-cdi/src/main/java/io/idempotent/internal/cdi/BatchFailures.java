@@ -67,7 +67,7 @@ record BatchFailures(Operation operation) {
 
     Status statusOfOnlyItem(BatchDriver batch, Exception failure) throws Exception {
         requireRepeatable(batch, failure);
-        requireItemsFault(failure);
+        throwIfNoItemIsAtFault(failure);
         if (batch.phase() == Phase.CLAIMING) {
             if (SqlFailures.isLockConflict(failure)) {
                 return Status.IN_PROGRESS;
@@ -85,7 +85,7 @@ record BatchFailures(Operation operation) {
     }
 
     /** Throws if the exception shows that no item is to blame, for example after an outage or an interrupt. */
-    void requireItemsFault(Exception failure) throws Exception {
+    void throwIfNoItemIsAtFault(Exception failure) throws Exception {
         requireNoInterrupt(failure);
         for (Throwable cause : Problem.causes(failure).toList()) {
             if (cause instanceof IdempotencyException rejection

@@ -221,7 +221,7 @@ record Bootstrap(
             all.startOn(background);
         });
         Waiters waiting = new Waiters(
-                settings.waiting().maxCalls().orElseGet(() -> RequestThreads.spare(application.server())),
+                settings.waiting().maxCalls().orElseGet(() -> RequestThreads.maxWaiting(application.server())),
                 Bootstrap::pause,
                 System::nanoTime);
         List<Instrument> instruments = metrics.instruments(

@@ -116,7 +116,7 @@ final class CdiLookup implements ServerLookup {
         }
         last.ifPresent(receivers::add);
         return receivers.stream()
-                .map(CdiLookup::asGuest)
+                .map(CdiLookup::withExceptionsLogged)
                 .reduce(Consumer::andThen)
                 .map(all -> new EventPublisher(Optional.of(all), System::nanoTime))
                 .orElse(EventPublisher.NONE);
@@ -125,7 +125,7 @@ final class CdiLookup implements ServerLookup {
     /**
      * Wraps an observer so that its exceptions are only logged, because they must not change the outcome of the call.
      */
-    private static Consumer<IdempotencyEvent> asGuest(Consumer<IdempotencyEvent> observer) {
+    private static Consumer<IdempotencyEvent> withExceptionsLogged(Consumer<IdempotencyEvent> observer) {
         return event -> {
             try {
                 observer.accept(event);

@@ -96,7 +96,7 @@ public class IdempotencyRuntime {
     void start(
             @Observes @Initialized(ApplicationScoped.class) @Priority(Interceptor.Priority.LIBRARY_BEFORE)
                     Object application) {
-        if (!isBuiltEarlier()) {
+        if (!isQuarkus()) {
             awaitsServlets = GlassFish.firesStartupEarly(new CdiLookup(beans.orElseThrow(), container.orElseThrow()))
                     || (ServerLookup.hasClass("jakarta.servlet.ServletContext")
                             && ServletStartup.register(application));
@@ -150,7 +150,7 @@ public class IdempotencyRuntime {
      * Returns whether the runtime is Quarkus, where the library must not start with CDI's first event. Quarkus fires
      * that event before the beans that depend on runtime settings are ready.
      */
-    private boolean isBuiltEarlier() {
+    private boolean isQuarkus() {
         return Quarkus.isArc(container.orElseThrow());
     }
 

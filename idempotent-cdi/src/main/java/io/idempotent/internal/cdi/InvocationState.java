@@ -140,7 +140,7 @@ final class InvocationState {
             return around(invocation, keyless.get()::inTransaction);
         }
         attempt.ifPresent(found -> requireTransaction(found.call().operation()));
-        attempt.ifPresent(LateResponse::await);
+        attempt.ifPresent(LateResponse::register);
         Optional<Attempt> begun = attempt;
         return begun.isPresent()
                 ? around(

@@ -148,7 +148,7 @@ final class Operations {
         if (known != null) {
             return known;
         }
-        Operation operation = methods.computeIfAbsent(key.written(), this::resolve);
+        Operation operation = methods.computeIfAbsent(key.resolveBridge(), this::resolve);
         methods.put(key, operation);
         return operation;
     }
@@ -222,9 +222,9 @@ final class Operations {
                         method.method().getDeclaringClass().getName()));
         // A helper method of a resource class needs no key, and may share the name of an operation that does. So it is
         // not registered.
-        return method.isHelper()
+        return method.isExemptFromClassAnnotation()
                 ? operation
-                : noted(new DeployedOperation(operation, method.result(), Optional.of(method)));
+                : register(new DeployedOperation(operation, method.result(), Optional.of(method)));
     }
 
     /**
@@ -253,7 +253,7 @@ final class Operations {
                     .ifPresent(problems::add);
         }
         reject(definition.name(), problems);
-        return noted(new DeployedOperation(
+        return register(new DeployedOperation(
                 operation(
                         definition,
                         outcomes(definition, result),
@@ -323,7 +323,7 @@ final class Operations {
                 warnings);
     }
 
-    private Operation noted(DeployedOperation declared) {
+    private Operation register(DeployedOperation declared) {
         Operation operation = declared.operation();
         deployed.putIfAbsent(operation.name(), declared);
         byName.put(operation.name(), operation);

@@ -32,7 +32,7 @@ public class RequestState {
     private @Nullable Method serving;
 
     /** The attempt that the interceptor will join. It is empty if the request needs no attempt. */
-    private Optional<RequestAttempt> waiting = Optional.empty();
+    private Optional<RequestAttempt> requestAttempt = Optional.empty();
 
     /**
      * The request that a filter has offered to the interceptor. It is present if the key is in the method's arguments.
@@ -80,7 +80,7 @@ public class RequestState {
 
     /** Records the attempt that the interceptor has begun for the offered request. */
     synchronized void begun(RequestAttempt attempt) {
-        waiting = Optional.of(attempt);
+        requestAttempt = Optional.of(attempt);
     }
 
     /**
@@ -98,8 +98,8 @@ public class RequestState {
     }
 
     synchronized Optional<RequestAttempt> join(Operation operation, Method called) {
-        return isServedBy(called) && (waiting.isEmpty() || waiting.get().join())
-                ? waiting
+        return isServedBy(called) && (requestAttempt.isEmpty() || requestAttempt.get().join())
+                ? requestAttempt
                 : withoutRequest(operation, called);
     }
 
@@ -128,7 +128,7 @@ public class RequestState {
      */
     synchronized boolean awaits(Method called, Optional<Attempt> running) {
         return isServedBy(called)
-                && (waiting.isEmpty() || running.filter(waiting.get()::is).isEmpty());
+                && (requestAttempt.isEmpty() || running.filter(requestAttempt.get()::is).isEmpty());
     }
 
     /** Returns whether a method takes a header key, and may run without one. */
@@ -166,11 +166,11 @@ public class RequestState {
     }
 
     private synchronized Optional<RequestAttempt> attempt() {
-        return waiting;
+        return requestAttempt;
     }
 
     synchronized void serve(Method method, Optional<RequestAttempt> attempt) {
-        waiting = attempt;
+        requestAttempt = attempt;
         serving = method;
     }
 

@@ -65,7 +65,7 @@ public final class BeanClassCheck {
     private static List<Problem> withoutRequests(String className) {
         List<BeanMethod> idempotent = idempotentMethods(className);
         return !idempotent.isEmpty()
-                        && idempotent.stream().allMatch(method -> method.isHelper() && !method.servesRequests())
+                        && idempotent.stream().allMatch(method -> method.isExemptFromClassAnnotation() && !method.servesRequests())
                 ? List.of(new Problem(
                         Message.NOT_A_RESOURCE_METHOD,
                         className,
@@ -135,7 +135,7 @@ public final class BeanClassCheck {
      */
     private static boolean isMeant(Method method, Binding found) {
         boolean interceptable = (method.getModifiers() & (Modifier.PRIVATE | Modifier.PROTECTED | Modifier.STATIC)) == 0
-                && !MethodCheck.isCallback(method);
+                && !MethodCheck.isNonBusinessMethod(method);
         boolean hasCode = !method.getDeclaringClass().isInterface()
                 || (method.isDefault() && found.annotation().type().isFromArguments());
         return found.isOnMethod() || (interceptable && hasCode);

@@ -144,7 +144,7 @@ public record BeanMethod(Method method, Class<?> beanClass) {
      * compiler generates a bridge method for an override of a generic method. The bridge can have another return type,
      * and some containers intercept the bridge.
      */
-    public BeanMethod written() {
+    public BeanMethod resolveBridge() {
         Class<?> owner = method.getDeclaringClass();
         return !method.isBridge()
                 ? this
@@ -242,9 +242,9 @@ public record BeanMethod(Method method, Class<?> beanClass) {
     /**
      * Returns whether the method has only a class-level {@code @Idempotent} that does not apply to it. If that
      * annotation takes its key from the HTTP request, it applies only to the resource methods that need a key. All
-     * other methods of the class, except sub-resource locators, are called helpers.
+     * other methods of the class, except sub-resource locators, are exempt from it.
      */
-    public boolean isHelper() {
+    public boolean isExemptFromClassAnnotation() {
         return !needsKey()
                 && !isLocator()
                 && Binding.find(method, beanClass)
@@ -339,7 +339,7 @@ public record BeanMethod(Method method, Class<?> beanClass) {
      * Returns the kind of transaction in which the business logic runs. The work of an asynchronous method runs in no
      * transaction, whatever the method's annotations declare.
      */
-    public TransactionBoundary transactionOfMethod() {
+    public TransactionBoundary businessLogicTransaction() {
         return isAsync() ? TransactionBoundary.NOT_SUPPORTED : transaction();
     }
 

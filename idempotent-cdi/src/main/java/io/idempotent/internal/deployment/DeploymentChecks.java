@@ -186,7 +186,7 @@ public class DeploymentChecks implements BuildCompatibleExtension {
      * @param components the registry to which the synthetic bean is added
      */
     @Synthesis
-    public void handOn(SyntheticComponents components) {
+    public void addIdempotentClassesBean(SyntheticComponents components) {
         beanClasses.removeAll(specialized);
         beanClasses.removeIf(DeploymentChecks::isOfServer);
         String[] idempotent = idempotentClasses().toArray(String[]::new);

@@ -200,7 +200,7 @@ public final class InterceptionCheck {
      */
     private boolean isServedByFilter(BeanMethod method) {
         return Binding.inRequest(method.method(), method.beanClass()).isPresent()
-                && (method.servesRequests() || method.isHelper())
+                && (method.servesRequests() || method.isExemptFromClassAnnotation())
                 && components.beansOf(AnswerFormat.class).findAny().isPresent();
     }
 

@@ -91,7 +91,7 @@ public final class MethodCheck {
     }
 
     private List<Problem> problems() {
-        if (method.isHelper()) {
+        if (method.isExemptFromClassAnnotation()) {
             httpModule(context.hasHttpModule());
             return check.problems();
         }
@@ -104,7 +104,7 @@ public final class MethodCheck {
         lateObserver();
         FaultToleranceCheck.warn(method, check);
         CheckedExceptionCheck.warn(method, definition, context.settings().rollback(), check);
-        check.claim(definition, method.transactionOfMethod());
+        check.claim(definition, method.businessLogicTransaction());
         boolean isResponse = (definition.isForRequests() && method.returnsResponse())
                 || replaysResponseByArguments(method, definition);
         if (isResponse) {
@@ -131,13 +131,13 @@ public final class MethodCheck {
      * Returns whether the method is not a business method. Either the container calls it without the interceptors of
      * business methods, for example for {@code @PostConstruct}, or it is a standard method such as {@code toString}.
      */
-    static boolean isCallback(Method method) {
+    static boolean isNonBusinessMethod(Method method) {
         return BeanMethod.isOfPlatform(method) || !Collections.disjoint(CALLBACKS, BeanMethod.annotations(method));
     }
 
     private void place() {
         check.rejectIf(
-                        isCallback(method.method()),
+                        isNonBusinessMethod(method.method()),
                         Message.CALLBACK_METHOD,
                         "the container calls the method itself, and runs no interceptor around it; call an @Idempotent"
                                 + " method of another bean from it")

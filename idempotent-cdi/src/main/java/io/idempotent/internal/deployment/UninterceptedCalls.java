@@ -200,7 +200,7 @@ final class UninterceptedCalls {
     List<Problem> ownCalls(Class<?> beanClass) {
         List<BeanMethod> idempotent = BeanClassCheck.idempotentMethods(beanClass.getName()).stream()
                 .filter(one ->
-                        !one.isHelper() && !Modifier.isPrivate(one.method().getModifiers()))
+                        !one.isExemptFromClassAnnotation() && !Modifier.isPrivate(one.method().getModifiers()))
                 .filter(UninterceptedCalls::needsInterception)
                 .toList();
         return DeclaredTypes.hierarchy(beanClass).stream()
@@ -251,7 +251,7 @@ final class UninterceptedCalls {
                 && idempotent.beanClass().isAnnotationPresent(Singleton.class);
         return hasOwn
                 && (hasOther && !isSingleton ? caller.ownCalls() : caller.calls())
-                        .stream().anyMatch(called -> called.owner().equals(type) && means(called, idempotent));
+                        .stream().anyMatch(called -> called.owner().equals(type) && refersTo(called, idempotent));
     }
 
     /**
@@ -284,7 +284,7 @@ final class UninterceptedCalls {
      * it is part of a call that was already intercepted.
      */
     private static boolean isWithin(Signature caller, BeanMethod idempotent) {
-        return means(caller, idempotent)
+        return refersTo(caller, idempotent)
                 || (LAMBDA.matcher(caller.name()).matches()
                         && nameOf(caller).equals(idempotent.method().getName())
                         && idempotent
@@ -297,7 +297,7 @@ final class UninterceptedCalls {
      * Returns whether the signature denotes the idempotent method, as its own class or a generic superclass or
      * interface declares it.
      */
-    private static boolean means(Signature signature, BeanMethod idempotent) {
+    private static boolean refersTo(Signature signature, BeanMethod idempotent) {
         return signature.name().equals(idempotent.method().getName())
                 && idempotent.declarations().anyMatch(method -> isOf(signature, method));
     }
@@ -378,7 +378,7 @@ final class UninterceptedCalls {
                                 Modifier.isPublic(caller.getModifiers()) && !isSame(caller, idempotent.method()))
                         .filter(caller -> new BeanMethod(caller, decorator)
                                 .calls()
-                                .anyMatch(called -> receivers.contains(called.owner()) && means(called, idempotent)))
+                                .anyMatch(called -> receivers.contains(called.owner()) && refersTo(called, idempotent)))
                         .map(caller -> new Problem(
                                 Message.SELF_INVOCATION,
                                 Problem.place(idempotent.method()),

@@ -145,7 +145,7 @@ final class CanonicalForms {
      * Returns whether the class is a JSON node of a library that release 1.0 did not recognize. That release compared
      * such nodes like ordinary objects.
      */
-    static boolean isLaterTree(Class<?> type) {
+    static boolean isJsonNodeUnknownToFirstRelease(Class<?> type) {
         return JsonTree.of(type).filter(tree -> tree != JsonTree.JACKSON_2).isPresent();
     }
 

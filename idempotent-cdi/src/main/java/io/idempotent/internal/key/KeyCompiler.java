@@ -145,7 +145,7 @@ public final class KeyCompiler {
     public KeyTemplate compileForPeriod(List<String> key, List<String> payload) {
         boolean isOneJob = key.isEmpty()
                 && Arrays.stream(method.getParameters())
-                        .allMatch(parameter -> SchedulerArguments.isOne(parameter)
+                        .allMatch(parameter -> SchedulerArguments.isSchedulerArgument(parameter)
                                 && !parameter.isAnnotationPresent(IdempotencyKey.class));
         return compile(isOneJob ? JOB_KEY : key, payload, true);
     }
@@ -159,7 +159,7 @@ public final class KeyCompiler {
     }
 
     private boolean isScheduled() {
-        return Arrays.stream(method.getParameters()).anyMatch(SchedulerArguments::isOne)
+        return Arrays.stream(method.getParameters()).anyMatch(SchedulerArguments::isSchedulerArgument)
                 || (Runnable.class.isAssignableFrom(method.getDeclaringClass())
                         && method.getName().equals("run"))
                 || Arrays.stream(method.getAnnotations())
@@ -313,7 +313,7 @@ public final class KeyCompiler {
             return constant(content.substring(1, content.length() - 1));
         }
         if (!hasParameterNames) {
-            nameless();
+            reportMissingParameterNames();
             return constant("");
         }
         Declared declared = PartOptions.NONE.parse(content);
@@ -368,7 +368,7 @@ public final class KeyCompiler {
      * Reports that the class was compiled without parameter names. The problem names the class instead of the method,
      * so that it is reported once per class.
      */
-    private void nameless() {
+    private void reportMissingParameterNames() {
         Problem problem = new Problem(
                 Message.NO_PARAMETER_NAMES,
                 method.getDeclaringClass().getName(),

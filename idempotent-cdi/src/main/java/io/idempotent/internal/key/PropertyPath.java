@@ -89,7 +89,7 @@ record PropertyPath(List<Object> steps) {
      * because stored keys were read with them. Any other step names a member of the JSON object.
      */
     private static boolean isTreeGetter(Class<?> type, Object step) {
-        return CanonicalForms.isLaterTree(type)
+        return CanonicalForms.isJsonNodeUnknownToFirstRelease(type)
                 && step instanceof String name
                 && name.startsWith("as")
                 && Properties.of(type).names().contains(name);

@@ -21,7 +21,7 @@ public final class SchedulerArguments {
 
     private SchedulerArguments() {}
 
-    static boolean isOne(Parameter parameter) {
+    static boolean isSchedulerArgument(Parameter parameter) {
         return TYPES.contains(parameter.getType().getSimpleName());
     }
 
@@ -33,7 +33,7 @@ public final class SchedulerArguments {
         return keys.keyParts().stream()
                 .filter(Argument.class::isInstance)
                 .map(Argument.class::cast)
-                .filter(argument -> isOne(method.getParameters()[argument.index()]))
+                .filter(argument -> isSchedulerArgument(method.getParameters()[argument.index()]))
                 .flatMap(argument -> argument.path().steps().stream())
                 .map(String::valueOf)
                 .filter(TIME.asMatchPredicate())

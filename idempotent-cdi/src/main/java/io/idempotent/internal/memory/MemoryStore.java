@@ -222,7 +222,7 @@ public final class MemoryStore implements IdempotencyStore, InDoubtRecords, Stor
         Optional<Entry> found = unchanged(turn);
         found.ifPresent(entry -> keep(
                 entry.digest(),
-                decision.isOpen()
+                decision.isStillInDoubt()
                         ? Optional.of(entry.askedAgainAt(after(decision.pause()), turn.timesAsked()))
                         : decision.outcome().map(outcome -> entry.foundDone(outcome, now()))));
         return found.isPresent();

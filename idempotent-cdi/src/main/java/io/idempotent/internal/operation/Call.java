@@ -205,11 +205,11 @@ public record Call(
      * Returns the completion that a claim writes before the method runs. Unless the claim is provisional, it records a
      * success in advance, so a method without a result needs no second write.
      */
-    public Completion presumed(Clock clock) {
+    public Completion completionAtClaim(Clock clock) {
         if (claimsProvisionally()) {
             return completion(ProvisionalClaim.at(clock.instant()), Optional.empty());
         }
-        return operation.outcomes().returnsNothing() ? success(null) : gone();
+        return operation.outcomes().returnsNothing() ? success(null) : successWithoutStoredResult();
     }
 
     public boolean claimsProvisionally() {
@@ -224,7 +224,7 @@ public record Call(
     }
 
     /** Returns the completion for a call that succeeded, but whose result cannot be stored. */
-    public Completion gone() {
+    public Completion successWithoutStoredResult() {
         return completion(operation.outcomes().gone(), Optional.empty());
     }
 

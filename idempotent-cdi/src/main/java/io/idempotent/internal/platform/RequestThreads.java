@@ -18,7 +18,7 @@ public final class RequestThreads {
      * Returns how many request threads may wait for running calls, so that at least half of the threads remain for
      * other requests.
      */
-    public static int spare(ServerLookup server) {
+    public static int maxWaiting(ServerLookup server) {
         return GlassFish.isGlassFishItself(server)
                 ? 2
                 : Math.min(64, 8 * Runtime.getRuntime().availableProcessors());

@@ -58,12 +58,12 @@ public record ReconciliationDecision(Outcome event, Optional<Bytes> outcome, Dur
     }
 
     /** Returns the decision that the record stays in doubt, and that the reconciler is called again after a pause. */
-    public static ReconciliationDecision open(Duration pause, String note) {
+    public static ReconciliationDecision stillInDoubt(Duration pause, String note) {
         return new ReconciliationDecision(Outcome.STILL_IN_DOUBT, Optional.empty(), pause, note);
     }
 
     /** Returns whether the record stays in doubt. */
-    public boolean isOpen() {
+    public boolean isStillInDoubt() {
         return event == Outcome.STILL_IN_DOUBT;
     }
 
@@ -83,7 +83,7 @@ public record ReconciliationDecision(Outcome event, Optional<Bytes> outcome, Dur
             case FOUND_DONE ->
                 done(operation, record, format -> outcome(format, verdict), "happened: " + verdict.reason());
             case FOUND_NOT_DONE -> notDone("did not happen: " + verdict.reason());
-            default -> open(pause(record.timesAsked(), settings), "unknown: " + verdict.reason());
+            default -> stillInDoubt(pause(record.timesAsked(), settings), "unknown: " + verdict.reason());
         };
     }
 

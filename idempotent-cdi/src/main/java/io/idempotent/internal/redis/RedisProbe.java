@@ -56,7 +56,7 @@ public final class RedisProbe {
      * The number of Redis keys that a probe uses. They have the hash tags 0 to 7, whose slots lie in all four quarters
      * of a cluster's slot range.
      */
-    private static final int NAMES = 8;
+    private static final int KEY_COUNT = 8;
 
     private static final Pattern ADDRESS = Pattern.compile("(?:redis|valkey)s?://(?:[^\\s\"']*@)?([^\\s\"',]+)");
 
@@ -130,13 +130,13 @@ public final class RedisProbe {
     private CompletableFuture<?> reply() {
         RScript script = client.getScript(ByteArrayCodec.INSTANCE);
         List<CompletableFuture<Object>> replies = new ArrayList<>();
-        for (int tag = 0; tag < NAMES; tag++) {
+        for (int tag = 0; tag < KEY_COUNT; tag++) {
             List<Object> name = List.of(keyPrefix + "probe:{" + tag + "}" + UUID.randomUUID());
             replies.add(RedisSender.retryOnNoScript(
                     () -> script.<Object>evalAsync(RScript.Mode.READ_WRITE, SCRIPT, RScript.ReturnType.VALUE, name)
                             .toCompletableFuture()));
         }
-        return quorum(replies, client.getConfig().isClusterConfig() ? 1 : NAMES);
+        return quorum(replies, client.getConfig().isClusterConfig() ? 1 : KEY_COUNT);
     }
 
     /**

@@ -102,7 +102,7 @@ final class RedisSender implements AutoCloseable {
 
     /**
      * Sends a step over the shared connection if possible, and otherwise through {@link RScript}. The future may
-     * complete with null instead of a reply; pass it to {@link #settled} to retry the step in that case.
+     * complete with null instead of a reply; pass it to {@link #awaitOrResend} to retry the step in that case.
      */
     CompletableFuture<@Nullable List<?>> send(Step step) {
         return withoutThreadLocals(() -> {
@@ -116,7 +116,7 @@ final class RedisSender implements AutoCloseable {
      * Waits for a step that was sent over the shared connection, and resends it through {@link RScript} if it got no
      * clear reply. Returns the future that will have the final reply.
      */
-    CompletableFuture<@Nullable List<?>> settled(Step step, CompletableFuture<@Nullable List<?>> sent, long until)
+    CompletableFuture<@Nullable List<?>> awaitOrResend(Step step, CompletableFuture<@Nullable List<?>> sent, long until)
             throws InterruptedException, ExecutionException, TimeoutException {
         return sent instanceof SharedConnection.PendingStep shared && shared.await(until) == null
                 ? byScript(step)
@@ -132,7 +132,7 @@ final class RedisSender implements AutoCloseable {
         steps.forEach(step -> all.add(send(step)));
         for (int i = 0; i < all.size(); i++) {
             try {
-                all.set(i, settled(steps.get(i), all.get(i), until));
+                all.set(i, awaitOrResend(steps.get(i), all.get(i), until));
             } catch (InterruptedException | ExecutionException | TimeoutException failure) {
                 all.set(i, CompletableFuture.failedFuture(unwrapped(failure)));
             }

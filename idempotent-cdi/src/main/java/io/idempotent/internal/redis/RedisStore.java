@@ -108,7 +108,7 @@ public final class RedisStore implements IdempotencyStore, RecordCache, AutoClos
     public Acquisition acquire(Reservation reservation) {
         Hold hold = reservation.hold();
         Step step = scripts.acquire(hold, reservation.lease());
-        return secondFingerprints.saving(
+        return secondFingerprints.acquireAndSave(
                 reservation,
                 matches -> execute(
                         step,
@@ -169,7 +169,7 @@ public final class RedisStore implements IdempotencyStore, RecordCache, AutoClos
     }
 
     private Transition transition(Step step) {
-        return execute(step, PackedRecord::transition, Transition::unavailable, unknown -> retryIfOpen(unknown, step));
+        return execute(step, PackedRecord::transition, Transition::unavailable, unknown -> resendIfAbandoned(unknown, step));
     }
 
     /**
@@ -189,7 +189,7 @@ public final class RedisStore implements IdempotencyStore, RecordCache, AutoClos
             return unavailable.apply(redacted(notSent));
         }
         try {
-            sent = sender.settled(step, sent, until);
+            sent = sender.awaitOrResend(step, sent, until);
             List<?> reply = sent.isDone() ? sent.get() : sent.get(until - System.nanoTime(), TimeUnit.NANOSECONDS);
             return read.apply(Objects.requireNonNull(reply));
         } catch (Throwable failure) {
@@ -215,7 +215,7 @@ public final class RedisStore implements IdempotencyStore, RecordCache, AutoClos
      * for example because of an interrupt.
      */
     @SuppressWarnings("FutureReturnValueIgnored") // The caller already got an "unavailable" reply.
-    private void retryIfOpen(CompletableFuture<?> sent, Step step) {
+    private void resendIfAbandoned(CompletableFuture<?> sent, Step step) {
         sent.thenAccept(reply -> {
             if (reply == null) {
                 sender.byScript(step);

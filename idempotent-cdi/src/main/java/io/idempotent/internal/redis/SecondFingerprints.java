@@ -51,7 +51,7 @@ final class SecondFingerprints {
      * @param acquire acquires the record. It receives a predicate that tests whether a stored fingerprint matches the
      *     call, and that throws if Redis does not reply
      */
-    Acquisition saving(Reservation reservation, Function<Predicate<Fingerprint>, Acquisition> acquire) {
+    Acquisition acquireAndSave(Reservation reservation, Function<Predicate<Fingerprint>, Acquisition> acquire) {
         long until = System.nanoTime() + timeout.toNanos();
         Predicate<Fingerprint> matches = stored -> reservation.matches(stored, Optional.empty())
                 || reservation
@@ -90,7 +90,7 @@ final class SecondFingerprints {
     private List<?> await(Step step, CompletableFuture<@Nullable List<?>> sent, long until) {
         try {
             return Objects.requireNonNull(
-                    sender.settled(step, sent, until).get(until - System.nanoTime(), TimeUnit.NANOSECONDS));
+                    sender.awaitOrResend(step, sent, until).get(until - System.nanoTime(), TimeUnit.NANOSECONDS));
         } catch (InterruptedException | ExecutionException | TimeoutException failure) {
             throw new CompletionException(RedisSender.unwrapped(failure));
         }

@@ -104,7 +104,7 @@ class SharedConnection extends ByteToMessageDecoder {
         Duration checkInterval = timeout.dividedBy(CHECKS_PER_TIMEOUT);
         return new SharedConnection(
                         checkInterval.compareTo(MAX_CHECK_INTERVAL) < 0 ? checkInterval : MAX_CHECK_INTERVAL, RETRY)
-                .connected(node, name);
+                .startConnecting(node, name);
     }
 
     /**
@@ -113,7 +113,7 @@ class SharedConnection extends ByteToMessageDecoder {
      *
      * @param name the Redis key of any record on that node
      */
-    final SharedConnection connected(RedisClient node, String name) {
+    final SharedConnection startConnecting(RedisClient node, String name) {
         try {
             node.getConfig().getGroup().execute(() -> connect(node, name));
         } catch (RejectedExecutionException stopped) {

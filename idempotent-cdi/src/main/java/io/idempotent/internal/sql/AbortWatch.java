@@ -43,7 +43,7 @@ final class AbortWatch {
      */
     void requireNotAborted() {
         if (isAborted.getAsBoolean()) {
-            throw SqlDatabase.logged(ABORTED);
+            throw SqlDatabase.loggedException(ABORTED);
         }
     }
 }

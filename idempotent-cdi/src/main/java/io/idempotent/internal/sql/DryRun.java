@@ -36,7 +36,7 @@ public final class DryRun {
     public static <T> T rolledBack(SqlDatabase database, Callable<T> work) throws Exception {
         Deque<T> results = new ArrayDeque<>();
         try {
-            return database.apart(() -> finish(results, work.call()));
+            return database.callInNewTransaction(() -> finish(results, work.call()));
         } catch (Finished expected) {
             return results.getLast();
         }

@@ -100,7 +100,7 @@ public record Row(
      * row is released, is past its retention, or has an expired lease and needs no reconciliation. The row may have
      * changed since it was read.
      */
-    public boolean absent() {
+    public boolean canBeTakenOver() {
         return switch (state) {
             case RELEASED, RELEASED_BY_COMMIT -> true;
             case SUCCEEDED -> retentionLeft <= 0;
@@ -145,7 +145,7 @@ public record Row(
         return left.minus(RetentionMargin.of(left));
     }
 
-    /** Returns the reply to another attempt with the same key. Call it only if the row is not {@link #absent}. */
+    /** Returns the reply to another attempt with the same key. Call it only if the row is not {@link #canBeTakenOver}. */
     public Acquisition replyTo(Reservation reservation) {
         return matches(reservation) ? replyToDuplicate() : Acquisition.Refused.MISMATCH;
     }
@@ -229,7 +229,7 @@ public record Row(
     }
 
     /** Converts a value to the form that its column stores: bytes, a number, or a string. */
-    static Object sanitized(Object value) {
+    static Object columnValue(Object value) {
         if (value instanceof Digest digest) {
             return digest.value();
         }

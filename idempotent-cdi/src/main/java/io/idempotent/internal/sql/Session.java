@@ -221,6 +221,6 @@ public final class Session implements AutoCloseable {
         if (value instanceof Row.OfMethod flag) {
             return database.isMethod(flag.operation()) ? 1 : 0;
         }
-        return value instanceof Text text ? database.encoding().encode(text) : Row.sanitized(value);
+        return value instanceof Text text ? database.encoding().encode(text) : Row.columnValue(value);
     }
 }

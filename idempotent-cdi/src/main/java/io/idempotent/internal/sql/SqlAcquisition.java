@@ -172,14 +172,14 @@ final class SqlAcquisition {
     }
 
     private Parameters parameters() {
-        return Row.parameters(reservation).and("min_expiry", minimumRetention());
+        return Row.parameters(reservation).and("min_expiry", earliestExpiry());
     }
 
     /**
      * Returns the earliest time at which the row may expire, in epoch milliseconds, or 0 if the key never expires. That
      * time is after the key's own expiry, so the purge never removes the row of a key that could still be used.
      */
-    private long minimumRetention() {
+    private long earliestExpiry() {
         return reservation
                 .usableUntil()
                 .map(until -> until.plus(EXPIRY_MARGIN).toEpochMilli())
@@ -190,7 +190,7 @@ final class SqlAcquisition {
         if (row.expiredIntoDoubt()) {
             return markInDoubt(row);
         }
-        if (!row.absent()) {
+        if (!row.canBeTakenOver()) {
             return Optional.of(
                     row.state() == State.IN_PROGRESS
                                     && row.owner().equals(reservation.owner())

@@ -211,7 +211,7 @@ public final class SqlDatabase {
      * transaction.
      */
     public <T> T inNewTransaction(SqlFunction<Session, T> work) throws Exception {
-        return retrying(() -> apart(() -> onConnection(work)));
+        return retrying(() -> callInNewTransaction(() -> onConnection(work)));
     }
 
     /**
@@ -276,7 +276,7 @@ public final class SqlDatabase {
      * Runs work in a new transaction, while the caller's transaction is suspended. The work obtains its connections
      * itself.
      */
-    public <T> T apart(Callable<T> work) throws Exception {
+    public <T> T callInNewTransaction(Callable<T> work) throws Exception {
         return isInTransaction()
                 ? withPermit(() -> transactions.suspending(() -> transactions.inNewTransaction(work)))
                 : transactions.inNewTransaction(work);
@@ -337,7 +337,7 @@ public final class SqlDatabase {
      * is still active then, the connection takes part in it.
      */
     public <T> T inCallersTransaction(SqlFunction<Session, T> work) throws SQLException {
-        return route.follow(() -> onConnectionOfCallers(work, SqlDatabase::logged));
+        return route.follow(() -> onConnectionOfCallers(work, SqlDatabase::loggedException));
     }
 
     /**
@@ -400,7 +400,7 @@ public final class SqlDatabase {
      * Logs a mistake of the application and returns the exception to throw. The log entry is needed because an HTTP
      * client is only asked to retry, which does not help.
      */
-    static IllegalStateException logged(String mistake) {
+    static IllegalStateException loggedException(String mistake) {
         Warnings.log(new Problem(Message.UNUSABLE_TRANSACTION, "idempotent.datasource", mistake));
         return new IllegalStateException(mistake);
     }
@@ -411,7 +411,7 @@ public final class SqlDatabase {
      */
     public void findPayaraPool() {
         try {
-            payaraPool = apart(() -> inCallersTransaction(session -> PayaraPool.of(registry.getTransactionKey())
+            payaraPool = callInNewTransaction(() -> inCallersTransaction(session -> PayaraPool.of(registry.getTransactionKey())
                     .filter(pool -> enlisted(pool).isPresent())));
         } catch (Exception other) {
             Warnings.log(
@@ -430,7 +430,7 @@ public final class SqlDatabase {
      */
     public void findAborts() {
         try {
-            detectsAborts = apart(() -> inCallersTransaction(session -> dialect.watchForAbort(session.connection())
+            detectsAborts = callInNewTransaction(() -> inCallersTransaction(session -> dialect.watchForAbort(session.connection())
                     .filter(isAborted -> !isAborted.getAsBoolean())
                     .isPresent()));
         } catch (Exception other) {

@@ -95,7 +95,7 @@ public final class SqlStore
         } catch (Exception failure) {
             return Acquisition.unavailable(database.reported(failure));
         }
-        return found.filter(row -> !row.absent())
+        return found.filter(row -> !row.canBeTakenOver())
                 .map(row -> matches.test(row.fingerprint()) ? row.replyToDuplicate() : Acquisition.Refused.MISMATCH)
                 .orElseGet(() -> new Acquisition.InProgress(Duration.ZERO));
     }
@@ -181,7 +181,7 @@ public final class SqlStore
     private Optional<Acquisition> success(Reservation reservation) throws SQLException {
         Session.SqlFunction<Session, Optional<Acquisition>> read = session -> database.dialect()
                 .read(session, reservation.digest())
-                .filter(row -> !row.absent())
+                .filter(row -> !row.canBeTakenOver())
                 .map(row -> row.replyTo(reservation))
                 .filter(Acquisition.Succeeded.class::isInstance);
         Optional<Acquisition> inSnapshot = database.inCallersTransaction(read);

@@ -87,7 +87,7 @@ class SharedConnectionTest {
     }
 
     private static SharedConnection impatient(RedisClient node, String name) {
-        return new SharedConnection(LOOK, Duration.ZERO).connected(node, name);
+        return new SharedConnection(LOOK, Duration.ZERO).startConnecting(node, name);
     }
 
     @Test
@@ -200,7 +200,7 @@ class SharedConnectionTest {
         }
 
         static SharedConnection opened(RedisClient node, String name) {
-            return new Forgetful().connected(node, name);
+            return new Forgetful().startConnecting(node, name);
         }
 
         @Override
@@ -226,7 +226,7 @@ class SharedConnectionTest {
     void connectionThatGoesOnAfterItFellOutOfStep_isCaught() throws IOException {
         CorruptReplies replies = new CorruptReplies(LOOK.multipliedBy(10), Fault.DELAY);
         try (FaultProxy wire = FaultProxy.before(REDIS, replies)) {
-            assertThatThrownBy(() -> callUntil(() -> false, wire, (node, name) -> new GoingOn().connected(node, name)))
+            assertThatThrownBy(() -> callUntil(() -> false, wire, (node, name) -> new GoingOn().startConnecting(node, name)))
                     .hasCauseInstanceOf(AssertionError.class);
         }
     }

@@ -284,7 +284,7 @@ class StatementConditionsTest extends OnDatabase {
         return List.of(
                 ReconciliationDecision.done(keep("found").outcome(), "note"),
                 ReconciliationDecision.notDone("note"),
-                ReconciliationDecision.open(Duration.ZERO, "note"));
+                ReconciliationDecision.stillInDoubt(Duration.ZERO, "note"));
     }
 
     @Test

@@ -61,7 +61,7 @@ public record RecordRow(
         };
         return new RecordRow(
                 state,
-                SqlInDoubtRecords.doubtful(row),
+                SqlInDoubtRecords.readLastAttempt(row),
                 Row.reconciles(row.getString("recovery")),
                 SqlInDoubtRecords.instant(row, since),
                 SqlInDoubtRecords.instant(row, "held_until"),

@@ -62,13 +62,13 @@ public final class SqlDocumentNumbers implements DocumentNumbers {
             throw new IllegalArgumentException(
                     "The name of a series must have 1 to " + Row.SERIES_LENGTH + " characters");
         }
-        Optional<String> owner = tenant.get();
-        Digest digest = DigestEncoder.digest(owner, Optional.empty(), DOMAIN, List.of(CanonicalValue.text(series)));
+        Optional<String> tenantId = tenant.get();
+        Digest digest = DigestEncoder.digest(tenantId, Optional.empty(), DOMAIN, List.of(CanonicalValue.text(series)));
         OptionalLong number = nextCached(digest);
         if (number.isPresent()) {
             return number.getAsLong();
         }
-        long last = allocateBlock(digest, owner, series);
+        long last = allocateBlock(digest, tenantId, series);
         return firstOf(digest, last - block + 1, last);
     }
 
@@ -95,20 +95,20 @@ public final class SqlDocumentNumbers implements DocumentNumbers {
      * meanwhile, so a thread that waits for a connection blocks no other thread.
      */
     @SuppressWarnings("deprecation")
-    private long allocateBlock(Digest digest, Optional<String> owner, String series) {
+    private long allocateBlock(Digest digest, Optional<String> tenantId, String series) {
         try {
-            return last(digest, owner, series);
+            return last(digest, tenantId, series);
         } catch (Exception failure) {
             throw new DocumentNumbersUnavailableException(database.reported(failure));
         }
     }
 
-    private long last(Digest digest, Optional<String> owner, String series) throws Exception {
+    private long last(Digest digest, Optional<String> tenantId, String series) throws Exception {
         OptionalLong last = database.inNewTransaction(session -> advanced(session, digest));
         if (last.isPresent()) {
             return last.getAsLong();
         }
-        seed(database, digest, owner, series);
+        seed(database, digest, tenantId, series);
         return database.inNewTransaction(session -> advanced(session, digest)).orElseThrow();
     }
 

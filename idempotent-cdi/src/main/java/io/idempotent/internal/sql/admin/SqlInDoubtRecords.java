@@ -113,7 +113,7 @@ final class SqlInDoubtRecords implements InDoubtRecords {
         SqlFunction<ResultSet, InDoubtRecord> reader = row -> {
             // This throws for a recovery code that this version does not know, so that the row counts as unreadable.
             Row.reconciles(row.getString("recovery"));
-            return doubtful(row);
+            return readLastAttempt(row);
         };
         return database.inNewTransaction(session -> after.next(
                 session, AdminStatement.EXPIRED_LEASES, "lease_until", batch, ifReadable(reader), Parameters.NONE));
@@ -179,7 +179,7 @@ final class SqlInDoubtRecords implements InDoubtRecords {
                 AdminStatement.DUE_FOR_RECONCILIATION,
                 "ask_at",
                 most,
-                ifReadable(SqlInDoubtRecords::doubtful),
+                ifReadable(SqlInDoubtRecords::readLastAttempt),
                 Parameters.of("operation", database.spellings(operation)))));
     }
 
@@ -187,7 +187,7 @@ final class SqlInDoubtRecords implements InDoubtRecords {
      * Reads the last attempt of a row in any state. If the row is not in doubt, the time and the reason of the doubt
      * are meaningless.
      */
-    static InDoubtRecord doubtful(ResultSet row) throws SQLException {
+    static InDoubtRecord readLastAttempt(ResultSet row) throws SQLException {
         Hold hold = new Hold(
                 new Digest(Bytes.of(row.getBytes("digest"))),
                 new Fingerprint(Bytes.of(row.getBytes("fingerprint"))),
@@ -222,7 +222,7 @@ final class SqlInDoubtRecords implements InDoubtRecords {
     private boolean settled(InDoubtRecord claimed, ReconciliationDecision decision) throws Exception {
         Parameters values = Parameters.of("note", Row.text(decision.note(), Row.VERDICT_LENGTH))
                 .and("new_owner", Owner.fresh());
-        if (decision.isOpen()) {
+        if (decision.isStillInDoubt()) {
             return changed(AdminStatement.POSTPONE_RECONCILIATION, claimed, values.and("delay", decision.pause()));
         }
         return decision.outcome().isPresent()

@@ -328,7 +328,7 @@ final class SqlRecords implements IdempotencyRecords {
                         id,
                         note,
                         row -> row.inDoubt().timesAsked() == 0
-                                || settle(row, ReconciliationDecision.open(Duration.ZERO, note)))
+                                || settle(row, ReconciliationDecision.stillInDoubt(Duration.ZERO, note)))
                 .isPresent();
     }
 
@@ -339,7 +339,7 @@ final class SqlRecords implements IdempotencyRecords {
     private boolean settle(RecordRow seen, ReconciliationDecision decision) {
         InDoubtRecord doubt = seen.inDoubt();
         boolean isSettled = orUnavailable(() -> doubts.settle(doubt, decision));
-        if (isSettled && !decision.isOpen()) {
+        if (isSettled && !decision.isStillInDoubt()) {
             events.publish(decision.event(), doubt.origin(), doubt.age());
         }
         return isSettled

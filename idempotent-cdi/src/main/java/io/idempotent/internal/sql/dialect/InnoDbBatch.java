@@ -139,7 +139,7 @@ abstract class InnoDbBatch {
 
     private boolean isDone(Claim claim) {
         return known.get(digest(claim)) instanceof Status.Found found
-                && !found.row().absent()
+                && !found.row().canBeTakenOver()
                 && found.row().replyTo(claim.reservation()) instanceof Acquisition.Succeeded;
     }
 
@@ -152,7 +152,7 @@ abstract class InnoDbBatch {
         StandardClaim single = dialect.newClaim(session, claim);
         if (status instanceof Status.Found found) {
             claim.onRowFound().run();
-            return found.row().absent()
+            return found.row().canBeTakenOver()
                     ? single.runAfter(StandardClaim.Insert.SKIPPED)
                     : found.row().replyTo(claim.reservation());
         }

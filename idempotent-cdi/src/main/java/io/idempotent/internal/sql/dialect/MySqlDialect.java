@@ -55,7 +55,7 @@ final class MySqlDialect extends InnoDbDialect {
             if (fault(failure) != Fault.LOCKED) {
                 throw failure;
             }
-            return read(session, digest).filter(row -> !row.absent()).isEmpty();
+            return read(session, digest).filter(row -> !row.canBeTakenOver()).isEmpty();
         }
     }
 

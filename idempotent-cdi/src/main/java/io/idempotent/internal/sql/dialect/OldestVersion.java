@@ -25,7 +25,7 @@ record OldestVersion(String product, int major, int minor, Optional<String> exem
      * Returns a sentence that asks for an upgrade if the given version is older than this one. A version that cannot be
      * parsed counts as new enough.
      */
-    Optional<String> compare(String version) {
+    Optional<String> problemIfTooOld(String version) {
         Matcher found = NUMBERS.matcher(version);
         if (!found.find()) {
             return Optional.empty();

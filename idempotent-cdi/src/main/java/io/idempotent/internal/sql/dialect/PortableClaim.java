@@ -68,7 +68,7 @@ final class PortableClaim {
     private Acquisition rounds() throws SQLException {
         for (int round = 0; round < ROUNDS; round++) {
             Optional<Row> row = round > 0 || claim.readsFirst() ? dialect.read(session, digest) : Optional.empty();
-            if (row.isPresent() && !row.get().absent()) {
+            if (row.isPresent() && !row.get().canBeTakenOver()) {
                 return row.get().replyTo(claim.reservation());
             }
             boolean discarded = row.isPresent() && row.get().change(session, SqlStatement.DISCARD, Parameters.NONE);

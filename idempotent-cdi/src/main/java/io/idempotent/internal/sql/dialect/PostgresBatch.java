@@ -153,7 +153,7 @@ final class PostgresBatch {
                             row -> Map.entry(digest(row), Row.read(row)),
                             Parameters.of("digests", new Parameters.Array(digests)))
                     .forEach(found -> rows.put(found.getKey(), found.getValue()));
-            rows.values().removeIf(Row::absent);
+            rows.values().removeIf(Row::canBeTakenOver);
         }
         return rows;
     }

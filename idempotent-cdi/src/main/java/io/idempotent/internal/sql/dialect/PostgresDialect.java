@@ -227,7 +227,7 @@ final class PostgresDialect extends StandardDialect {
     public boolean isLockedByCall(Session session, Digest digest) throws SQLException {
         session.update(LOCK_FOR_WRITING, Parameters.NONE);
         boolean hasNoOwner = read(session, digest)
-                .filter(row -> row.absent() && row.state() != Row.State.IN_PROGRESS)
+                .filter(row -> row.canBeTakenOver() && row.state() != Row.State.IN_PROGRESS)
                 .isPresent();
         return !hasNoOwner || !PostgresClaim.lockKey(session, digest);
     }

@@ -94,10 +94,10 @@ final class PostgresStatements {
      * migration 3, the index for that scan contains all rows that need reconciliation, whatever their state. All other
      * rows keep their value, so that their update writes no index (a heap-only update).
      */
-    private static final String LEASE_ENDED =
+    private static final String EXCLUDE_FROM_LEASE_SCAN =
             "lease_until = CASE r.recovery WHEN 'A' THEN r.lease_until ELSE r.expires_at END";
 
-    static final String COMPLETE_APART = "UPDATE {reservation} r SET {completed}, " + LEASE_ENDED
+    static final String COMPLETE_APART = "UPDATE {reservation} r SET {completed}, " + EXCLUDE_FROM_LEASE_SCAN
             + " WHERE id = :id AND owner = :owner AND {unfinished}";
 
     /** The SET clause of a completion in an upsert, where a column that is read must be qualified with its table. */
@@ -106,7 +106,7 @@ final class PostgresStatements {
             expires_at = LEAST(GREATEST(r.expires_at, {present} + :retention), {present} + :max_retention)""";
 
     private static final String COMPLETE =
-            upsert(":id, CAST(:owner AS BYTEA) || :owner", "id", COMPLETED + ", " + LEASE_ENDED, "r.{unfinished}");
+            upsert(":id, CAST(:owner AS BYTEA) || :owner", "id", COMPLETED + ", " + EXCLUDE_FROM_LEASE_SCAN, "r.{unfinished}");
 
     private static final String COMPLETE_CLAIM = upsert("0, :digest", "digest", COMPLETED, "TRUE");
 

@@ -85,7 +85,7 @@ class StandardClaim {
             }
             claim.onRowFound().run();
             Optional<Row> row = dialect.read(session, digest);
-            if (row.isPresent() && !row.get().absent()) {
+            if (row.isPresent() && !row.get().canBeTakenOver()) {
                 return row.get().replyTo(claim.reservation());
             }
             if (row.isEmpty() && insert == Insert.DUPLICATE) {

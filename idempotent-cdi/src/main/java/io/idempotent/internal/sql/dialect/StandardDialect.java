@@ -258,7 +258,7 @@ abstract class StandardDialect implements Dialect {
 
     @Override
     public Optional<String> unsupportedVersion(Session session) throws SQLException {
-        return oldestVersion().compare(version(session.connection()));
+        return oldestVersion().problemIfTooOld(version(session.connection()));
     }
 
     String version(Connection connection) throws SQLException {

@@ -42,7 +42,7 @@ final class ReservationProbe {
         }
         try {
             Optional<Row> row = database.dialect().read(session, witness.digest());
-            return row.isPresent() ? cutTimes(row.get()) : Optional.of(lost("rolls the whole transaction back"));
+            return row.isPresent() ? checkTimeColumns(row.get()) : Optional.of(lost("rolls the whole transaction back"));
         } catch (SQLException failure) {
             if (!isOfEndedTransaction(failure)) {
                 throw failure;
@@ -56,7 +56,7 @@ final class ReservationProbe {
      * databases silently store a column's largest value in place of one that does not fit, and as a time that value
      * lies in 1970.
      */
-    private static Optional<String> cutTimes(Row row) {
+    private static Optional<String> checkTimeColumns(Row row) {
         return Math.min(row.leaseLeft(), row.retentionLeft()) > -LONG_AGO.toMillis()
                 ? Optional.empty()
                 : Optional.of(

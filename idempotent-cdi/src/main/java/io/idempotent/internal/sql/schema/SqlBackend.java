@@ -251,7 +251,7 @@ public final class SqlBackend {
      * that for the first connection of a transaction and others for a later one, so two are checked.
      */
     private static boolean reportsAutoCommit(SqlDatabase database) throws Exception {
-        return database.apart(() -> {
+        return database.callInNewTransaction(() -> {
             boolean first = database.inCallersTransaction(Session::isAutoCommit);
             return first || database.inCallersTransaction(Session::isAutoCommit);
         });

@@ -116,7 +116,7 @@ public final class StatementCheck {
     private void claim(Session session) throws SQLException {
         Reservation call = Probe.reservation();
         require(
-                clear(dialect.claim(session, new Claim(call, Completion.FREE, true, () -> {})))
+                throwIfSqlError(dialect.claim(session, new Claim(call, Completion.FREE, true, () -> {})))
                         instanceof Acquisition.Acquired);
         require(dialect.completeClaim(session, call.hold(), samples(call)));
         require(dialect.read(session, call.digest()).flatMap(Row::outcome).equals(Optional.of(RESULT)));
@@ -125,15 +125,15 @@ public final class StatementCheck {
                 List.of(
                         new Claim(call, Completion.FREE, true, () -> {}),
                         new Claim(Probe.reservation(), Completion.FREE, true, () -> {})));
-        require(clear(batch.get(0)) instanceof Acquisition.Succeeded
-                && clear(batch.get(1)) instanceof Acquisition.Acquired);
+        require(throwIfSqlError(batch.get(0)) instanceof Acquisition.Succeeded
+                && throwIfSqlError(batch.get(1)) instanceof Acquisition.Acquired);
     }
 
     /**
      * Returns the reply, or throws the database error that it contains. The caller needs that error to decide whether
      * another try can succeed.
      */
-    private static Acquisition clear(Acquisition reply) throws SQLException {
+    private static Acquisition throwIfSqlError(Acquisition reply) throws SQLException {
         if (reply instanceof Acquisition.Refused refused
                 && refused.cause().orElse(null) instanceof SQLException error) {
             throw error;

@@ -382,7 +382,7 @@ class InDoubtRecordsTest extends OnDatabase {
     @Test
     void commitPointOfALateOwner_isRejected_beforeAndAfterTheVerdict() throws Exception {
         for (ReconciliationDecision decision : List.of(
-                ReconciliationDecision.open(Duration.ZERO, ""),
+                ReconciliationDecision.stillInDoubt(Duration.ZERO, ""),
                 ReconciliationDecision.notDone(""),
                 ReconciliationDecision.done(Optional.of(Bytes.of(new byte[] {1})), ""))) {
             Hold late = dead(Recovery.RECONCILE, false);

@@ -72,7 +72,7 @@ class SqlRecordsTest extends OnDatabase {
     @Test
     void askAgain_isDueAtOnce() throws Exception {
         inDoubt();
-        SqlAdmin.of(store).doubts().settle(turn(), ReconciliationDecision.open(HOUR, "looked"));
+        SqlAdmin.of(store).doubts().settle(turn(), ReconciliationDecision.stillInDoubt(HOUR, "looked"));
         assertThat(SqlAdmin.of(store).doubts().due("operation", 10)).isEmpty();
 
         assertThat(records().askAgain(records().inDoubt(1).get(0).id(), "anna", "the bank is back"))

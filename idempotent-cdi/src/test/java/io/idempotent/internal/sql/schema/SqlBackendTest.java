@@ -108,9 +108,9 @@ class SqlBackendTest {
         assertThat(SqlBackend.enlistmentProblem(probed)).isEmpty();
         pool.set(plain);
 
-        assertThatThrownBy(() -> probed.apart(() -> probed.inCallersTransaction(Session::isAutoCommit)))
+        assertThatThrownBy(() -> probed.callInNewTransaction(() -> probed.inCallersTransaction(Session::isAutoCommit)))
                 .hasMessageContaining("outside of the transaction");
-        assertThat(unprobed.apart(() -> unprobed.inCallersTransaction(Session::isAutoCommit)))
+        assertThat(unprobed.callInNewTransaction(() -> unprobed.inCallersTransaction(Session::isAutoCommit)))
                 .as("without the check")
                 .isTrue();
     }

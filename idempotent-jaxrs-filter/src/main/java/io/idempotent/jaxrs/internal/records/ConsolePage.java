@@ -55,7 +55,7 @@ public final class ConsolePage {
             throw new NotFoundException();
         }
         String content = read(file);
-        return Response.ok(address.getPath().endsWith("/") ? seenFromBelow(content) : content, type)
+        return Response.ok(address.getPath().endsWith("/") ? withLinksForTrailingSlash(content) : content, type)
                 .header(HttpHeaders.CACHE_CONTROL, "no-store")
                 .header("Content-Security-Policy", POLICY)
                 .header("X-Frame-Options", "DENY")
@@ -68,7 +68,7 @@ public final class ConsolePage {
      * Adjusts the page's relative links for a URL that ends with a slash, because the browser then resolves them one
      * level deeper.
      */
-    private static String seenFromBelow(String page) {
+    private static String withLinksForTrailingSlash(String page) {
         return page.replace("\"console/", "\"");
     }
 

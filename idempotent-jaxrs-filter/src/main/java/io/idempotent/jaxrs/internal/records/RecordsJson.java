@@ -44,7 +44,7 @@ public final class RecordsJson {
      * The maximum number of candidate keys that {@link #keys} returns. It is limited because each candidate needs its
      * own lookup.
      */
-    private static final int MOST_MEANINGS = 1024;
+    private static final int MAX_CANDIDATE_KEYS = 1024;
 
     private static final List<Function<String, Object>> TYPES = List.of(
             BigDecimal::new,
@@ -214,7 +214,7 @@ public final class RecordsJson {
         keys.add(new Object[0]);
         for (JsonValue part : parts) {
             List<@Nullable Object> meanings = meanings(part);
-            if (keys.size() * meanings.size() > MOST_MEANINGS) {
+            if (keys.size() * meanings.size() > MAX_CANDIDATE_KEYS) {
                 throw new IllegalArgumentException(
                         "Too many parts of the key can be a string or another value. Find the call by"
                                 + " IdempotencyRecords.find, which takes the values themselves.");

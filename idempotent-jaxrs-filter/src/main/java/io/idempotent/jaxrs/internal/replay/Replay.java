@@ -113,7 +113,7 @@ final class Replay implements ResponseHooks {
     static Response withoutRequest(StoredResponse recorded) {
         Response.ResponseBuilder builder = head(recorded).header(HEADER, "true");
         recorded.type()
-                .filter(type -> !type.isOpen() || recorded.entity() == StoredResponse.Entity.OBJECT)
+                .filter(type -> !type.isChosenByRuntime() || recorded.entity() == StoredResponse.Entity.OBJECT)
                 .ifPresent(type -> builder.type(type.text()));
         return builder.entity(recorded.entity() == StoredResponse.Entity.NONE ? null : body(recorded))
                 .build();
@@ -147,8 +147,8 @@ final class Replay implements ResponseHooks {
                 recorded.type().map(StoredResponse.Type::text).map(MediaType::valueOf);
         List<MediaType> types = resource.types(acceptable, recorded.entity());
         boolean isChosenAgain =
-                recorded.type().filter(StoredResponse.Type::isOpen).isPresent()
-                        && resource.isCertain(types, recorded.entity())
+                recorded.type().filter(StoredResponse.Type::isChosenByRuntime).isPresent()
+                        && resource.hasPredictableContentType(types, recorded.entity())
                         && types.equals(type.stream().toList());
         return type.filter(named -> !isChosenAgain);
     }

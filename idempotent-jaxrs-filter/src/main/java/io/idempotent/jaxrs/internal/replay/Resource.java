@@ -224,7 +224,7 @@ public final class Resource {
     }
 
     /** Returns whether every runtime reliably chooses the same content type if the response sets none. */
-    boolean isCertain(List<MediaType> types, StoredResponse.Entity entity) {
+    boolean hasPredictableContentType(List<MediaType> types, StoredResponse.Entity entity) {
         return types.size() == 1 && (entity == StoredResponse.Entity.TEXT || !produced.isEmpty());
     }
 

@@ -76,7 +76,7 @@ public record StoredResponse(
 
     private static final int VERSION = 2;
     private static final int FINISHED = 1;
-    private static final int OPEN = 2;
+    private static final int TYPE_CHOSEN_BY_RUNTIME = 2;
     private static final int PACKED = 4;
 
     /** The headers that runtimes parse as URLs when they send a response, so their stored values must be valid URLs. */
@@ -125,10 +125,10 @@ public record StoredResponse(
      * The content type of a stored response.
      *
      * @param text the value of the {@code Content-Type} header
-     * @param isOpen whether the application had set no content type when the response was stored, so that the runtime
+     * @param isChosenByRuntime whether the application had set no content type when the response was stored, so that the runtime
      *     chooses and formats it
      */
-    public record Type(String text, boolean isOpen) {}
+    public record Type(String text, boolean isChosenByRuntime) {}
 
     /** One line of a header. */
     public record Header(String name, String value) {
@@ -286,7 +286,7 @@ public record StoredResponse(
         try (DataOutputStream out = new DataOutputStream(bytes)) {
             out.writeByte(VERSION);
             out.writeByte((isFinished ? FINISHED : 0)
-                    + (type.filter(Type::isOpen).isPresent() ? OPEN : 0)
+                    + (type.filter(Type::isChosenByRuntime).isPresent() ? TYPE_CHOSEN_BY_RUNTIME : 0)
                     + (HeaderLines.mustBePacked(headers) ? PACKED : 0));
             out.writeShort(status);
             out.writeByte(entity.ordinal());
@@ -321,7 +321,7 @@ public record StoredResponse(
         String type = in.readUTF();
         return new StoredResponse(
                 status,
-                type.isEmpty() ? Optional.empty() : Optional.of(new Type(type, (marks & OPEN) != 0)),
+                type.isEmpty() ? Optional.empty() : Optional.of(new Type(type, (marks & TYPE_CHOSEN_BY_RUNTIME) != 0)),
                 (marks & PACKED) == 0 ? HeaderLines.read(in) : HeaderLines.unpacked(HeaderLines.read(in)),
                 entity,
                 body(in),
@@ -334,7 +334,7 @@ public record StoredResponse(
      *
      * <pre>
      *   short   status
-     *   byte    content type: 0 none, 1 named, 2 left open; then text, unless none
+     *   byte    content type: 0 none, 1 named, 2 chosen by the runtime; then text, unless none
      *   short, then text and text each   headers
      *   byte    body: 0 none, 1 bytes, 2 text; then int and the body, unless none
      * </pre>
@@ -342,11 +342,11 @@ public record StoredResponse(
     private static StoredResponse readVersion1(DataInputStream in) throws IOException {
         int status = in.readShort();
         int named = in.readByte();
-        Optional<Type> type = named == 0 ? Optional.empty() : Optional.of(new Type(in.readUTF(), named == OPEN));
+        Optional<Type> type = named == 0 ? Optional.empty() : Optional.of(new Type(in.readUTF(), named == TYPE_CHOSEN_BY_RUNTIME));
         List<Header> headers = HeaderLines.read(in);
         Entity entity = Entity.values()[in.readByte()];
         Bytes body = entity == Entity.NONE ? Bytes.empty() : body(in);
-        if (named < 0 || named > OPEN || entity == Entity.OBJECT || in.available() > 0) {
+        if (named < 0 || named > TYPE_CHOSEN_BY_RUNTIME || entity == Entity.OBJECT || in.available() > 0) {
             throw new IOException("No response of version 1");
         }
         return new StoredResponse(status, type, headers, entity, body, false);

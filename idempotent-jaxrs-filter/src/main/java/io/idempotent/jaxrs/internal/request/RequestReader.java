@@ -50,7 +50,7 @@ public class RequestReader {
      * @param request the key, caller and fingerprint that the idempotency protocol needs
      * @param body the buffered body, which can be read again and must then be closed
      */
-    public record Read(KeyedRequest request, SpooledBody body) {}
+    public record BufferedRequest(KeyedRequest request, SpooledBody body) {}
 
     /**
      * Reads the key and the body of a request, and computes its fingerprint. It throws an exception that rejects the
@@ -63,7 +63,7 @@ public class RequestReader {
      * @param operation the operation that the request calls
      * @return the request's data; empty if the key is optional and the request has none
      */
-    public Optional<Read> read(
+    public Optional<BufferedRequest> read(
             ContainerRequestContext request,
             Resource resource,
             KeySource source,
@@ -87,7 +87,7 @@ public class RequestReader {
             long limit = attempts.orElseThrow().settings().maxRequestBody();
             RequestFingerprint fingerprint = fingerprint(
                     request, operation, new RequestContent(request, limit, rules.ignoredBodyFields()), body);
-            return Optional.of(new Read(
+            return Optional.of(new BufferedRequest(
                     new KeyedRequest(
                             token.map(Tokens.Usable::key).orElse(key),
                             sender,

@@ -53,12 +53,12 @@ public final class TokenFormat {
     public record Audience(Optional<String> tenant, String principal, String operation) {}
 
     /** A token that has been parsed but not yet verified. This is not a record, because it holds arrays. */
-    public static final class Read {
+    public static final class ParsedToken {
         private final Claims claims;
         private final byte[] signed;
         private final byte[] mac;
 
-        private Read(Claims claims, byte[] signed, byte[] mac) {
+        private ParsedToken(Claims claims, byte[] signed, byte[] mac) {
             this.claims = claims;
             this.signed = signed;
             this.mac = mac;
@@ -100,7 +100,7 @@ public final class TokenFormat {
      * Parses a token without verifying it, and returns empty if the string is malformed. Base64 allows several
      * spellings of one token, but all of them give the same nonce, and only the nonce identifies the token.
      */
-    public static Optional<Read> read(String token) {
+    public static Optional<ParsedToken> read(String token) {
         try {
             return read(Base64.getUrlDecoder().decode(token));
         } catch (IllegalArgumentException | BufferUnderflowException noToken) {
@@ -108,7 +108,7 @@ public final class TokenFormat {
         }
     }
 
-    private static Optional<Read> read(byte[] whole) {
+    private static Optional<ParsedToken> read(byte[] whole) {
         ByteBuffer in = ByteBuffer.wrap(whole);
         if (in.get() != VERSION) {
             return Optional.empty();
@@ -126,7 +126,7 @@ public final class TokenFormat {
                 new Claims(new String(id, StandardCharsets.US_ASCII), isForOneOperation, expiry, encoded(nonce));
         int border = whole.length - MAC;
         return Optional.of(
-                new Read(claims, Arrays.copyOf(whole, border), Arrays.copyOfRange(whole, border, whole.length)));
+                new ParsedToken(claims, Arrays.copyOf(whole, border), Arrays.copyOfRange(whole, border, whole.length)));
     }
 
     private static byte[] mac(byte[] secret, byte[] signed, boolean withOperation, Audience audience) {

@@ -34,7 +34,7 @@ public final class TokenRate {
      * Takes one token from the caller's allowance and returns empty. If the allowance is used up, it returns how long
      * the caller must wait instead.
      */
-    public synchronized Optional<Duration> retryAfter(Caller caller) {
+    public synchronized Optional<Duration> takeOrGetDelay(Caller caller) {
         long now = nanos.getAsLong();
         Long known = fullAt.get(caller);
         long from = known == null || known - now < 0 ? now : known;

@@ -88,7 +88,7 @@ public class Tokens {
      * an {@link IdempotencyException} if the caller has exceeded the rate limit.
      */
     public String mint(String caller, Optional<String> operation) {
-        sources().rate().retryAfter(new TokenRate.Caller(tenant(), caller)).ifPresent(delay -> {
+        sources().rate().takeOrGetDelay(new TokenRate.Caller(tenant(), caller)).ifPresent(delay -> {
             throw new IdempotencyException(Refusal.TOKEN_RATE, "idempotent/token", delay);
         });
         byte[] nonce = new byte[TokenFormat.NONCE];
@@ -107,7 +107,7 @@ public class Tokens {
      * token is forged, has expired, or was issued to another caller or for another operation.
      */
     public Usable verify(String token, String caller, String operation) {
-        TokenFormat.Read read =
+        TokenFormat.ParsedToken read =
                 TokenFormat.read(token).orElseThrow(() -> IdempotencyException.of(Refusal.TOKEN_INVALID, operation));
         TokenFormat.Audience audience = audience(caller, operation);
         String id = read.claims().keyId();
@@ -125,7 +125,7 @@ public class Tokens {
         return new Usable(read.claims().nonce(), end, left.plus(CLOCK_DIFFERENCE));
     }
 
-    private boolean isSigned(TokenFormat.Read token, TokenFormat.Audience audience) {
+    private boolean isSigned(TokenFormat.ParsedToken token, TokenFormat.Audience audience) {
         return Optional.ofNullable(keys().get(token.claims().keyId()))
                 .filter(secret -> token.isSignedBy(secret.toArray(), audience))
                 .isPresent();
