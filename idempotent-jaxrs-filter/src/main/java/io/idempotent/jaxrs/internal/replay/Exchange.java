@@ -84,6 +84,6 @@ public final class Exchange implements ServedRequest {
 
     /** Returns whether sending the response will wait for a store. */
     public boolean storesResponse() {
-        return hooks.filter(FirstResponse.class::isInstance).isPresent();
+        return hooks.filter(ResponseCopier.class::isInstance).isPresent();
     }
 }

@@ -8,7 +8,7 @@ import jakarta.ws.rs.container.ContainerResponseContext;
 import jakarta.ws.rs.core.GenericEntity;
 import jakarta.ws.rs.core.Response;
 
-import io.idempotent.jaxrs.internal.replay.FirstResponse.Sent;
+import io.idempotent.jaxrs.internal.replay.ResponseCopier.Sent;
 import io.idempotent.jaxrs.internal.replay.ReplayPolicy.Amendment;
 import io.idempotent.jaxrs.internal.replay.ReplayPolicy.Audience;
 import io.idempotent.jaxrs.internal.replay.ReplayPolicy.Code;
@@ -161,8 +161,8 @@ final class FirstRequest {
             entityType = facts.renderer().typeTag(unfiltered);
         }
         boolean isAwaited = amendment == Amendment.ALWAYS;
-        return Optional.of(new FirstResponse(
-                new FirstResponse.Expected(
+        return Optional.of(new ResponseCopier(
+                new ResponseCopier.Expected(
                         facts.pipeline().resource(),
                         facts.acceptable(),
                         facts.pipeline().maxBody(),

@@ -21,7 +21,7 @@
  * but only if it equals the sent response or the application's code is declared repeatable.
  *
  * <p>The pipeline calls the exchange's {@code ResponseHooks} before and after the response filters, and outside and
- * inside the writer interceptors. There are three kinds of hooks. {@code FirstResponse} copies the response while it is
+ * inside the writer interceptors. There are three kinds of hooks. {@code ResponseCopier} copies the response while it is
  * sent. {@code Replay} restores a stored response after the providers have run. {@code ComparedReplay} buffers a
  * rebuilt response, and rejects the request if that response differs from the sent one. {@code StoredResponse} and
  * {@code BoundResponse} are the storage formats.

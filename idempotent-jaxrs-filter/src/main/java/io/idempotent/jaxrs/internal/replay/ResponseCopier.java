@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * to a listener. The runtime can pass a second response of the same request through the filters. That response reports
  * an error in sending the first, and is not stored.
  */
-final class FirstResponse implements ResponseHooks {
+final class ResponseCopier implements ResponseHooks {
     private final Expected expected;
     private final Optional<DirectWriters> direct;
     private final BiConsumer<Integer, Sent> listener;
@@ -84,7 +84,7 @@ final class FirstResponse implements ResponseHooks {
      * @param listener receives the response's status and its copy, once
      * @param end runs when nothing reads the request any more
      */
-    FirstResponse(Expected expected, Optional<DirectWriters> direct, BiConsumer<Integer, Sent> listener, Runnable end) {
+    ResponseCopier(Expected expected, Optional<DirectWriters> direct, BiConsumer<Integer, Sent> listener, Runnable end) {
         this.expected = expected;
         this.direct = direct;
         this.listener = listener;
