@@ -39,8 +39,8 @@ public final class Background implements AutoCloseable {
     private static final int IDLE_SECONDS = 10;
 
     /**
-     * The maximum time for which {@link #close()} waits for running tasks. This is enough for a healthy store, and less
-     * than servers give an application to stop.
+     * The maximum time for which {@link #close()} waits for running tasks. It is long enough for a healthy store to
+     * finish, and shorter than the time that servers give an application to stop.
      */
     private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(5);
 
@@ -119,8 +119,8 @@ public final class Background implements AutoCloseable {
     }
 
     /**
-     * Returns the executor for reconcilers, which may block. Each reconciler gets its own thread, as far as the server
-     * has enough threads.
+     * Returns the executor for the application's reconcilers, which find out whether an abandoned attempt took effect.
+     * They may block, so each gets its own thread, as far as the server has enough threads.
      */
     public Executor reconcilers() {
         return reconcilers::offer;

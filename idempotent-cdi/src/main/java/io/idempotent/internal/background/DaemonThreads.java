@@ -38,8 +38,8 @@ public final class DaemonThreads implements ThreadFactory {
     }
 
     /**
-     * Creates a factory for threads that run transactions. It uses the managed thread factory on servers that complain
-     * about each transaction that an unmanaged thread begins.
+     * Creates a factory for threads that run transactions. Some servers complain whenever an unmanaged thread begins a
+     * transaction. On those servers, the threads come from the managed thread factory.
      *
      * @param server looks up the managed thread factory
      * @param name the name of each thread, without the prefix {@code idempotent-}

@@ -24,7 +24,8 @@ import io.idempotent.spi.Transition;
 
 /**
  * Delegates to the store of a {@link LazyDatabase}, and reports the store as unavailable until that database has passed
- * its checks. Methods that take a {@link Hold} need no such handling, because only an open database issues a hold.
+ * its startup checks. Methods that take a {@link Hold} simply delegate: a hold proves that a key was acquired, so the
+ * database is already open.
  */
 public final class DeferredStore implements LayeredStore {
     private final Supplier<IdempotencyStore> store;

@@ -13,7 +13,10 @@ import io.idempotent.StoreUnavailableException;
 import io.idempotent.spi.IdempotencyStore;
 import org.jspecify.annotations.Nullable;
 
-/** A database that is opened when it is first needed, and again after a failure. No store exists before its checks pass. Thread-safe. */
+/**
+ * A database that is opened when it is first needed, and again after a failure. No call can use the database until its
+ * tables have passed the startup checks. Thread-safe.
+ */
 public abstract class LazyDatabase {
     /** The delay after which a call should be retried if it was rejected because the database could not be opened. */
     public static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
@@ -43,7 +46,7 @@ public abstract class LazyDatabase {
 
     /**
      * Creates a database that is not open yet. After a failed attempt to open it, callers get that failure without a
-     * new attempt until the backoff has passed.
+     * new attempt until the time {@code backoff} has passed.
      */
     protected LazyDatabase(Duration backoff, LongSupplier ticker) {
         this.backoff = backoff;
@@ -57,8 +60,9 @@ public abstract class LazyDatabase {
     protected abstract OpenDatabase connect() throws Exception;
 
     /**
-     * Returns this database's store, without opening the database. All calls get the same instance, so that their
-     * leases are renewed together, and separately from the leases in other databases.
+     * Returns this database's store, without opening the database. All calls get the same instance, because leases are
+     * renewed in one batch per store instance. The leases in this database are thus renewed together, and separately
+     * from those in other databases.
      */
     public final IdempotencyStore store() {
         return store;
@@ -111,8 +115,9 @@ public abstract class LazyDatabase {
     }
 
     /**
-     * Tries to open the database, or rethrows the last failure if the backoff has not passed or the failed attempt
-     * began while this caller was waiting. So a queue of waiting callers causes at most two attempts.
+     * Tries to open the database, or rethrows the last failure without trying. It rethrows if that failure is more
+     * recent than the backoff time, or if the failed attempt began while this caller was waiting for the lock. So
+     * however many callers are waiting, they cause at most two attempts.
      */
     private OpenDatabase attempt(long calledAt) throws Exception {
         long now = ticker.getAsLong();

@@ -22,7 +22,7 @@ import io.idempotent.spi.IdempotencyStore;
  *     used
  * @param numbers issues document numbers from this database
  * @param records lets operators read and change the records
- * @param reconciliation reconciles the attempts in doubt
+ * @param reconciliation resolves the attempts whose outcome is unknown
  * @param purge deletes expired records
  */
 public record OpenDatabase(

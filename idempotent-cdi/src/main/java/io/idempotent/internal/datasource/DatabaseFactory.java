@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
 /** Builds an {@link OpenDatabase} on tables that have passed their checks. Thread-safe. */
 public final class DatabaseFactory {
     /**
-     * The number of reconciliation intervals between two purges. It is not configurable: expired records do no harm, so
-     * they can be purged less often than abandoned attempts are recovered.
+     * Expired records are purged once in this many runs of the job that recovers abandoned attempts. The number is not
+     * configurable: expired records do no harm, so the purge is the less urgent task.
      */
     private static final int ROUNDS_PER_PURGE = 6;
 
@@ -65,7 +65,8 @@ public final class DatabaseFactory {
      * added later.
      *
      * @param byName all operations, by name
-     * @param reconciled the operations whose attempts can be in doubt
+     * @param reconciled the operations whose abandoned attempts go to a reconciler, which finds out whether they took
+     *     effect
      */
     public void serve(Map<String, Operation> byName, Map<String, Operation> reconciled, EventPublisher events) {
         deployed = new Deployed(byName, reconciled, events);

@@ -55,7 +55,7 @@ public final class DatabasePerTenant implements Databases {
     /**
      * Creates the instance without opening any database.
      *
-     * @param reconciler passes each attempt in doubt to the reconciler of its operation
+     * @param reconciler asks the application whether an attempt with an unknown outcome took effect
      */
     public DatabasePerTenant(
             ServerLookup server,
@@ -116,16 +116,18 @@ public final class DatabasePerTenant implements Databases {
     }
 
     /**
-     * Returns whether background work may open databases that no call has used yet. That must wait until the
-     * application has started, so that its own migrations run first, or until the startup timeout has passed.
+     * Returns whether background work may open databases that no call has used yet. It may do so once the application
+     * has started, so that the application's own migrations run first. If the server never reports the start, it may do
+     * so after the startup timeout.
      */
     private boolean mayOpenUncalled() {
         return hasApplicationStarted || System.nanoTime() - createdAt > STARTUP_TIMEOUT.toNanos();
     }
 
     /**
-     * Returns a store that delegates to the current tenant's database. Durable operations are created with this store,
-     * and {@link #forTenant} replaces it for each call.
+     * Returns a store that delegates to the current tenant's database. Operations that store their records in the
+     * database are created with this store. For each call, {@link #forTenant} then replaces it with the store of that
+     * call's tenant.
      */
     @Override
     public IdempotencyStore store() {
@@ -133,8 +135,9 @@ public final class DatabasePerTenant implements Databases {
     }
 
     /**
-     * Returns a copy of a durable operation that is bound to one tenant's store. A call then stays in that tenant's
-     * database, even if another thread renews its lease or completes it. Other operations are returned unchanged.
+     * Returns a copy of the operation that always uses the given tenant's store. A call then stays in that tenant's
+     * database, even if another thread renews its lease or completes it. An operation that does not use the database is
+     * returned unchanged.
      */
     public Operation forTenant(Operation operation, Optional<String> tenant) {
         if (!operation.store().equals(ofCurrentTenant)) {
@@ -184,7 +187,8 @@ public final class DatabasePerTenant implements Databases {
         SqlStore sql = SqlBackend.openRouted(
                         resources, datasource, settings, Dialects::of, route, warningsOf(tenant), problems::add)
                 .orElseThrow(() -> new IllegalStateException(String.join("; ", problems)));
-        // Tenants can share a database, so the reconciler runs as the attempt's own tenant if it has one.
+        // Several tenants can share this database. So the reconciler, which finds out whether an attempt took effect,
+        // runs as the tenant that made the attempt, if the attempt has one.
         Reconciler asTenant =
                 attempt -> context.callAs(attempt.tenant().or(() -> tenant), () -> reconciler.reconcile(attempt));
         return factory.create(sql, () -> tenant, asTenant);

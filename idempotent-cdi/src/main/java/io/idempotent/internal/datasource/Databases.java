@@ -20,9 +20,11 @@ import io.idempotent.spi.Monitoring;
  */
 public sealed interface Databases extends AutoCloseable permits OneDatabase, DatabasePerTenant {
     /**
-     * The time after which the application counts as started if the server never reports its start, as for an EJB jar
-     * on Payara. A WAR gets longer: its start is reported unless it excludes {@code ServletStartup}, but that can take
-     * minutes, because Payara Micro loads all its applications before it starts the first.
+     * How long the library waits for the server to report that the application has started. After this time it assumes
+     * the start, because some servers never report it, for example Payara for an EJB jar.
+     *
+     * <p>A WAR gets more time, because its start is reported unless it excludes {@code ServletStartup}. That report can
+     * take minutes: Payara Micro loads all its applications before it starts the first.
      */
     Duration STARTUP_TIMEOUT = Duration.ofMinutes(
             String.valueOf(Databases.class.getResource("Databases.class")).contains("/WEB-INF/") ? 30 : 1);
@@ -32,7 +34,7 @@ public sealed interface Databases extends AutoCloseable permits OneDatabase, Dat
      */
     List<Problem> problems();
 
-    /** Starts reconciliation and the purge. */
+    /** Starts the background tasks that resolve attempts whose outcome is unknown, and that purge expired records. */
     void startOn(Background background);
 
     /**
@@ -44,7 +46,7 @@ public sealed interface Databases extends AutoCloseable permits OneDatabase, Dat
     /** Returns the database of the current call, and opens it if necessary. */
     OpenDatabase current();
 
-    /** Returns the store that durable operations use. */
+    /** Returns the store for operations whose records are stored in the database. */
     IdempotencyStore store();
 
     IdempotencyRecords records();
@@ -52,8 +54,8 @@ public sealed interface Databases extends AutoCloseable permits OneDatabase, Dat
     StoreStatus status();
 
     /**
-     * Returns the number of calls in doubt per operation, as the last reconciliation run counted them. It queries no
-     * database.
+     * Returns, per operation, the number of calls whose outcome is unknown. The numbers come from the last background
+     * scan, so this method queries no database.
      */
     List<Monitoring.InDoubt> inDoubtAtLastRound();
 

@@ -130,7 +130,8 @@ public final class OneDatabase extends LazyDatabase implements Databases {
         }
         boolean wasMissing = state.get() == SchemaState.MISSING;
         List<String> problems = tryOpening();
-        // Log nothing if the tables appeared during this try. The next try shows whether they are really wrong.
+        // Log nothing if the library's tables were created during this attempt to open the database. The next attempt
+        // shows whether they really have a problem.
         if (!problems.isEmpty() && wasMissing == (state.get() == SchemaState.MISSING)) {
             log(wasMissing ? missing(problems) : failed(problems));
         }

@@ -18,7 +18,9 @@ import io.idempotent.spi.Owner;
 import io.idempotent.spi.Reservation;
 
 /**
- * One record of the {@link MemoryStore}. Its call is in progress if it has neither an outcome nor a doubt.
+ * One record of the {@link MemoryStore}. The call is in progress if both {@code outcome} and {@code doubt} are empty. A
+ * record is <em>in doubt</em> if nobody knows whether its call took effect; the application's reconciler is then asked
+ * to find out.
  *
  * @param digest identifies the record
  * @param fingerprint the hash of the payload, which a retry must match
@@ -29,7 +31,8 @@ import io.idempotent.spi.Reservation;
  * @param timesAsked how often the reconciler was called for the record
  * @param reservedAtNanos when the key was reserved
  * @param doubtedAtNanos when the record was put in doubt
- * @param endsAtNanos when the lease or the retention expires; for a record in doubt, when the reconciler is due
+ * @param endsAtNanos when the lease or the retention expires; for a record in doubt, when the reconciler is to be
+ *     called next
  */
 record Entry(
         Digest digest,
@@ -118,8 +121,9 @@ record Entry(
     }
 
     /**
-     * Returns this record as completed with the outcome that a reconciler found. The record gets a new owner, so that
-     * the original attempt cannot mistake the outcome for its own success.
+     * Returns a completed copy of this record, after the application's reconciler has found that the call took effect.
+     * The copy gets a new owner id, so that the original attempt cannot mistake the reconciler's outcome for its own
+     * success.
      */
     Entry foundDone(Bytes found, long now) {
         return done(

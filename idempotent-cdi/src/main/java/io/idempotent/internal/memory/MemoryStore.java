@@ -118,7 +118,8 @@ public final class MemoryStore implements IdempotencyStore, InDoubtRecords, Stor
     }
 
     /**
-     * Stores the outcome of the hold's attempt. If the same owner has already stored an outcome, that outcome stays.
+     * Stores the outcome of the attempt that owns the record. If that attempt has already stored an outcome, the first
+     * outcome stays.
      */
     @Override
     public synchronized Transition complete(Hold hold, Completion completion) {
@@ -182,7 +183,8 @@ public final class MemoryStore implements IdempotencyStore, InDoubtRecords, Stor
 
     @Override
     public void endExpired(int batch, Consumer<InDoubtRecord> ended) {
-        // Nothing to do: this store puts an expired record in doubt whenever it reads that record.
+        // No scan for expired leases is needed, because this store checks a record's lease whenever it reads the
+        // record.
     }
 
     @Override
@@ -239,8 +241,8 @@ public final class MemoryStore implements IdempotencyStore, InDoubtRecords, Stor
     }
 
     /**
-     * Returns the current entry of a record, if it is still in doubt with the same owner and the same number of
-     * reconciler calls as in {@code seen}.
+     * Returns the current entry of a record, if the record has not changed since the snapshot {@code seen}. Unchanged
+     * means that its outcome is still unknown, it has the same owner, and the reconciler has not been called again.
      */
     private Optional<Entry> unchanged(InDoubtRecord seen) {
         return present(seen.hold().digest())
@@ -255,7 +257,7 @@ public final class MemoryStore implements IdempotencyStore, InDoubtRecords, Stor
     /**
      * Removes records, for example between two tests.
      *
-     * @param whose selects the records to remove by the origin of their calls
+     * @param whose selects the records to remove by the operation, tenant and key of their calls
      */
     public synchronized void forget(Predicate<Reservation.Origin> whose) {
         entries.values()
@@ -299,7 +301,10 @@ public final class MemoryStore implements IdempotencyStore, InDoubtRecords, Stor
         return false;
     }
 
-    /** Returns the current record for a digest. An expired record is first removed, or put in doubt. */
+    /**
+     * Returns the current record for a digest, after applying expiry. An expired record is removed, unless its call
+     * must be reconciled; then it is marked as in doubt (outcome unknown).
+     */
     private Optional<Entry> present(Digest digest) {
         Optional<Entry> present = Optional.ofNullable(entries.get(digest)).flatMap(this::afterExpiry);
         keep(digest, present);
@@ -307,8 +312,9 @@ public final class MemoryStore implements IdempotencyStore, InDoubtRecords, Stor
     }
 
     /**
-     * Applies expiry to a record. Returns the record unchanged if it has not expired or is already in doubt. Otherwise
-     * returns it as in doubt if its attempt needs reconciliation, and empty if not.
+     * Returns what remains of a record once expiry is applied. An expired record normally vanishes, so the result is
+     * empty. If its call is unfinished and must be reconciled, the record is marked as in doubt (outcome unknown)
+     * instead. A record in doubt never expires.
      */
     private Optional<Entry> afterExpiry(Entry entry) {
         if (entry.doubt().isPresent() || entry.endsAtNanos() - now() > 0) {

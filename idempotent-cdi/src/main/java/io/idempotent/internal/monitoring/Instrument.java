@@ -6,10 +6,10 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * Describes a metric that is read at each export, for any metrics library.
+ * Describes a gauge or counter independently of any metrics library. Its values are read whenever metrics are exported.
  *
  * @param unit the unit as OpenTelemetry writes it; empty if there is none
- * @param series returns the current values by their attributes, and never waits for a store
+ * @param series returns the current value for each combination of attributes, and never waits for a store
  */
 public record Instrument(
         String name, Kind kind, String unit, String description, Supplier<Map<Map<String, String>, Number>> series) {

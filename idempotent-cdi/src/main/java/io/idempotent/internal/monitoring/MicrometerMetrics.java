@@ -32,12 +32,13 @@ import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 
 /**
  * Publishes the {@link Metrics} to the application's {@code MeterRegistry} bean. It is thread-safe, and is loaded only
- * if Micrometer is there.
+ * if Micrometer is on the class path.
  */
 public final class MicrometerMetrics implements Consumer<IdempotencyEvent>, AutoCloseable {
     /**
-     * The interval at which the set of registered series is updated. Micrometer reads values at each export, but has no
-     * callback that could add or remove a series at that time.
+     * How often meters are added and removed, for example when a metric gets a value for another operation. A timer
+     * must do this: Micrometer reads the values at each export, but has no callback that could add or remove meters
+     * then.
      */
     private static final Duration REFRESH = Duration.ofSeconds(1);
 
@@ -50,8 +51,8 @@ public final class MicrometerMetrics implements Consumer<IdempotencyEvent>, Auto
     private final Map<Tags, Optional<Timer>> timers = new ConcurrentHashMap<>();
 
     /**
-     * The registered meters by their series. This map also keeps each series alive, because Micrometer refers to it
-     * only weakly.
+     * The registered meters, by their {@link Series}: a metric with one combination of attributes. This map also
+     * prevents the garbage collection of each {@code Series}, to which Micrometer holds only a weak reference.
      */
     private final Map<Series, Meter> observed = new HashMap<>();
 
@@ -70,8 +71,8 @@ public final class MicrometerMetrics implements Consumer<IdempotencyEvent>, Auto
     }
 
     /**
-     * Creates a publisher for the application's registry. Returns empty if there is no registry, or after a warning if
-     * the registry is unusable; neither fails the deployment.
+     * Creates a publisher for the application's registry. Returns empty if there is no registry. If the registry is
+     * unusable, it logs a warning and returns empty, so that the deployment does not fail.
      *
      * @param hasTelemetry whether the library also publishes its metrics directly to OpenTelemetry
      */
@@ -117,8 +118,8 @@ public final class MicrometerMetrics implements Consumer<IdempotencyEvent>, Auto
     }
 
     /**
-     * Registers the current series of these instruments with Micrometer, and schedules a refresh that registers new
-     * series as they appear.
+     * Registers a Micrometer meter for each combination of attributes that these metrics have now. It also schedules a
+     * periodic refresh, which registers meters for combinations that appear later.
      */
     public synchronized void observe(List<Instrument> all, Background background) {
         instruments = all;
@@ -166,8 +167,9 @@ public final class MicrometerMetrics implements Consumer<IdempotencyEvent>, Auto
     }
 
     /**
-     * Records the duration of a call. This method must receive each event after the application's observers, so that it
-     * can detect whether they already record the same timer.
+     * Records the duration of a call in a Micrometer timer. This method must receive each event after the application's
+     * own observers. It can then detect that an observer has registered a timer of the same name, and avoids counting
+     * the call twice.
      */
     @Override
     public void accept(IdempotencyEvent event) {
@@ -183,8 +185,9 @@ public final class MicrometerMetrics implements Consumer<IdempotencyEvent>, Auto
     }
 
     /**
-     * Registers the duration timer for these tags. Returns empty if the application has registered its own timer of
-     * that name, as it had to with release 1.0.0, so that calls are not counted twice.
+     * Registers the timer for call durations with these tags. Returns empty if the application has registered its own
+     * timer of that name, so that calls are not counted twice. Applications written for release 1.0.0 had to register
+     * that timer themselves.
      */
     private Optional<Timer> timer(Tags tags) {
         try {
@@ -217,7 +220,10 @@ public final class MicrometerMetrics implements Consumer<IdempotencyEvent>, Auto
                 cause);
     }
 
-    /** Removes the meters that read from this application, since the registry may outlive it. */
+    /**
+     * Removes the gauges and counters that read their values from this application, because the registry may outlive
+     * the application.
+     */
     @Override
     public synchronized void close() {
         instruments = List.of();

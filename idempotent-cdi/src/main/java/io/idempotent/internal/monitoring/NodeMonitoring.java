@@ -69,7 +69,8 @@ public final class NodeMonitoring implements Monitoring, Consumer<IdempotencyEve
     /**
      * Creates an instance with empty counts. Calls are counted only if their events are passed to {@link #accept}.
      *
-     * @param storeName the name of the store that holds records in doubt: {@code database} or {@code memory}
+     * @param storeName the name of the store that holds the calls whose outcome is unknown: {@code database} or
+     *     {@code memory}
      * @param status the status of that store, or empty if there is none
      * @param redis the circuit breaker in front of Redis, or empty if Redis is not used
      * @param deployed lists the operations
@@ -114,7 +115,10 @@ public final class NodeMonitoring implements Monitoring, Consumer<IdempotencyEve
 
     // The following methods count the calls of the last hour.
 
-    /** Returns whether an event reports a call, as opposed to a reconciler's verdict. */
+    /**
+     * Returns whether an event reports a call. The other events report what a reconciler has later found out about an
+     * abandoned attempt.
+     */
     static boolean isCall(IdempotencyEvent event) {
         return !VERDICTS.contains(event.outcome());
     }

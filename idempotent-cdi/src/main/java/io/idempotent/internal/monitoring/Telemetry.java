@@ -80,9 +80,10 @@ public final class Telemetry implements Consumer<IdempotencyEvent> {
     }
 
     /**
-     * Registers the instruments that the server reads at each export.
+     * Registers the gauges and counters that OpenTelemetry reads whenever it exports metrics.
      *
-     * @return the registrations, which must be closed when the application stops, because the server may outlive it
+     * @return the registrations, which must be closed when the application stops, because the server may outlive the
+     *     application
      */
     public List<AutoCloseable> observe(List<Instrument> instruments) {
         return instruments.stream().map(this::register).toList();

@@ -19,15 +19,18 @@ import io.idempotent.spi.Owner;
 import io.idempotent.spi.Reservation;
 
 /**
- * Gives reconciliation access to a store's abandoned records: those whose leases have expired, and those in doubt. Each
- * change is committed when its method returns, and applies only if the record's owner and fencing token still match.
- * Many nodes may therefore call these methods at once. Thread-safe.
+ * Lets the reconciliation job read and change a store's abandoned records. These are records whose leases have expired,
+ * and records <em>in doubt</em>, for which nobody knows whether the call took effect.
+ *
+ * <p>Each change is committed when its method returns, and applies only if the record still belongs to the same attempt
+ * (same owner and fencing token). Many nodes may therefore call these methods at once. Thread-safe.
  */
 public interface InDoubtRecords {
 
     /**
-     * Finds attempts whose leases have expired, and puts them in doubt if they must not simply run again. An attempt
-     * that its owner is still running is skipped. An attempt that may run again is left for the next call to take over.
+     * Finds attempts whose leases have expired, and marks them as in doubt (outcome unknown) if their operation must
+     * not simply run again. Other expired attempts are left unchanged, so that a retry can take over the key. An
+     * attempt that is still running is skipped.
      *
      * @param batch how many records are read at once; must be positive
      * @param ended receives each record as soon as its change is committed; must not throw
@@ -37,7 +40,7 @@ public interface InDoubtRecords {
     void endExpired(int batch, Consumer<InDoubtRecord> ended) throws Exception;
 
     /**
-     * Lists the operations that have records in doubt.
+     * Lists the operations that have records in doubt, that is, calls whose outcome is unknown.
      *
      * @return for each such operation, the number of its records in doubt and the time of the oldest
      * @throws Exception if the store gave no clear reply
@@ -45,7 +48,8 @@ public interface InDoubtRecords {
     List<InDoubt> operations() throws Exception;
 
     /**
-     * Returns records in doubt that are due for reconciliation, without claiming them.
+     * Returns the records whose outcome is unknown, and about which the application's reconciler should be asked now.
+     * The records are not claimed, so other nodes may get the same ones.
      *
      * @param operation the name of the operation whose records are returned
      * @param most the maximum number of records; must be positive
@@ -55,7 +59,8 @@ public interface InDoubtRecords {
     List<InDoubtRecord> due(String operation, int most) throws Exception;
 
     /**
-     * Claims a record for reconciliation. No other node can claim it until this claim expires.
+     * Claims a record whose outcome is unknown, so that only this node asks the application's reconciler about it. No
+     * other node can claim it until this claim expires.
      *
      * @param due a record that {@link #due} returned
      * @param turn how long the claim lasts; must be positive
@@ -66,8 +71,9 @@ public interface InDoubtRecords {
     Optional<InDoubtRecord> claim(InDoubtRecord due, Duration turn) throws Exception;
 
     /**
-     * Applies a decision to a claimed record, if the same attempt is still in doubt and no node has claimed the record
-     * since. Once a record is settled, its former owner can no longer change it.
+     * Stores the reconciler's decision in a record that this node has claimed. Nothing changes if the attempt's outcome
+     * has been resolved meanwhile, or if the record has been claimed again. Once the record is completed or released,
+     * the original attempt can no longer change it.
      *
      * @param turn the record that {@link #claim} returned
      * @param ruling the decision to apply
@@ -98,7 +104,7 @@ public interface InDoubtRecords {
             implements DoubtfulAttempt {
 
         /**
-         * Counts one more call of the reconciler.
+         * Counts that the application's reconciler is asked about this attempt once more.
          *
          * @return a copy of this record with {@code timesAsked} increased by one
          */
@@ -121,8 +127,9 @@ public interface InDoubtRecords {
         }
 
         /**
-         * Returns the text of the key, and throws if the record holds only a placeholder. A reconciler that searched
-         * for the placeholder would wrongly conclude that the call did not happen.
+         * Returns the call's key as text. Throws if the record has only a placeholder instead, for example because
+         * storing keys is turned off. Otherwise the application's reconciler would search for the placeholder, and
+         * wrongly conclude that the call did not happen.
          */
         @Override
         public String key() {

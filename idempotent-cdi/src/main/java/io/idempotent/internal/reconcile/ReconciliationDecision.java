@@ -21,11 +21,12 @@ import io.idempotent.spi.Verdict;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Describes how a record in doubt is changed: it is completed, released, or left in doubt.
+ * The decision about a record in doubt, that is, one whose call may or may not have taken effect. The record is
+ * completed, released, or left in doubt.
  *
  * @param event the outcome that observers are notified of: done, not done, or still in doubt
- * @param outcome the outcome to replay to duplicates during the reservation's retention; empty if the key is released
- *     or stays in doubt
+ * @param outcome the outcome that is replayed to duplicates until the record expires; empty if the key is released or
+ *     stays in doubt
  * @param pause the delay until the reconciler is called again, if the record stays in doubt
  * @param note the reason for the decision, which is stored for operators
  */
@@ -40,8 +41,9 @@ public record ReconciliationDecision(Outcome event, Optional<Bytes> outcome, Dur
     }
 
     /**
-     * Returns the decision that the call has succeeded, with its outcome serialized and encrypted as the call itself
-     * would have done. Under {@code RUN_AGAIN} the key is released instead.
+     * Returns the decision that the call has succeeded. The outcome is serialized and encrypted in the same way as that
+     * of a normal call. If the operation lets duplicates of a success run again ({@code RUN_AGAIN}), the key is
+     * released and no outcome is stored.
      */
     public static ReconciliationDecision done(
             Operation operation, InDoubtRecord record, Function<OutcomeFormat, Bytes> outcome, String note) {
@@ -57,18 +59,21 @@ public record ReconciliationDecision(Outcome event, Optional<Bytes> outcome, Dur
         return new ReconciliationDecision(Outcome.FOUND_NOT_DONE, Optional.empty(), Duration.ZERO, note);
     }
 
-    /** Returns the decision that the record stays in doubt, and that the reconciler is called again after a pause. */
+    /**
+     * Returns the decision that the call's outcome is still unknown, and that the application's reconciler is asked
+     * again after a pause.
+     */
     public static ReconciliationDecision stillInDoubt(Duration pause, String note) {
         return new ReconciliationDecision(Outcome.STILL_IN_DOUBT, Optional.empty(), pause, note);
     }
 
-    /** Returns whether the record stays in doubt. */
+    /** Returns whether it is still unknown if the call took effect. */
     public boolean isStillInDoubt() {
         return event == Outcome.STILL_IN_DOUBT;
     }
 
     /**
-     * Converts a reconciler's verdict into a change of the record.
+     * Converts the reconciler's verdict on whether a call took effect into a change of the call's record.
      *
      * @param found the verdict; null, which a reconciler may return against its contract, counts as unknown
      * @param operation the operation of the record
@@ -88,8 +93,9 @@ public record ReconciliationDecision(Outcome event, Optional<Bytes> outcome, Dur
     }
 
     /**
-     * Serializes the result in a verdict. If there is no result or it cannot be stored, the outcome is "result gone",
-     * because the call did happen and must not run again.
+     * Serializes the result that a reconciler reported for a call that took effect. If it reported none, or the result
+     * cannot be stored, this returns an outcome that means "succeeded, but the result is not available". The call must
+     * still count as done, so that it does not run again.
      */
     private static Bytes outcome(OutcomeFormat outcomes, Verdict verdict) {
         try {
@@ -106,7 +112,7 @@ public record ReconciliationDecision(Outcome event, Optional<Bytes> outcome, Dur
 
     /**
      * Returns the delay until the reconciler is called again. The delay doubles with each call, up to the configured
-     * maximum. It doubles at most 30 times, by which point it has reached any maximum.
+     * maximum. The doubling stops after 30 times to prevent an overflow; by then the delay has reached any maximum.
      */
     private static Duration pause(int timesAsked, Settings.Reconciling settings) {
         Duration doubled = settings.pause().multipliedBy(1L << Math.min(30, timesAsked - 1));

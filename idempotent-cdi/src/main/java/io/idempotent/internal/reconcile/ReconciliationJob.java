@@ -32,9 +32,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Recovers abandoned attempts. If an attempt's lease has expired and the attempt must not simply run again, the job
- * puts it in doubt. It then calls the application's reconciler for the attempts in doubt, separately for each
- * operation. Any number of nodes may run the job at once, and it continues after any failure of a store or a
- * reconciler. Thread-safe.
+ * marks it as <em>in doubt</em>: nobody knows whether it took effect. The job then asks the application's reconciler to
+ * find that out, separately for each operation. Any number of nodes may run the job at once, and it continues after any
+ * failure of a store or a reconciler. Thread-safe.
  */
 public final class ReconciliationJob implements AutoCloseable {
     private final InDoubtRecords records;
@@ -70,8 +70,8 @@ public final class ReconciliationJob implements AutoCloseable {
     }
 
     /**
-     * Schedules the scans for expired leases and for attempts in doubt. They repeat until the {@link Background} is
-     * closed.
+     * Schedules two periodic scans: one for expired leases, and one for attempts whose outcome is unknown. They repeat
+     * until the {@link Background} is closed.
      *
      * @param background runs the scans and the reconcilers
      */
@@ -81,7 +81,8 @@ public final class ReconciliationJob implements AutoCloseable {
     }
 
     /**
-     * Scans the store once for expired leases, and publishes an event for each attempt that it puts in doubt.
+     * Scans the store once for expired leases, and marks the attempts that must not simply run again as in doubt
+     * (outcome unknown). It publishes an event for each of those attempts.
      *
      * @throws Exception if the store gave no clear reply
      */
@@ -93,8 +94,8 @@ public final class ReconciliationJob implements AutoCloseable {
     }
 
     /**
-     * Starts reconciliation for each operation that has records in doubt, unless it is already running for that
-     * operation. Does not wait for the results.
+     * Starts to ask the application's reconciler about the records in doubt, whose outcome is unknown. Each operation
+     * gets its own task, unless its previous task is still running. This method does not wait for the results.
      *
      * @param reconcilers the executor on which the reconcilers are called
      * @throws Exception if the store cannot list the operations with records in doubt
@@ -116,7 +117,7 @@ public final class ReconciliationJob implements AutoCloseable {
     }
 
     /**
-     * Returns the counts of records in doubt that the last scan found, without querying the store.
+     * Returns the numbers of records in doubt (outcome unknown) that the last scan found, without querying the store.
      *
      * @return one entry for each operation that had records in doubt
      */
@@ -125,8 +126,9 @@ public final class ReconciliationJob implements AutoCloseable {
     }
 
     /**
-     * Warns that an operation that this application does not know has records in doubt. The records are left unchanged,
-     * because another application, or the next version of this one, may have the operation.
+     * Warns that the store has calls with an unknown outcome for an operation that this application does not have.
+     * Their records are left unchanged, because another application, or the next version of this one, may have the
+     * operation.
      */
     private static void warnOfUnknownOperation(String name) {
         Warnings.log(new Problem(
@@ -140,16 +142,16 @@ public final class ReconciliationJob implements AutoCloseable {
         Warnings.log(new Problem(Message.RECONCILIATION_FAILED, "reconciliation", message), failure);
     }
 
-    /** Stops calling reconcilers. The verdict of a running one may still be recorded. */
+    /** Stops calling the application's reconcilers. If one is running now, its verdict may still be stored. */
     @Override
     public void close() {
         closed = true;
     }
 
     /**
-     * Calls the reconciler for the records in doubt of one operation. It claims one record at a time, so that no claim
-     * expires while an earlier record is being reconciled. A reconciler that never returns blocks only this operation,
-     * and only in this process.
+     * Asks the application's reconciler about each call of one operation whose outcome is unknown. Each record is
+     * claimed only just before the reconciler is asked about it, so that its claim cannot expire while earlier records
+     * are handled. A reconciler that never returns blocks only this operation, and only in this process.
      */
     private final class OperationReconciliation {
         private final String name;
@@ -163,7 +165,10 @@ public final class ReconciliationJob implements AutoCloseable {
                     "Reconciling attempts in doubt of operation '" + name + "'", this::reconcileAll);
         }
 
-        /** Starts to reconcile this operation's due records, unless the previous run is still going on. */
+        /**
+         * Starts a background run that asks the reconciler about this operation's unresolved records, unless the
+         * previous run is still going on.
+         */
         void begin(Executor executor) {
             rounds.begin(executor);
         }
@@ -178,7 +183,10 @@ public final class ReconciliationJob implements AutoCloseable {
             }
         }
 
-        /** Retries verdicts that could not be recorded, without calling the reconciler again. */
+        /**
+         * Tries again to store the reconciler's verdicts that an earlier run failed to store. The reconciler is not
+         * called again.
+         */
         private void recordAgain() {
             for (int left = unrecorded.size(); left > 0 && !closed; left--) {
                 Optional.ofNullable(unrecorded.poll()).ifPresent(Runnable::run);
@@ -186,9 +194,10 @@ public final class ReconciliationJob implements AutoCloseable {
         }
 
         /**
-         * Returns the next batch of records to reconcile. Records that this run failed to claim ({@code rejected}) are
-         * still due in the store, so the query reads extra rows and skips them. Records whose earlier claims got no
-         * clear reply are sorted last.
+         * Returns the next batch of records to ask the reconciler about. The store still returns the records that this
+         * run has failed to claim ({@code rejected}), so the query reads extra rows and skips those records. If the
+         * store failed when a record was claimed earlier, that record is sorted last, so that it cannot block the
+         * others.
          */
         private List<InDoubtRecord> due(Set<Hold> rejected) throws Exception {
             int batch = settings.batch();
@@ -202,9 +211,9 @@ public final class ReconciliationJob implements AutoCloseable {
         }
 
         /**
-         * Claims and reconciles each record in turn. If a claim throws, the run ends, because the store may be down.
-         * The record then stays in {@code unclear}, so that the next run begins with the other records in case only
-         * this row is faulty.
+         * Claims each record in turn, and asks the reconciler about it. If the store throws during a claim, the run
+         * ends, because the store may be down. The fault may also lie in that one row. So the record stays in the set
+         * {@code unclear}, and the next run handles the other records first.
          */
         private void ask(List<InDoubtRecord> due, Set<Hold> rejected) throws Exception {
             for (InDoubtRecord one : due) {
@@ -248,9 +257,9 @@ public final class ReconciliationJob implements AutoCloseable {
         }
 
         /**
-         * Stores a decision and publishes its event. If the store fails, the decision is retried in the next run. The
-         * store rejects the decision if the record was claimed again, or settled by an operator, since this node
-         * claimed it.
+         * Stores the reconciler's decision about a record, and publishes an event for it. If the store fails, the next
+         * run tries again. The store rejects a decision that comes too late: since this node claimed the record, it was
+         * claimed again or an operator has resolved it.
          */
         private void record(InDoubtRecord turn, ReconciliationDecision decision) {
             boolean settled;

@@ -76,16 +76,16 @@ final class PackedRecord {
     }
 
     /**
-     * Converts Redis' reply to a reservation into an {@link Acquisition}. The reply has the record that Redis now
-     * holds, and its TTL.
+     * Converts Redis' reply to a reservation into an {@link Acquisition}, which says whether the attempt got the key.
+     * The reply contains the record that Redis now stores, and its TTL.
      *
      * @param mine the record that the reservation writes if the key has none
-     * @param hold the hold that the attempt gets if Redis holds {@code mine}
+     * @param hold the {@link Hold}, or proof of ownership, that the attempt gets if Redis stores {@code mine}
      * @param matches tests whether a stored fingerprint matches the call's payload
      */
     static Acquisition acquisition(List<?> reply, byte[] mine, Hold hold, Predicate<Fingerprint> matches) {
-        // The key is acquired if Redis holds this attempt's record. Redis deletes expired records, so it cannot report
-        // whether an earlier attempt's lease was taken over.
+        // The attempt has acquired the key if the record in Redis is the one that it wrote. The "took over" flag is
+        // always false: Redis deletes expired records, so it cannot know whether an earlier attempt had the key.
         return Arrays.equals((byte[]) reply.get(0), mine)
                 ? new Acquisition.Acquired(hold, false)
                 : inspection(reply, matches);
@@ -114,8 +114,8 @@ final class PackedRecord {
     }
 
     /**
-     * Converts the reply of a script that changes one record into a {@link Transition}. All such scripts use the same
-     * reply format.
+     * Converts the reply of a script that changes one record into a {@link Transition}, which says whether the change
+     * was applied. All such scripts reply with the owner id on success, and otherwise with a number.
      */
     static Transition transition(List<?> reply) {
         Object part = reply.get(0);

@@ -33,21 +33,24 @@ import org.redisson.config.EqualJitterDelay;
  * Each later command tries to connect again.
  */
 public final class RedisBackend implements AutoCloseable {
-    /** The number of retries of a command. Three tries in total allow for two broken connections in the pool. */
+    /**
+     * How often a failed command is retried. With two retries, a command still succeeds if it first meets two broken
+     * connections in the pool.
+     */
     private static final int RETRIES = 2;
 
     /**
-     * The base delay between two tries. It also limits how long a caller waits for a free connection before that counts
-     * as a failed try.
+     * The base delay before a failed command is retried. This is also the longest that one try waits for a free
+     * connection from the pool.
      */
     private static final Duration RETRY_DELAY = Duration.ofMillis(300);
 
     private static final Duration MAX_RETRY_DELAY = Duration.ofMillis(600);
     private static final Duration MIN_ATTEMPT_TIMEOUT = Duration.ofMillis(400);
     /**
-     * Splits a Redis URL into the server, its port, and the rest, which Redisson ignores. A user and a password may
-     * precede the host. {@link java.net.URI} is not used, because it rejects the underscores in the host names of
-     * Docker Compose.
+     * Splits a Redis URL into the server, its port, and whatever follows the port. Redisson ignores that last part. A
+     * user and a password may precede the host. {@link java.net.URI} is not used, because it rejects the underscores in
+     * the host names of Docker Compose.
      */
     private static final Pattern ADDRESS = Pattern.compile("(?<server>(?:redis|valkey)s?://(?:[^/?#@\\s]*@)?"
             + "(?:[A-Za-z0-9._-]+|\\[[0-9A-Za-z:.%]+]):(?<port>\\d{1,5}))(?<rest>[/?#].*)?");
@@ -195,8 +198,9 @@ public final class RedisBackend implements AutoCloseable {
     }
 
     /**
-     * Returns the timeout of one try: an equal share of the caller's timeout, so that all tries fit into it. If that
-     * share would be too short, fewer and longer tries are made instead.
+     * Returns the timeout for one try of a Redis command. The caller's timeout is divided equally among the first try
+     * and the retries, so that all of them fit into it. If a try would get less than {@code MIN_ATTEMPT_TIMEOUT}, fewer
+     * and longer tries are made instead.
      */
     private static Duration attemptTimeout(Duration timeout) {
         Duration part = timeout.dividedBy(RETRIES + 1);

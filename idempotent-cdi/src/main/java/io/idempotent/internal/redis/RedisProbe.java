@@ -53,8 +53,8 @@ public final class RedisProbe {
     private static final Duration FIRST_PROBE_TIMEOUT = Duration.ofSeconds(5);
 
     /**
-     * The number of Redis keys that a probe uses. They have the hash tags 0 to 7, whose slots lie in all four quarters
-     * of a cluster's slot range.
+     * The number of Redis keys that one probe accesses. The keys have the hash tags 0 to 7, which spread them over all
+     * quarters of a Redis Cluster's slots, so that a probe reaches several nodes.
      */
     private static final int KEY_COUNT = 8;
 
@@ -114,18 +114,19 @@ public final class RedisProbe {
     }
 
     /**
-     * Returns the configuration error that a probe has found: the client treats one node of a cluster as a single
-     * server.
+     * Returns a description of the one configuration error that a probe can detect: the client is set up for a single
+     * server, but that server is a node of a Redis Cluster.
      *
-     * @return the problem and its remedy, or empty if no probe has found it
+     * @return the problem and its remedy, or empty if no probe has detected it
      */
     public Optional<String> misconfiguration() {
         return wasRedirected ? Optional.of(server() + ": " + CLUSTER_NODE) : Optional.empty();
     }
 
     /**
-     * Runs the probe script on keys in several cluster slots. A cluster passes if one key gets a reply, because one
-     * failed node is no reason to stop using the others. Any other server must reply for every key.
+     * Runs the probe script on keys in several cluster slots, and returns a future that succeeds if Redis is usable.
+     * For a cluster, one reply is enough, because one failed node is no reason to stop using the others. Any other
+     * server must reply for every key.
      */
     private CompletableFuture<?> reply() {
         RScript script = client.getScript(ByteArrayCodec.INSTANCE);
@@ -140,8 +141,8 @@ public final class RedisProbe {
     }
 
     /**
-     * Returns a future that succeeds when {@code needed} replies have succeeded, and fails as soon as too many have
-     * failed to reach that number.
+     * Returns a future that succeeds as soon as {@code needed} of the replies have succeeded. It fails as soon as that
+     * number can no longer be reached.
      */
     private static CompletableFuture<?> quorum(List<CompletableFuture<Object>> replies, int needed) {
         CompletableFuture<Boolean> quorum = new CompletableFuture<>();
@@ -181,9 +182,9 @@ public final class RedisProbe {
     }
 
     /**
-     * Reads the Redis version and eviction policy, and returns warnings about them. It runs {@code INFO} in a script,
-     * because a client of any topology can send a script, and servers that forbid {@code CONFIG} still allow
-     * {@code INFO}.
+     * Reads Redis' version and eviction policy with {@code INFO}, and returns warnings if they are unsafe. The command
+     * runs in a Lua script, because a client can send a script to any kind of Redis setup. {@code INFO} is used because
+     * even servers that forbid {@code CONFIG} allow it.
      */
     static List<String> warnings(RedissonClient client) {
         try {

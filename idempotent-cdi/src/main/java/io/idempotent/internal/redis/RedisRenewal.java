@@ -20,18 +20,18 @@ import org.redisson.client.RedisException;
 import org.redisson.client.RedisTimeoutException;
 
 /**
- * Renews many leases at once. One script renews a group of leases, and the scripts of all groups are sent together. If
- * a script gets no reply, only the leases of its group are reported as unknown.
+ * Renews many leases in Redis at once. The leases are divided into groups, one Lua script renews each group, and all
+ * scripts are sent together. If a script gets no reply, only the leases of its group are reported as unknown.
  *
- * <p>A single address may be a proxy that spreads records over several Redis nodes. Such a proxy rejects a script whose
- * records are on different nodes, or runs it only on the node of the first record. Therefore each lease is retried
- * alone if its group was rejected or it was reported as lost. If such a retry succeeds, this class stops forming
- * groups. Thread-safe.
+ * <p>Groups do not work behind a proxy that spreads records over several Redis nodes. Such a proxy rejects a script
+ * whose records are on different nodes, or runs it only on the node of the first record. Therefore a lease is retried
+ * in a script of its own if its group was rejected, or if the lease was reported as lost. If such a retry succeeds,
+ * this class stops forming groups. Thread-safe.
  */
 final class RedisRenewal {
     /**
-     * The maximum number of leases that one script renews. Redis serves no other client while a script runs, and this
-     * many records take it less than a millisecond.
+     * The maximum number of leases that one script renews. The limit exists because Redis serves no other client while
+     * a script runs. Renewing this many leases takes less than a millisecond.
      */
     static final int MAX_PER_SCRIPT = 200;
 
@@ -49,8 +49,8 @@ final class RedisRenewal {
     /**
      * Creates an instance that sends its scripts through the given function.
      *
-     * @param sender sends several steps together with a deadline in {@code System.nanoTime()}, and returns their
-     *     replies in the same order
+     * @param sender sends several script calls together, and returns their replies in the same order. Its second
+     *     argument is the deadline, as a value of {@code System.nanoTime()}
      * @param groupSize the maximum number of leases that one script renews
      */
     RedisRenewal(
@@ -70,7 +70,8 @@ final class RedisRenewal {
         if (together == ONE_SLOT_EACH) {
             return askEach(renewals);
         }
-        // The leases of a rejected group count as LOST here, so that they too are retried one by one below.
+        // If Redis rejects the script for a group of leases, they are all marked LOST for now. The code below then
+        // retries every LOST lease in a script of its own.
         List<Renewal.Answer> results = new ArrayList<>(ask(groups(renewals, together), Renewal.Answer.LOST));
         List<Integer> lost = IntStream.range(0, results.size())
                 .filter(i -> results.get(i) == Renewal.Answer.LOST)

@@ -34,10 +34,10 @@ import org.redisson.connection.ConnectionManager;
 import org.redisson.connection.MasterSlaveEntry;
 
 /**
- * Sends each {@link Step} to the Redis master that has its record, never to a replica. It prefers a
+ * Sends each request (a {@link Step}) to the Redis master that stores its record, never to a replica. It prefers a
  * {@link SharedConnection}, and falls back to Redisson's {@link RScript} if that connection is not open or gives no
- * clear reply. {@code RScript} connects, loads scripts, follows moved slots, and resends commands that got no reply.
- * Every step may therefore run twice. Thread-safe.
+ * clear reply. {@code RScript} connects, loads scripts, follows cluster redirections, and resends commands that got no
+ * reply. Every request may therefore run twice. Thread-safe.
  */
 final class RedisSender implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger("io.idempotent");
@@ -53,8 +53,8 @@ final class RedisSender implements AutoCloseable {
     private volatile @Nullable ConnectionManager nodes;
 
     /**
-     * This is true after the first reply. Until then all steps use {@link RScript}, because only that makes the client
-     * connect.
+     * Becomes true when Redis first replies. Until then all requests go through Redisson's {@link RScript}, because the
+     * client connects lazily and only such a request makes it connect.
      */
     private volatile boolean isConnected;
 
@@ -73,8 +73,8 @@ final class RedisSender implements AutoCloseable {
     private void findNodes(RedissonClient client) {
         try {
             String name = "idempotent";
-            // A name mapper is detected by its effect on a name, because Redisson 3 and 4 store the mapper in different
-            // places.
+            // Check whether the client has a NameMapper, which rewrites Redis keys, by seeing whether it changes a
+            // sample name. The mapper is not read directly, because Redisson 3 and 4 store it in different places.
             boolean isMapped =
                     !((RedissonObject) client.getBucket(name)).getRawName().equals(name);
             if (isMapped) {
@@ -101,8 +101,9 @@ final class RedisSender implements AutoCloseable {
     }
 
     /**
-     * Sends a step over the shared connection if possible, and otherwise through {@link RScript}. The future may
-     * complete with null instead of a reply; pass it to {@link #awaitOrResend} to retry the step in that case.
+     * Sends a request to Redis over the {@link SharedConnection} if possible, and otherwise through Redisson's
+     * {@link RScript}. The future completes with null if the shared connection gets no clear reply. Pass the future to
+     * {@link #awaitOrResend}, which resends the request in that case.
      */
     CompletableFuture<@Nullable List<?>> send(Step step) {
         return withoutThreadLocals(() -> {
@@ -113,8 +114,8 @@ final class RedisSender implements AutoCloseable {
     }
 
     /**
-     * Waits for a step that was sent over the shared connection, and resends it through {@link RScript} if it got no
-     * clear reply. Returns the future that will have the final reply.
+     * Waits for the reply to a request that was sent over the {@link SharedConnection}. If there is no clear reply,
+     * resends the request through Redisson's {@link RScript}. Returns the future that will have the final reply.
      */
     CompletableFuture<@Nullable List<?>> awaitOrResend(Step step, CompletableFuture<@Nullable List<?>> sent, long until)
             throws InterruptedException, ExecutionException, TimeoutException {
@@ -124,8 +125,8 @@ final class RedisSender implements AutoCloseable {
     }
 
     /**
-     * Sends many steps at once, and returns one future per step, in the same order. Each step succeeds or fails
-     * independently.
+     * Sends many requests to Redis at once, and returns one future per request, in the same order. Each request
+     * succeeds or fails independently.
      */
     List<CompletableFuture<@Nullable List<?>>> sendAll(List<Step> steps, long until) {
         List<CompletableFuture<@Nullable List<?>>> all = new ArrayList<>();
@@ -141,8 +142,8 @@ final class RedisSender implements AutoCloseable {
     }
 
     /**
-     * Sends a step through {@link RScript}, and preserves the caller's interrupt flag. Redisson connects on the
-     * caller's thread at the first command, and may clear the flag while it does so.
+     * Sends a request through Redisson's {@link RScript}, and preserves the caller's interrupt flag. Redisson connects
+     * on the caller's thread at the first command, and may clear the flag while it does so.
      */
     CompletableFuture<@Nullable List<?>> byScript(Step step) {
         boolean interrupted = Thread.currentThread().isInterrupted();
@@ -160,9 +161,11 @@ final class RedisSender implements AutoCloseable {
 
     /**
      * Runs code that may connect to Redis, and then removes the thread locals that Netty has added to the calling
-     * thread. A server's thread outlives the application, and Netty's handler caches in it would retain the
-     * application's classes. Netty can only remove all of its thread locals at once, so none is removed if the thread
-     * already had some, which may be the application's.
+     * thread. Otherwise they would retain the application's classes after undeployment, because a server's thread
+     * outlives the application.
+     *
+     * <p>If the thread had Netty thread locals before, nothing is removed. Those may belong to the application, and
+     * Netty can only remove all of them at once.
      */
     private static <T> T withoutThreadLocals(Supplier<T> sending) {
         boolean hadSome = Thread.currentThread() instanceof FastThreadLocalThread || FastThreadLocal.size() > 0;
@@ -238,7 +241,7 @@ final class RedisSender implements AutoCloseable {
         });
     }
 
-    /** Closes the shared connections. Later steps are sent through {@link RScript}. */
+    /** Closes the connections that callers share. Later requests are sent through Redisson's {@link RScript}. */
     @Override
     public void close() {
         nodes = null;

@@ -89,8 +89,9 @@ public final class RedisStore implements IdempotencyStore, RecordCache, AutoClos
     }
 
     /**
-     * Returns a store that serves as the cache in front of one database. It stores a success only as a marker, and
-     * reports a marker as a success with an empty outcome, without comparing fingerprints.
+     * Returns a store that uses Redis as the cache in front of one database. For a call that succeeded, that store
+     * records only that the call is done, without its outcome. A duplicate then gets a success with an empty outcome,
+     * and its fingerprint is not compared.
      *
      * @param identity distinguishes the database from others that share this Redis
      * @param maxTimeout an upper limit for the timeout, because calls can continue without the cache
@@ -132,8 +133,8 @@ public final class RedisStore implements IdempotencyStore, RecordCache, AutoClos
         if (completion.outcome().isPresent()) {
             return transition(scripts.complete(hold, completion.outcome().get(), completion.retention()));
         }
-        // A completion without an outcome releases the key. If this owner has already completed the record, for example
-        // because the command ran twice, the record stays and the completion counts as applied.
+        // There is no outcome to store, so the key is released instead. If this attempt has already completed the
+        // record, for example because a command ran twice, the record stays and the request counts as successful.
         Transition released = release(hold);
         return released == Transition.ALREADY_COMPLETED ? Transition.APPLIED : released;
     }
@@ -173,8 +174,9 @@ public final class RedisStore implements IdempotencyStore, RecordCache, AutoClos
     }
 
     /**
-     * Sends one step, waits for its reply, and converts the reply with {@code read}. If there is no clear reply in
-     * time, it passes the pending future to {@code unknown}, and reports the store as unavailable.
+     * Sends one request to Redis, waits for its reply, and converts the reply with {@code read}. If no clear reply
+     * arrives in time, it reports the store as unavailable. Redis may still run the request, so the pending future is
+     * then passed to {@code unknown} for follow-up work.
      */
     private <A> A execute(
             Step step,
@@ -211,10 +213,10 @@ public final class RedisStore implements IdempotencyStore, RecordCache, AutoClos
     }
 
     /**
-     * Resends a step through {@code RScript} if the shared connection abandons it after its caller has stopped waiting,
-     * for example because of an interrupt.
+     * Follows up on a request to Redis after its caller has stopped waiting, for example because of an interrupt. If
+     * the {@link SharedConnection} later gives up on the request, it is resent through Redisson's {@code RScript}.
      */
-    @SuppressWarnings("FutureReturnValueIgnored") // The caller already got an "unavailable" reply.
+    @SuppressWarnings("FutureReturnValueIgnored") // The caller was already told that Redis is unavailable.
     private void resendIfAbandoned(CompletableFuture<?> sent, Step step) {
         sent.thenAccept(reply -> {
             if (reply == null) {
@@ -224,11 +226,11 @@ public final class RedisStore implements IdempotencyStore, RecordCache, AutoClos
     }
 
     /**
-     * Releases a key that an acquire command may have taken although its reply did not arrive. The release is sent when
-     * that command's future completes. This is best effort: if the release fails, or reaches Redis before the acquire,
-     * the record expires with its lease.
+     * Releases a key after the command to acquire it got no reply, because Redis may have reserved the key anyway. The
+     * release is sent when that command's future completes. This is best effort: if the release fails, or reaches Redis
+     * before the acquire command, the record expires with its lease.
      */
-    @SuppressWarnings("FutureReturnValueIgnored") // thenCompose waits for the inner future.
+    @SuppressWarnings("FutureReturnValueIgnored") // thenCompose waits for the future of the release.
     private void releaseAfter(CompletableFuture<?> acquire, Hold hold) {
         CompletableFuture<?> unused = acquire.handle((reply, failure) -> sender.byScript(scripts.release(hold)))
                 .thenCompose(release -> release)

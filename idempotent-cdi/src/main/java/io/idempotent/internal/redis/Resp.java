@@ -34,7 +34,7 @@ final class Resp {
 
     private Resp() {}
 
-    /** Writes a complete command. Each of its words must be a byte array or an ASCII string. */
+    /** Writes a complete Redis command. Its name and each argument must be a byte array or an ASCII string. */
     static void write(ByteBuf out, Object... command) {
         begin(out, command.length);
         for (Object word : command) {
@@ -46,7 +46,7 @@ final class Resp {
         }
     }
 
-    /** Writes the header of a command that has the given number of words. */
+    /** Writes the header of a Redis command. {@code words} counts the command's name and its arguments. */
     static void begin(ByteBuf out, int words) {
         length(out, '*', words);
     }

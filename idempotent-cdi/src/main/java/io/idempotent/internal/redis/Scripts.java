@@ -29,11 +29,12 @@ import io.netty.buffer.ByteBuf;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Loads the Lua scripts, one for each state change of a record, and builds the {@link Step} objects that call them.
+ * Loads the Lua scripts, one for each state change of a record, and builds the requests ({@link Step}) that call them.
  *
- * <p>A record's name, its Redis key, is a fixed prefix and the first 24 bytes of the digest in base64url. So no client
- * can choose a name or a cluster slot. These 32 characters are as short as the whole digest in raw bytes, which could
- * contain braces and cannot be typed. A collision in 192 bits is infeasible. Thread-safe.
+ * <p>The Redis key of a record, called its name here, is a fixed prefix plus the first 24 bytes of the digest in
+ * base64url. No client can therefore choose a Redis key or a cluster slot. The whole digest in raw bytes would be just
+ * as long, but could contain braces, which select a cluster slot, and could not be typed. The 24 bytes are enough to
+ * make a collision infeasible. Thread-safe.
  */
 final class Scripts {
     /**
@@ -91,9 +92,9 @@ final class Scripts {
     }
 
     /**
-     * Returns a copy for the cache in front of one database. The copy combines each digest with the database's identity
-     * by XOR, so that databases can share a Redis. Keys of two databases get the same name only if their digests differ
-     * exactly as the identities do, which is as unlikely as two equal digests.
+     * Returns a copy of these scripts that uses separate Redis keys for one database, so that several databases can use
+     * the same Redis as their cache. The copy derives each Redis key from the record's digest XOR the database's
+     * identity. A collision between two databases is as unlikely as two equal digests.
      */
     Scripts ofDatabase(Digest database) {
         return new Scripts(prefix, database, scripts);
@@ -124,20 +125,21 @@ final class Scripts {
     }
 
     /**
-     * One request to Redis: a script with its keys and arguments. A script confirms a change by returning the owner id,
-     * so that the confirmation cannot be mistaken for another attempt's.
+     * One request to Redis: a script with its keys and arguments. A script confirms a change by returning the id of the
+     * attempt that owns the record, so that no attempt mistakes another attempt's confirmation for its own.
      *
      * @param script the script to run
-     * @param isReservation whether the step writes a record only if none exists; plain commands can then replace the
+     * @param isReservation whether the request writes a record only if none exists; plain commands can then replace the
      *     script
      * @param names the Redis keys that the script accesses; in a cluster they must all be in one slot
-     * @param arguments the script's arguments; those for each record begin with the attempt's packed in-progress record
+     * @param arguments the script's arguments; the first argument for each record is the attempt's in-progress record,
+     *     as {@link PackedRecord} encodes it
      */
     record Step(Script script, boolean isReservation, List<String> names, List<byte[]> arguments) {
 
         /**
-         * Writes this step as an {@code EVALSHA} command. A reservation is written as equivalent plain commands
-         * instead, which cost Redis half as much time.
+         * Writes this request to the buffer as an {@code EVALSHA} command, which calls the script. A reservation is
+         * written as plain commands with the same effect instead, because Redis runs them in half the time.
          *
          * @param hasSetGet whether the Redis node supports {@code SET … NX GET}
          */
@@ -170,12 +172,13 @@ final class Scripts {
         }
 
         /**
-         * Combines the replies to this step's commands into the reply that its script would return. Returns null if a
-         * command failed or the record has vanished, so that the step must be retried as a script.
+         * Builds this request's result from the replies to the commands that {@link #write} produced. The result has
+         * the form that the request's Lua script returns, even if plain commands were sent instead. Returns null if a
+         * command failed or the record has vanished; the request must then be retried as a script.
          *
-         * @param all the replies to all steps that were sent together
-         * @param first the index of this step's first reply
-         * @throws IllegalStateException if the replies do not belong to this step
+         * @param all the replies to all requests that were sent together
+         * @param first the index of this request's first reply
+         * @throws IllegalStateException if the replies do not belong to this request
          */
         @Nullable
         List<?> combined(List<@Nullable Object> all, int first, boolean hasSetGet) {
@@ -188,8 +191,8 @@ final class Scripts {
             if (!isReservation) {
                 return checked(all.get(first));
             }
-            // A separate GET returns the current record. SET with the GET option returns the previous record instead,
-            // and nil if it wrote this attempt's record.
+            // Determine the record that Redis stores now. A separate GET returns that record. SET with the GET option
+            // returns the previous record instead, so nil means that it has just written this attempt's record.
             Object found = all.get(end - 2);
             Object record = found == null && hasSetGet ? arguments.get(0) : found;
             Object remaining = all.get(end - 1);
@@ -198,9 +201,10 @@ final class Scripts {
         }
 
         /**
-         * Returns the reply as a list, after checking that it has the form and the owner that this step expects.
+         * Returns Redis' reply as a list, after checking that it can be the reply to this request. It must have the
+         * expected form, and any owner id in it must be that of the requesting attempt.
          *
-         * @throws IllegalStateException if the reply cannot belong to this step
+         * @throws IllegalStateException if the reply cannot belong to this request
          */
         List<?> checked(@Nullable Object reply) {
             if (reply instanceof List<?> parts && (isReservation ? isRecord(parts) : isNamed(parts) || isRead(parts))) {
@@ -210,8 +214,8 @@ final class Scripts {
         }
 
         /**
-         * Returns whether this step only reads and the reply is a record. A read has no arguments, and may return a
-         * record of any owner.
+         * Returns whether this request only reads a record, and the reply is a record. A request without arguments is a
+         * read. The record may belong to any attempt, so its owner is not checked.
          */
         private boolean isRead(List<?> parts) {
             return arguments.isEmpty() && isRecord(parts);

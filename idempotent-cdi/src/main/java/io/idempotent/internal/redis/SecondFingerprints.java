@@ -21,17 +21,18 @@ import io.idempotent.spi.Reservation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores the second fingerprint of a payload if Redis is the only store. That fingerprint ignores the order of fields
- * and null fields. A {@link PackedRecord} has no spare bytes that earlier releases would ignore, so each second
- * fingerprint is a separate Redis key.
+ * Stores second fingerprints if Redis is the only store. A second fingerprint ignores null fields and the order of
+ * fields, so a retry still matches if its payload differs only in those. Each one is a separate Redis key, because a
+ * {@link PackedRecord} cannot grow without breaking earlier releases.
  *
- * <p>That key is valid regardless of who owns the record. It is therefore written just before the record, in the same
- * round trip, and is never deleted before it expires. It is read only if the first fingerprints differ. Thread-safe.
+ * <p>Such a Redis key only states that two fingerprints belong to one payload, which is true whichever attempt owns the
+ * record. It is therefore written just before the record, in the same round trip, and is never deleted before it
+ * expires. It is read only if the ordinary fingerprints differ. Thread-safe.
  */
 final class SecondFingerprints {
     /**
-     * Extra time for which a second fingerprint is stored. A record's retention starts when its call ends, and lease
-     * renewals can delay that end.
+     * How much longer a second fingerprint is stored than the record's lease and retention together. The margin covers
+     * a long call that renews its lease, because the record's retention starts only when the call ends.
      */
     private static final Duration LONG_CALL = Duration.ofHours(1);
 
@@ -46,7 +47,8 @@ final class SecondFingerprints {
     }
 
     /**
-     * Calls {@code acquire}, and meanwhile saves the reservation's second fingerprint if it has one.
+     * Acquires the record by calling {@code acquire}. If the reservation has a second fingerprint, which ignores null
+     * fields and the order of fields, that is saved in Redis at the same time.
      *
      * @param acquire acquires the record. It receives a predicate that tests whether a stored fingerprint matches the
      *     call, and that throws if Redis does not reply
@@ -69,7 +71,8 @@ final class SecondFingerprints {
         try {
             await(save, sent, until);
         } catch (RuntimeException failure) {
-            // The call can continue. Its retries are then compared by the first fingerprint only.
+            // The call can continue without its second fingerprint. Its retries must then match the ordinary
+            // fingerprint.
             RedisSender.debug("A second fingerprint could not be saved", failure);
         }
         return reply;

@@ -33,14 +33,15 @@ import org.jspecify.annotations.Nullable;
 import org.redisson.client.RedisClient;
 
 /**
- * A connection to one Redis node that all callers share. Callers put their steps into a queue, and the connection's I/O
- * thread sends whatever is queued as a batch, called a flush. While that thread reads replies and wakes callers, the
- * next steps queue up. So commands are pipelined without a timer, and no caller waits for a batch to fill.
+ * A connection to one Redis node that all callers share. Callers put their requests ({@link Step}) into a queue, and
+ * the connection's I/O thread sends whatever is queued as one batch ({@link Flush}). While that thread reads replies
+ * and wakes callers, the next requests queue up. So commands are pipelined without a timer, and no caller waits for a
+ * batch to fill.
  *
- * <p>Only their order shows which reply belongs to which step. Each flush therefore ends with a {@code PING} with a
- * sequence number, and no caller gets its reply until Redis has echoed that number. Any error closes the connection and
- * abandons all its steps: malformed bytes, an unexpected reply, a wrong number, a failed write or a read timeout. The
- * connection is then replaced. An abandoned step may have run.
+ * <p>Replies can be matched to requests only by their order. To verify the match, each batch ends with a {@code PING}
+ * with a sequence number, and no caller gets its reply until Redis has echoed that number. Any error closes the
+ * connection: malformed bytes, an unexpected reply, a wrong number, a failed write or a read timeout. All pending
+ * requests then end without a reply, although Redis may have run them, and the connection is replaced.
  *
  * <p>Redisson opens the connection, so that its settings for TLS, passwords and timeouts apply. This class then removes
  * Redisson's Netty handlers. Thread-safe.
@@ -49,8 +50,8 @@ class SharedConnection extends ByteToMessageDecoder {
     static final int MAX_PENDING = 20_000;
 
     /**
-     * The pending steps are divided into about this many batches, so that Redis works on one batch while the callers of
-     * another one run.
+     * The pending requests are divided into about this many batches. Redis can then work on one batch while the
+     * application's threads process the replies to another.
      */
     private static final int PARTS = 4;
 
@@ -97,8 +98,9 @@ class SharedConnection extends ByteToMessageDecoder {
     }
 
     /**
-     * Creates a connection to a node, and starts to connect in the background, which may fail. The check interval is
-     * chosen so that a caller checks for progress several times within its timeout.
+     * Creates a connection to a Redis node, and starts to connect in the background, which may fail. While a caller
+     * waits, it checks at intervals whether any replies are arriving. The interval is chosen so that several checks fit
+     * into {@code timeout}.
      */
     static SharedConnection to(RedisClient node, String name, Duration timeout) {
         Duration checkInterval = timeout.dividedBy(CHECKS_PER_TIMEOUT);
@@ -143,8 +145,9 @@ class SharedConnection extends ByteToMessageDecoder {
     }
 
     /**
-     * Replaces Redisson's handlers with this one, and sends a {@code PING} with a random value. The connection is ready
-     * when Redis echoes that value, because the replies to Redisson's earlier commands all arrive before it.
+     * Takes over a channel that Redisson has opened: replaces Redisson's Netty handlers with this object, and sends a
+     * {@code PING} with a random value. The connection is ready when Redis echoes that value, because by then all
+     * replies to Redisson's own commands have arrived.
      */
     private void handshake(Channel made, String name) {
         new DaemonThreads("redis").newThread(() -> watch(made)).start();
@@ -158,9 +161,9 @@ class SharedConnection extends ByteToMessageDecoder {
     }
 
     /**
-     * Runs on a watchdog thread, and wakes all waiting callers at each check interval. Callers can therefore begin to
-     * wait without a timer, which saves a tenth of a call's time under load. If this thread ends, it closes the
-     * connection, so that no caller waits for ever.
+     * Runs the watchdog thread, which periodically wakes all callers that wait for a reply. Callers can therefore begin
+     * to wait without a timer of their own, which saves a tenth of a call's time under load. If this thread ends, it
+     * closes the connection, so that no caller waits for ever.
      */
     private void watch(Channel open) {
         try {
@@ -180,11 +183,13 @@ class SharedConnection extends ByteToMessageDecoder {
     }
 
     /**
-     * Writes commands that test whether the node's {@code SET … NX GET} returns the existing value. Redis 6.2 rejects
-     * that command, and a server that returned nil instead would let every duplicate run.
+     * Writes commands that test whether the Redis node supports {@code SET … NX GET}, which reserves a key and returns
+     * any existing record in one command. Redis 6.2 rejects that command. A server that returned nil instead of the
+     * existing record would let every duplicate run.
      */
     private static void probeSetGet(ByteBuf out, String name) {
-        // The test key has the record's prefix, so that access rules allow it, and the record's cluster slot.
+        // The test key is built from a record's Redis key. It has the same prefix, so that Redis' access rules allow
+        // it, and the same cluster slot, so that it belongs to this node.
         String key = name + ":probe:{" + name + "}";
         Resp.write(out, "SET", key, PROBE, "PX", "1000");
         Resp.write(out, "SET", key, "", "NX", "GET", "PX", "1000");
@@ -196,16 +201,16 @@ class SharedConnection extends ByteToMessageDecoder {
     }
 
     /**
-     * Returns whether a new connection should replace this one. That is the case if this one is closed and its backoff
-     * has passed, or if it has taken too long to connect.
+     * Returns whether a new connection should replace this one. That is the case if this one is closed and the delay
+     * before reconnecting has passed, or if it has taken too long to connect.
      */
     final boolean isToBeReplaced() {
         return (isClosed() || !isReady) && System.nanoTime() - begin > (isClosed() ? retryNanos : openingNanos);
     }
 
     /**
-     * The future reply to a step on this connection. It completes with null if the step was abandoned or got no clear
-     * reply.
+     * The future reply to one request on this connection. It completes with null if the connection closed first, or if
+     * Redis gave no clear reply.
      */
     final class PendingStep extends CompletableFuture<@Nullable List<?>> {
         private final Step step;
@@ -225,9 +230,12 @@ class SharedConnection extends ByteToMessageDecoder {
         }
 
         /**
-         * Waits for the reply until the deadline. If no caller receives any data for several checks in a row, it closes
-         * the connection and returns null. A pause of the whole process counts as one check, however long it is. The
-         * first wait has no timer: the reply or the watchdog thread ends it.
+         * Waits for Redis' reply until the deadline. Meanwhile it checks at intervals whether the connection receives
+         * any data at all. After several checks in a row without data, it closes the connection and returns null.
+         * Checks are counted instead of time, so a long pause of the whole process counts only once.
+         *
+         * <p>The first wait has no timer: the reply ends it, or the watchdog thread that periodically wakes all
+         * callers.
          *
          * @throws TimeoutException if the deadline passes while the connection still counts as alive
          */
@@ -261,7 +269,7 @@ class SharedConnection extends ByteToMessageDecoder {
         }
     }
 
-    /** A batch of steps that are written to Redis together, and the replies that have arrived for them so far. */
+    /** A batch of requests that are written to Redis together, and the replies that have arrived for them so far. */
     static final class Flush {
         private final List<PendingStep> steps;
         private final byte[] number;
@@ -317,9 +325,9 @@ class SharedConnection extends ByteToMessageDecoder {
     }
 
     /**
-     * Queues a step for sending, and returns its future reply. Returns null if the connection is not open.
+     * Queues a request for sending to Redis, and returns its future reply. Returns null if the connection is not open.
      *
-     * @throws RejectedExecutionException if too many steps are already waiting
+     * @throws RejectedExecutionException if too many requests are already waiting
      */
     final @Nullable PendingStep send(Step step) {
         Channel open = channel;
@@ -349,8 +357,9 @@ class SharedConnection extends ByteToMessageDecoder {
     }
 
     /**
-     * Sends all queued steps in batches. A step is added to {@code inFlight} before it is removed from {@code unsent},
-     * so that {@link #end()} always finds it in one of the two queues.
+     * Sends all queued requests to Redis in batches. A request is added to {@code inFlight} before it is removed from
+     * {@code unsent}. If the connection closes meanwhile, {@link #end()} therefore finds the request in one of the two
+     * queues, and can wake its caller.
      */
     private void flush() {
         isFlushComing.set(false);
@@ -412,8 +421,8 @@ class SharedConnection extends ByteToMessageDecoder {
             first.reply();
             inFlight.remove();
             replied.addAndGet(first.steps.size());
-            // Send the steps that the woken callers have queued meanwhile. If those steps waited until all replies are
-            // read, all callers would move in one batch, and a distant Redis would be idle between round trips.
+            // Send newly queued requests now, without first reading the remaining replies. Otherwise the requests of
+            // all callers would end up in a single batch, and a distant Redis would be idle between round trips.
             if (!unsent.isEmpty()) {
                 flush();
             }
@@ -439,7 +448,7 @@ class SharedConnection extends ByteToMessageDecoder {
         end();
     }
 
-    /** Closes the connection and abandons its steps. Any thread may call it. */
+    /** Closes the connection, and ends all pending requests without a reply. Any thread may call this method. */
     @SuppressWarnings("FutureReturnValueIgnored") // Nothing has to wait for the channel to close.
     void end() {
         closed.countDown();
@@ -451,8 +460,8 @@ class SharedConnection extends ByteToMessageDecoder {
     }
 
     /**
-     * Completes all waiting steps with null. The steps stay in their queues, so that a reply that is being read right
-     * now is not matched with a different step.
+     * Completes all pending requests with null, which tells their callers that no reply will come. The requests stay in
+     * their queues, so that a reply that is being read right now is not matched with a different request.
      */
     final void abandonSteps() {
         unsent.forEach(waiting -> waiting.reply(null));

@@ -14,7 +14,8 @@ import org.redisson.client.RedisClientConfig;
 
 /**
  * Checks whether a {@link SharedConnection} is safe with the application's Redisson client. That connection uses
- * Redisson's internals and removes its Netty handlers, so an untested version or a custom hook rules it out.
+ * Redisson's internals and removes its Netty handlers. It is therefore not used with an untested Redisson version, or
+ * if the client has a custom hook that it would bypass.
  */
 final class SharingCheck {
     private static final Set<String> TESTED_MAJOR_VERSIONS = Set.of("3", "4");

@@ -69,9 +69,9 @@ public final class ByteOrderMarks {
     }
 
     /**
-     * Returns whether the property with the byte order mark takes precedence over the one with the plain name. The
-     * source with the higher ordinal wins. Within one file, a profile's value wins, and otherwise the plain name, which
-     * is on a later line.
+     * Returns whether the property whose name begins with a byte order mark takes precedence over the same property
+     * without the mark. The config source with the higher ordinal wins. Within one file, the marked property wins only
+     * if it is for a profile. Otherwise the unmarked property wins, because it is on a later line.
      */
     private static boolean overrides(Config config, String marked, String name) {
         ConfigValue other = config.getConfigValue(name);

@@ -11,9 +11,9 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Holds the deprecated settings of the first release, whose values are now constants. A configured value still
- * overrides the constant. An invalid value only causes a warning, because the second release ignored these settings and
- * so deployed with it.
+ * Holds the deprecated settings of the first release. The library has a built-in constant for each of them, but a
+ * configured value still overrides the constant. An invalid value only causes a warning: the second release ignored
+ * these settings, so an application with such a value could be deployed, and must remain deployable.
  *
  * @param warnings one warning for each configured value that is ignored, with the reason
  */

@@ -11,8 +11,8 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /**
- * Filters the problems that checks find by the setting {@code idempotent.suppress-checks}, and reports each warning
- * once. This class is thread-safe.
+ * Reports the problems that the library's checks find, except those that the setting {@code idempotent.suppress-checks}
+ * lists. Each warning is reported once. This class is thread-safe.
  *
  * <p>The setting suppresses a check for the class or operation that the message names. Any warning can be suppressed.
  * An error can be suppressed only if its check can be mistaken and the operation works without the check.

@@ -10,9 +10,9 @@ import static io.idempotent.internal.settings.Message.Severity.SUPPRESSIBLE_ERRO
 import static io.idempotent.internal.settings.Message.Severity.WARNING;
 
 /**
- * Lists the messages of both jars with their numbers, grouped like the sections of {@code docs/messages.md}. A number
- * is never given to another message. The HTTP jar names its messages by number, since a client can use that jar without
- * this one.
+ * Lists the numbered warnings and errors of this jar and of the library's HTTP jar, grouped like the sections of
+ * {@code docs/messages.md}. A number is never given to another message. The HTTP jar refers to its messages by number
+ * instead of using this enum, because a REST client can use that jar without this one.
  */
 public enum Message {
     // These messages are about the declaration of an idempotent method.
@@ -241,8 +241,8 @@ public enum Message {
     SHUTDOWN_TIMED_OUT(542, WARNING);
 
     /**
-     * Describes the most severe effect that a message can have. If a check is not certain, it logs even the message of
-     * an error as a warning.
+     * Describes the most severe effect that a message can have. A check that is not sure of its finding only logs a
+     * warning, even if the message's severity is an error.
      */
     public enum Severity {
         /** The message is logged, unless it is suppressed. */

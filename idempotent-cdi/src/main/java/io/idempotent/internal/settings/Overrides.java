@@ -19,9 +19,9 @@ public final class Overrides {
     private Overrides() {}
 
     /**
-     * Returns the class after which the method's operation is named. That is the annotated class if it inherits the
-     * method, and otherwise the declaring class. So beans that inherit the same method get different names if each has
-     * its own annotation.
+     * Returns the class whose name is used in the name of the method's operation. Normally that is the class that
+     * declares the method. If {@code @Idempotent} is on a subclass that inherits the method, it is that subclass. So
+     * two annotated beans that inherit the same method get different operation names.
      */
     public static Class<?> owner(Method method, Binding binding) {
         Class<?> declaring = method.getDeclaringClass();

@@ -13,7 +13,7 @@ import io.idempotent.spi.HttpSettings;
  * The library's settings, read once at startup. Their names, defaults, units and consequences are in
  * {@code docs/settings.md}, which a test compares with {@link SettingsReader}.
  *
- * @param isInMemory whether records are stored in this process's memory, for tests and first steps
+ * @param isInMemory whether records are stored in this process's memory, for tests and for trying the library out
  * @param datasource the name of the datasource for the records; empty if there is no database
  * @param schema whether the library creates its tables, validates them, or does neither
  * @param schemaName the database schema that contains the tables; empty to detect it
@@ -26,7 +26,7 @@ import io.idempotent.spi.HttpSettings;
  * @param rejectsSuccessAfterRollback whether a request gets 503 if its resource method responds with a success,
  *     although one of its idempotent calls has rolled back
  * @param rejectsReusedChildKeys whether a retry with another payload is rejected after a failed attempt has used a
- *     child key
+ *     child key (a key derived from the call's own, to pass to another service)
  * @param waiting how duplicates wait for a running call
  * @param redis the settings for Redis
  * @param sqlRetention how long the database retains a record whose operation declares no retention
@@ -84,11 +84,15 @@ public record Settings(
     public record Records(boolean storesKeys, boolean showsKeys) {}
 
     /**
-     * The settings for replays of responses that the application's JAX-RS providers can change.
+     * The settings for replaying HTTP responses that the application's JAX-RS providers (filters, interceptors and
+     * writers) can change, for example to hide fields.
      *
-     * @param isExact whether a retry gets the bytes that were sent, whatever the analysis of the providers has found
-     * @param isStrict whether an unfiltered outcome is withheld if the analysis has found an opaque provider
-     * @param repeatableProviders the names of the classes that are declared repeatable
+     * @param isExact whether a retry always gets the bytes that were sent, even if the library's analysis finds the
+     *     providers harmless
+     * @param isStrict whether a result that was stored before the providers ran is withheld from a retry, if the
+     *     analysis finds a provider that might not hide the same data in a replay
+     * @param repeatableProviders the names of the provider classes that are treated as if they had
+     *     {@code @RepeatableProvider}
      */
     public record Replays(boolean isExact, boolean isStrict, Set<String> repeatableProviders) {}
 
@@ -103,7 +107,7 @@ public record Settings(
     /**
      * The settings for duplicates that wait for a running call.
      *
-     * @param headerLimit how long a request with a header key waits by default
+     * @param headerLimit how long a duplicate HTTP request waits by default, if its key is in a header
      * @param maxCalls the maximum number of calls that wait at once; empty to use a share of the server's threads
      */
     public record Waiting(Duration headerLimit, Optional<Integer> maxCalls) {}
@@ -139,9 +143,10 @@ public record Settings(
     }
 
     /**
-     * The settings of the background job that reconciles abandoned attempts. All durations are positive.
+     * The settings of the background job that asks the application's reconciler whether abandoned attempts took effect.
+     * All durations are positive.
      *
-     * @param interval the time from the start of one round to the start of the next
+     * @param interval the time from the start of one run of the job to the start of the next
      * @param batch how many records are examined together
      * @param turn how long one node may take to reconcile a record before another node may try
      * @param pause the wait before the reconciler is asked again after it first could not decide; it doubles each time

@@ -42,7 +42,10 @@ public final class SettingsReader {
      */
     private static final int RECONCILE_BATCH = 100;
 
-    /** The first pause before a reconciler is asked again, counted in rounds, so that it shrinks with the interval. */
+    /**
+     * How long to wait before a reconciler that could not decide is asked a second time. The value is a multiple of
+     * {@code idempotent.reconcile.interval}, so that a shorter interval also shortens this wait.
+     */
     private static final int FIRST_PAUSE = 3;
 
     private static final int LONGEST_PAUSE = 360;
@@ -52,8 +55,8 @@ public final class SettingsReader {
     private static final Pattern SUPPRESSION = Pattern.compile("(.*\\S)\\s*:\\s*(?:IDEMPOTENT-)?(\\d{3})");
 
     /**
-     * The values that MicroProfile Config reads as true. It reads any other value as false, which would hide a typo, so
-     * this class also checks the values for false.
+     * The values that MicroProfile Config reads as true. It reads any other value as false, which would hide a typo.
+     * This class therefore rejects a value that is in neither {@code TRUE} nor {@code FALSE}.
      */
     private static final Set<String> TRUE = Set.of("true", "1", "yes", "y", "on");
 
@@ -61,7 +64,7 @@ public final class SettingsReader {
 
     /**
      * The name suffixes of the properties that override an attribute of {@link Idempotent}. Only durations and enums
-     * that do not identify a call can be overridden.
+     * can be overridden, and only if they play no part in identifying a call.
      */
     private static final List<String> OVERRIDES = Arrays.stream(Idempotent.class.getDeclaredMethods())
             .filter(member -> member.getReturnType().isEnum() || member.getReturnType() == String.class)
@@ -70,13 +73,19 @@ public final class SettingsReader {
             .map(member -> "/Idempotent/" + member)
             .toList();
 
-    /** The values of {@code idempotent.defaults}. Each level includes those before it. */
+    /**
+     * The allowed values of {@code idempotent.defaults}, by which an application opts in to the safer defaults of a
+     * release. Each value includes the defaults of the earlier ones.
+     */
     private static final List<String> LEVELS = List.of("1.0", "1.1", "1.2");
 
     private final Function<String, Optional<String>> source;
     private final List<Problem> problems = new ArrayList<>();
 
-    /** The value of {@code idempotent.defaults}. Only this class knows the level. */
+    /**
+     * The release whose defaults the application has chosen in {@code idempotent.defaults}. Other classes see only the
+     * resulting settings, not this value.
+     */
     private final String level;
 
     private SettingsReader(Function<String, Optional<String>> source) {
@@ -98,8 +107,8 @@ public final class SettingsReader {
     }
 
     /**
-     * Reads the settings that a test would have in production: without the memory store, and with the values of the
-     * profile {@code prod}.
+     * Reads the settings as they would be in production, for use in a test. It ignores {@code idempotent.store}, which
+     * selects the memory store, and prefers the values of the profile {@code prod}.
      */
     public static Settings readForProduction() {
         return read(name -> name.equals("idempotent.store")
@@ -387,7 +396,7 @@ public final class SettingsReader {
                 return number;
             }
         } catch (NumberFormatException notANumber) {
-            // Reported below, like a number that is out of range.
+            // A malformed value gets the same error below as a number that is out of range.
         }
         problem(name, "must be a whole number from " + least + " to " + most);
         return otherwise;
@@ -400,7 +409,7 @@ public final class SettingsReader {
                 return duration;
             }
         } catch (DateTimeParseException notADuration) {
-            // Reported below, like a duration that is out of range.
+            // A malformed value gets the same error below as a duration that is out of range.
         }
         problem(name, "must be " + Durations.describe(least, most));
         return Durations.parse(otherwise);

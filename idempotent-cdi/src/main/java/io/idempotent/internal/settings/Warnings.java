@@ -46,7 +46,7 @@ public final class Warnings {
 
     /**
      * Rejects the current call with an exception, unless the check is suppressed. The problem is also logged once,
-     * because a fallback can swallow the exception.
+     * because the application may swallow the exception, for example in a fallback.
      */
     public void reject(Message message, String text) {
         if (!isListed(message)) {

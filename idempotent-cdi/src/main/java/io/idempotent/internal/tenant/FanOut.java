@@ -17,9 +17,9 @@ import java.util.concurrent.TimeoutException;
 import io.idempotent.internal.background.DaemonThreads;
 
 /**
- * Runs work for one tenant's database after another, on background threads that have no tenant. If the work for one
- * tenant is slow, it keeps its thread, and the next tenant starts on another thread. So the number of threads grows
- * with the number of hanging databases, not with the number of tenants. Thread-safe.
+ * Runs the same work for each tenant's database in turn, on background threads that are not switched to any tenant. If
+ * the work for one tenant is slow, it continues on its thread while the next tenant starts on another. So the number of
+ * threads grows with the number of hanging databases, not with the number of tenants. Thread-safe.
  */
 public final class FanOut implements AutoCloseable {
     /**
@@ -31,8 +31,8 @@ public final class FanOut implements AutoCloseable {
     private static final Duration HEAD_START = Duration.ofMillis(100);
 
     /**
-     * The maximum time for which {@link #close} waits for running work. This is enough for a healthy database, and less
-     * than servers give an application to stop.
+     * The maximum time for which {@link #close} waits for running work. It is long enough for a healthy database to
+     * finish, and shorter than the time that servers give an application to stop.
      */
     private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(5);
 
@@ -50,7 +50,8 @@ public final class FanOut implements AutoCloseable {
 
     /**
      * Starts the work for each database, and returns the futures. After each start it waits briefly for that work to
-     * end, unless the database hung the last time. It starts no more work once the application is stopping.
+     * end, so that the next database can reuse the thread. It does not wait for a database that hung the last time. It
+     * starts no more work once the application is stopping.
      */
     <T> Map<TenantDatabase, Future<T>> begin(List<TenantDatabase> databases, Work<T> work) throws InterruptedException {
         Map<TenantDatabase, Future<T>> begun = new LinkedHashMap<>();

@@ -87,9 +87,8 @@ final class TenantDatabase extends LazyDatabase {
     }
 
     /**
-     * Marks the database as down, and logs the first failure of an outage. It ignores a failure of the database for
-     * calls without a tenant if that was never opened and has no calls, because an application need not have such a
-     * database.
+     * Marks the database as down, and logs the first failure of an outage. One case is ignored: the database for calls
+     * without a tenant, if it was never opened and no call has used it. An application need not have such a database.
      */
     void failed(Exception failure) {
         boolean isNeeded = !isClosed() && (tenant.isPresent() || ifOpen().isPresent() || wasCalled.get());

@@ -18,15 +18,18 @@ import io.idempotent.internal.sql.admin.PacedPurge;
 import io.idempotent.internal.tenant.TenantDatabase.Health;
 
 /**
- * Runs reconciliation and the purge periodically in each tenant's database. A tenant is skipped while its previous run
- * is still going on. Thread-safe.
+ * Periodically maintains each tenant's database: it reconciles attempts whose outcome is unknown, and purges expired
+ * records. A tenant is skipped while its previous run is still going on. Thread-safe.
  */
 public final class TenantMaintenance {
     private final Tenants tenants;
     private final FanOut fanOut;
     private final LongSupplier ticker;
 
-    /** The databases that are being reconciled, each with the ticker time at which its run began. */
+    /**
+     * The databases in which reconciliation is running now, each with the time at which that run began, in nanoseconds.
+     * A run that takes too long marks its database as down.
+     */
     private final Map<TenantDatabase, Long> reconciling = new ConcurrentHashMap<>();
 
     private final Set<TenantDatabase> purging = ConcurrentHashMap.newKeySet();
@@ -37,7 +40,10 @@ public final class TenantMaintenance {
         this.ticker = ticker;
     }
 
-    /** Schedules reconciliation and the purge to run periodically, until the {@link Background} is closed. */
+    /**
+     * Schedules two periodic tasks for all tenants: reconciling attempts whose outcome is unknown, and purging expired
+     * records. They repeat until the {@link Background} is closed.
+     */
     public void startOn(Background background, Duration reconcileInterval) {
         background.repeat(
                 "Reconciliation of the tenants", reconcileInterval, () -> reconcileAll(background.reconcilers()));
@@ -67,8 +73,9 @@ public final class TenantMaintenance {
     }
 
     /**
-     * Starts the reconcilers for one database, and then scans it for expired leases. The reconcilers come first,
-     * because their query for records in doubt also shows whether the database responds.
+     * Starts the application's reconcilers for one database's attempts whose outcome is unknown, and then scans the
+     * database for expired leases. The reconcilers come first, because the query for their attempts also shows whether
+     * the database responds.
      */
     private void reconcile(TenantDatabase database, Executor reconcilers) {
         OpenDatabase open;

@@ -39,9 +39,9 @@ public final class TenantOverview implements StoreStatus {
     private static final Duration STEP_TIMEOUT = Duration.ofMinutes(1);
 
     /**
-     * Sorts the databases of named tenants before the database for calls without a tenant. If several entries share a
-     * database, only the first is queried. A named tenant is preferred, because a connection without a tenant may still
-     * point to the database of its previous user.
+     * Sorts the databases of named tenants before the database for calls without a tenant. The order matters if several
+     * of them are the same physical database, because only the first is then queried. A named tenant is preferred,
+     * because a pooled connection that is opened without a tenant may still point to the database of its previous user.
      */
     private static final Comparator<TenantDatabase> TENANTS_FIRST = Comparator.comparing(
                     (TenantDatabase database) -> database.tenant().isEmpty())
@@ -94,8 +94,8 @@ public final class TenantOverview implements StoreStatus {
     }
 
     /**
-     * Returns the number of calls in doubt per operation, as the last reconciliation run counted them. It queries no
-     * database.
+     * Returns, per operation, the number of calls whose outcome is unknown. The numbers come from the last background
+     * scan, so this method queries no database.
      */
     public List<InDoubt> inDoubtAtLastRound() {
         Map<Digest, OpenDatabase> distinct = new HashMap<>();

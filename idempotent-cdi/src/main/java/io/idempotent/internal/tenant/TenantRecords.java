@@ -58,8 +58,8 @@ public final class TenantRecords implements IdempotencyRecords {
     }
 
     /**
-     * Lists the periodic jobs of all databases. If a job has a record in any database, the entries of the databases in
-     * which it has no record are left out.
+     * Lists the periodic jobs of all tenants' databases. Each database also reports jobs for which it has no record.
+     * Such an entry is left out if another database does have a record for that job.
      */
     @Override
     public List<PeriodicJob> jobs(int most) {
@@ -128,8 +128,8 @@ public final class TenantRecords implements IdempotencyRecords {
     }
 
     /**
-     * Splits a record id into its tenant and its local id, and applies the function to the local id in that tenant's
-     * database.
+     * Applies the function to a record in its tenant's database. The id consists of the record's id in that database
+     * and the encoded tenant; the function gets only the first part.
      */
     private <T> Optional<T> on(String id, BiFunction<IdempotencyRecords, String, Optional<T>> step) {
         int separator = id.indexOf(SEPARATOR);

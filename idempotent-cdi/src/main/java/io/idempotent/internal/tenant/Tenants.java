@@ -67,8 +67,8 @@ public final class Tenants implements AutoCloseable {
     }
 
     /**
-     * Returns a tenant's database, and notes that a call has used it. An unknown tenant is added at once, so that a
-     * call need not wait until the application lists its tenant.
+     * Returns a tenant's database, and notes that a call has used it. A tenant that is not known yet is added at once,
+     * so that the call does not have to wait for the next refresh of the application's tenant list.
      */
     private TenantDatabase called(Optional<String> tenant) {
         TenantDatabase database = known.computeIfAbsent(tenant, this::create);
@@ -110,13 +110,13 @@ public final class Tenants implements AutoCloseable {
     }
 
     /**
-     * Adds the tenants that the application lists now, removes those that are neither listed nor were called since the
-     * last update, and returns the remaining databases. The database for calls without a tenant is removed only if it
-     * could not be opened; the next such call tries it again.
+     * Refreshes the known tenants from the application's tenant list, and returns their databases. A tenant that is
+     * missing from the list is removed, unless a call has used its database since the last refresh. The database for
+     * calls without a tenant is removed only if it also could not be opened; the next such call tries to open it again.
      */
     List<TenantDatabase> update() {
-        // Read the calls before the list. A tenant counts as unlisted only if a list that was fetched after its call
-        // lacks it.
+        // Find out which tenants had calls before fetching the application's tenant list. In the opposite order, a
+        // tenant that was created in between would wrongly be reported as missing from the list.
         List<TenantDatabase> before = known();
         Set<TenantDatabase> called =
                 Set.copyOf(before.stream().filter(TenantDatabase::takeCalls).toList());

@@ -47,8 +47,8 @@ public final class CircuitBreaker implements IdempotencyStore, AutoCloseable {
     private final ScheduledThreadPoolExecutor prober;
 
     /**
-     * Warns of calls that failed although the probe succeeded. It is empty in breakers that {@link #around} creates,
-     * because their calls continue without the store.
+     * Logs a warning if calls fail although the server passes its health probe. This field is empty in breakers that
+     * {@link #around} creates, because their callers can continue without the store.
      */
     private final Optional<MissedReplies> missedReplies;
 
@@ -112,8 +112,9 @@ public final class CircuitBreaker implements IdempotencyStore, AutoCloseable {
     }
 
     /**
-     * Adds a listener that runs twice after each successful probe. The first run lets it clean up the store before
-     * callers use it again. The second run, after the breaker has closed, handles work that arrived in between.
+     * Adds a listener that is called when the server passes a health probe, for example after an outage. The listener
+     * runs twice. It first runs before calls reach the store again, so that it can clean the store up. It runs again
+     * after the breaker has closed, to handle cleanup work that was queued in between.
      *
      * @param task the listener; it may use the store, and must not throw
      */
@@ -155,7 +156,7 @@ public final class CircuitBreaker implements IdempotencyStore, AutoCloseable {
         whenClosed.forEach(Runnable::run);
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // probe() handles a failure of the server itself.
+    @SuppressWarnings("FutureReturnValueIgnored") // probe() catches a server failure, so the future is unneeded.
     private void probeAfter(Duration delay) {
         prober.schedule(this::probe, delay.toNanos(), TimeUnit.NANOSECONDS);
     }
@@ -200,8 +201,8 @@ public final class CircuitBreaker implements IdempotencyStore, AutoCloseable {
     }
 
     /**
-     * Sends the completion even while the breaker is open, because the method has already run and the store may have
-     * just recovered.
+     * Sends the call's outcome to the store even while the breaker is open and rejects new calls. The method has
+     * already run, and the store may have just recovered.
      */
     @Override
     public Transition complete(Hold hold, Completion completion) {
@@ -209,9 +210,9 @@ public final class CircuitBreaker implements IdempotencyStore, AutoCloseable {
     }
 
     /**
-     * Updates the stored outcome only while the breaker is closed, because the call has already waited once for its
-     * completion. Skipping the update is safe: the record lacks its response, so duplicates are told that the result is
-     * gone.
+     * Replaces a completed call's stored outcome, but only while the store is healthy, because the call has already
+     * waited for the store once. Skipping the update is safe: the record then lacks the HTTP response, and duplicates
+     * are told that the result is no longer available.
      */
     @Override
     public Transition amendApart(Hold hold, Bytes outcome) {

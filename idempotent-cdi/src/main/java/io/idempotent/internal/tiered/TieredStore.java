@@ -32,8 +32,8 @@ import io.idempotent.spi.Transition;
  * from the database. Only the database may report a call as completed, because it can lose a success that the cache
  * still holds, for example in a failover.
  *
- * <p>The cache holds no result, only a marker that the call has completed. A duplicate that finds the marker needs only
- * one read in the database, and takes no lock.
+ * <p>The cache holds no result, only the fact that a call has completed. A duplicate of such a call needs only one read
+ * in the database, and takes no lock.
  *
  * <p>The order of a call is: acquire in the cache, reserve in the database, run the method, complete in the database,
  * commit, complete in the cache. A release also goes to the database first. Thread-safe.
@@ -55,7 +55,7 @@ public final class TieredStore implements LayeredStore, RecordCache {
      * @param cache the cache, which may lose records and is skipped while it may be down
      * @param corrections evicts and overwrites records in that cache
      * @param database the store that has the authoritative records
-     * @param cacheRetention the longest that the cache retains the marker of a completed call
+     * @param cacheRetention the longest that the cache remembers that a call has completed
      * @param ticker the clock for leases, in nanoseconds
      */
     public TieredStore(
@@ -123,8 +123,8 @@ public final class TieredStore implements LayeredStore, RecordCache {
     }
 
     /**
-     * Returns a copy of the reservation for the cache, without its recovery policy. Only the database holds records in
-     * doubt; a record in the cache simply expires with its lease.
+     * Returns a copy of the reservation for the cache, without the policy for recovering an abandoned attempt. Only the
+     * database tracks attempts whose outcome is unknown; a record in the cache simply expires with its lease.
      */
     private static Reservation withoutRecovery(Reservation reservation) {
         return new Reservation(
@@ -155,8 +155,9 @@ public final class TieredStore implements LayeredStore, RecordCache {
     }
 
     /**
-     * Returns whether the cache reports a call in progress with at most one lease of time left. More time than that
-     * means that the cache's clock was set back. Such a record could block the key for days, so it is not trusted.
+     * Returns whether the cache reports a call in progress, and the remaining lease is no longer than a full lease. A
+     * longer one means that the cache's clock was set back. Such a record could block the key for days, so it is not
+     * trusted.
      */
     private static boolean isPlausiblyInProgress(Acquisition cached, Reservation reservation) {
         return cached instanceof Acquisition.InProgress running
@@ -186,9 +187,9 @@ public final class TieredStore implements LayeredStore, RecordCache {
     }
 
     /**
-     * Evicts a cache record that contradicts the database, and acquires the key in the cache again if this attempt
-     * runs. Nodes of release d084b77d would replay a stale cached result, and a stale marker would keep this attempt's
-     * record out of the cache.
+     * Evicts a cache record that contradicts the database. If the database lets this attempt run, the key is then
+     * acquired in the cache again. A stale "completed" record would prevent that. Nodes that still run the early
+     * release d084b77d would even replay a stale cached result.
      */
     private void correctCache(Acquisition reply, Reservation reservation) {
         if (evict(reservation.hold()) == Transition.APPLIED && reply instanceof Acquisition.Acquired) {
@@ -248,8 +249,8 @@ public final class TieredStore implements LayeredStore, RecordCache {
     }
 
     /**
-     * Marks the call as completed in the cache after the commit. Always returns false, because the cache holds only a
-     * marker and duplicates get their outcome from the database.
+     * Marks the call as completed in the cache after the commit. Always returns false, because the cache does not store
+     * the outcome; duplicates get it from the database.
      */
     @Override
     public boolean committed(Hold hold, Completion completion) {
@@ -269,8 +270,9 @@ public final class TieredStore implements LayeredStore, RecordCache {
     }
 
     /**
-     * Puts the record in doubt in the database, and releases it in the cache. A doubt is never cached, because the
-     * cached copy would remain after reconciliation has settled the record.
+     * Marks the record in the database as in doubt (nobody knows whether the call took effect), and releases the key in
+     * the cache. That state is never cached, because the cached copy would remain after the real outcome has been
+     * found.
      */
     @Override
     public Transition doubt(Hold hold, Doubt reason, Duration askAfter) {

@@ -14,8 +14,9 @@ import io.idempotent.internal.settings.Problem;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Separates the library's transactions from the servlet or EJB that calls it. Only Payara and GlassFish need that, for
- * the reasons that {@link PayaraComponents} gives. On other servers these methods only run the work. Calls may nest.
+ * Prevents the library's transactions from interfering with those of the servlet or EJB that calls it. Only Payara and
+ * GlassFish need that, because they tie transactions and connections to that component; see {@link PayaraComponents}.
+ * On other servers these methods only run the work. Calls may nest.
  */
 public final class CallingComponent {
     private static final Server SERVER = lookUp();
@@ -23,8 +24,9 @@ public final class CallingComponent {
     private CallingComponent() {}
 
     /**
-     * Runs an idempotent call that has the given transaction boundary. If the boundary suspends the caller's
-     * transaction, the connections that the caller has open stay in the suspended transaction.
+     * Runs an idempotent call whose transaction attribute is {@code boundary}. If that attribute suspends the caller's
+     * transaction, as {@code REQUIRES_NEW} does, the connections that the caller has open stay in the suspended
+     * transaction.
      */
     public static <T extends @Nullable Object> T around(TransactionBoundary boundary, Callable<T> call)
             throws Exception {
@@ -32,8 +34,8 @@ public final class CallingComponent {
     }
 
     /**
-     * Returns whether a call with this boundary would suspend the caller's transaction while the caller has a
-     * connection open. That connection would not take part in the call's transaction.
+     * Returns whether a call with this transaction attribute would suspend the caller's transaction while the caller
+     * has a connection open. That connection would not take part in the call's transaction.
      */
     public static boolean leavesConnectionBehind(TransactionBoundary boundary) throws Exception {
         return suspends(boundary) && SERVER.hasOpenConnection();

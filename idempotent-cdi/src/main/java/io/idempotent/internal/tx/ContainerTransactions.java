@@ -11,9 +11,9 @@ import jakarta.transaction.Transactional.TxType;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs work in container-managed transactions if no {@code @Transactional} method of the application provides one. That
- * applies to the store's own statements, and to the task of a programmatic operation, which rolls back by the same
- * rules as a method. Call this bean through {@link OwnTransactions}.
+ * Provides {@code @Transactional} methods for work that has no transactional method of the application around it. Such
+ * work is the store's own SQL statements, and the task of an operation that is built in code instead of annotated. The
+ * task rolls back by the same rules as an annotated method. Call this bean through {@link OwnTransactions}.
  */
 @ApplicationScoped
 public class ContainerTransactions {

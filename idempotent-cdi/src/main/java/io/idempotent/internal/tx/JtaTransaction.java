@@ -43,9 +43,9 @@ public record JtaTransaction(TransactionSynchronizationRegistry registry, Object
     }
 
     /**
-     * Returns whether a JTA status means that the thread has no transaction. A committed transaction counts as none,
-     * although its completion callbacks still see it. A transaction that a timeout has rolled back still counts: it
-     * stays with its thread until the thread ends it, and work that joins it is lost.
+     * Returns whether a JTA status means that the thread has no transaction. A committed transaction counts as no
+     * transaction, although its completion callbacks still see it. A transaction that a timeout has rolled back does
+     * count as a transaction: it stays with its thread until the thread ends it, and work that joins it is lost.
      */
     private static boolean isNone(int status) {
         return status == Status.STATUS_NO_TRANSACTION || status == Status.STATUS_COMMITTED;
@@ -88,7 +88,7 @@ public record JtaTransaction(TransactionSynchronizationRegistry registry, Object
         try {
             registry.setRollbackOnly();
         } catch (IllegalStateException ended) {
-            // A timeout has rolled the transaction back since the check, so the goal is already reached.
+            // A timeout has just rolled the transaction back, so there is no need to mark it for rollback.
             endedMeanwhile(ended);
         }
     }
@@ -123,8 +123,8 @@ public record JtaTransaction(TransactionSynchronizationRegistry registry, Object
         try {
             register(() -> {}, once);
         } catch (RuntimeException rejected) {
-            // The transaction has ended since the check, or can only roll back. No callback will report its end, so
-            // report it here.
+            // The callback could not be registered, because the transaction has just ended or can only roll back. The
+            // receiver must therefore be notified here.
             endedMeanwhile(rejected);
             once.accept(isPresent() && !isActive() ? End.ROLLED_BACK : End.UNKNOWN);
         }

@@ -23,8 +23,8 @@ public record OwnTransactions(ContainerTransactions container) {
     }
 
     /**
-     * Runs the application's task in the caller's transaction, a new transaction or no transaction, as the boundary
-     * specifies.
+     * Runs the application's task in the caller's transaction, a new transaction or no transaction, as the transaction
+     * attribute {@code boundary} specifies.
      */
     public @Nullable Object within(TransactionBoundary boundary, Callable<@Nullable Object> task) throws Exception {
         Callable<@Nullable Object> joined = () -> CallingComponent.<@Nullable Object>joined(task);

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>It saves the permission in a field that all threads share.
  * </ul>
  *
- * <p>This class sets the three for a piece of work, and restores them afterwards.
+ * <p>This class sets those three values correctly while a piece of work runs, and restores them afterwards.
  *
  * <p>Products: Payara 6.2025 and 7.2026, GlassFish 7.0. Test: {@code ServerGuaranteeIT}.
  */
@@ -90,9 +90,9 @@ final class PayaraComponents implements CallingComponent.Server {
     }
 
     /**
-     * Detaches the thread from a transaction that has already committed or rolled back. The observers of an XA
-     * transaction still run in it after its end, and an ended transaction cannot be resumed. A timeout never causes
-     * this state, because it only marks the transaction for rollback.
+     * Detaches the thread from a transaction that has already committed or rolled back, because such a transaction
+     * cannot be resumed later. This state occurs in observers that run after the end of an XA transaction. A timeout
+     * never causes it, because a timeout only marks the transaction for rollback.
      */
     private void leaveEndedTransaction() throws SystemException {
         int status = manager.getStatus();
@@ -102,9 +102,9 @@ final class PayaraComponents implements CallingComponent.Server {
     }
 
     /**
-     * Tries to make the thread's transaction the transaction of the current component, and returns whether the two now
-     * agree. Returns false, for example, if Payara has already cleared the component's transaction for a commit, or if
-     * no completion callback can be registered.
+     * Tries to attach the thread's transaction to the current servlet or EJB, and returns whether that component now
+     * has the same transaction as the thread. Returns false, for example, if Payara has already cleared the component's
+     * transaction for a commit, or if no callback can be registered to detach the transaction at its end.
      */
     private boolean hasOrGetsTransaction(Object component) throws SystemException {
         Transaction own = ifOpen(api.transaction.get(component));
@@ -140,8 +140,9 @@ final class PayaraComponents implements CallingComponent.Server {
     }
 
     /**
-     * Returns the candidate if it is a transaction that has not ended, and null otherwise. A servlet or EJB keeps
-     * referring to a transaction that was resumed in it, even after that transaction has ended.
+     * Returns the candidate if it is a transaction that has not ended, and null otherwise. The check is needed because
+     * Payara's servlet or EJB can still refer to a transaction that has ended, if that transaction was once resumed in
+     * the component.
      */
     private static @Nullable Transaction ifOpen(@Nullable Object candidate) throws SystemException {
         return candidate instanceof Transaction transaction
@@ -152,9 +153,9 @@ final class PayaraComponents implements CallingComponent.Server {
     }
 
     /**
-     * Attaches the transaction to the current servlet or EJB just before the commit, so that what JPA and observers
-     * write during the commit takes part in it. After the transaction has ended, it detaches the transaction from all
-     * components that it was attached to.
+     * Attaches the transaction to the current servlet or EJB just before the commit. Writes that JPA and observers make
+     * during the commit then take part in the transaction. After the transaction has ended, this callback detaches it
+     * from all servlets and EJBs that it was attached to.
      */
     private final class Completion implements Synchronization {
         private final Transaction transaction;

@@ -35,8 +35,9 @@ public final class ClassFile {
     private static final int LOST = -1;
 
     /**
-     * A table with one character per opcode. A digit is the number of slots by which the instruction grows the operand
-     * stack, plus 4. A dot marks an instruction for which this table gives no value.
+     * A table of how each JVM instruction changes the depth of the operand stack. The character at index n belongs to
+     * opcode n. The digit 4 means no change, 5 means one slot more, 3 means one slot less, and so on. A dot means that
+     * the table gives no value for the instruction.
      */
     private static final String GROWTH = "4555555556655566555565656555556666555566665555343433333232333332"
             + "2223333222233331010111132555666432323232323232323232444433333332"
@@ -186,7 +187,7 @@ public final class ClassFile {
     /**
      * A summary of a class file, without the code of its methods.
      *
-     * @param named the types of the class's annotations and fields
+     * @param named the names of the types of the class's annotations and fields
      */
     public record Outline(String name, String superclass, boolean isAnnotation, Set<String> named) {}
 
@@ -262,7 +263,7 @@ public final class ClassFile {
             Signature method =
                     new Signature(name, texts[content.readUnsignedShort()], texts[content.readUnsignedShort()]);
             byte[] instructions = attribute("Code");
-            // Skip bridge methods, because the compiler generated their calls.
+            // Skip bridge methods: the compiler generates them, so the calls in them are not the programmer's.
             if ((modifiers & BRIDGE) == 0) {
                 reading.add(() -> read(new Code(method, Modifier.isStatic(modifiers)), instructions));
             }
@@ -307,7 +308,7 @@ public final class ClassFile {
             for (int i = 0; i < instructions.limit(); i += length(instructions, i)) {
                 read(method, instructions, i);
                 int opcode = instructions.get(i) & 0xff;
-                if (opcode >= 0xac && opcode <= 0xb0) { // These are the opcodes from ireturn to areturn.
+                if (opcode >= 0xac && opcode <= 0xb0) { // These opcodes (ireturn to areturn) return a value.
                     method.returned().add(field);
                 }
                 field = opcode == 0xb4 ? signature(index(instructions, i)).name() : "";
@@ -341,9 +342,10 @@ public final class ClassFile {
     }
 
     /**
-     * Records a call in {@code ownCalls} if the {@code this} that is loaded at position {@code load} is its receiver.
-     * It finds the instruction that consumes {@code this} by counting the slots above it on the operand stack.
-     * Following one branch is enough, because all branches of an expression leave the same stack depth.
+     * Checks whether the method makes a call on the {@code this} that the instruction at position {@code load} pushes,
+     * and if so adds the call to {@code ownCalls}. To find the instruction that consumes {@code this}, it steps through
+     * the bytecode and counts the operand stack slots above {@code this}. Following one branch is enough, because all
+     * branches of an expression leave the same stack depth.
      */
     private void ownCall(Code method, ByteBuffer instructions, int load) {
         int above = method.isStatic() ? LOST : 0;
@@ -365,8 +367,9 @@ public final class ClassFile {
     }
 
     /**
-     * Returns how many stack slots lie above {@code this} after an instruction that accesses a field or calls a method,
-     * or {@code LOST} if the instruction consumes {@code this}. A call on {@code this} is added to {@code ownCalls}.
+     * Simulates a field access or a method call, in order to follow a {@code this} reference on the operand stack.
+     * Returns how many slots lie above {@code this} afterwards, or {@code LOST} if the instruction consumes it. A call
+     * on {@code this} is added to {@code ownCalls}.
      */
     private int member(Code method, int opcode, int index, int above) {
         Signature member =
@@ -396,8 +399,9 @@ public final class ClassFile {
     }
 
     /**
-     * Returns how many stack slots lie above {@code this} after an instruction that is not a field access or a call.
-     * Returns {@code LOST} if that is unknown, for example because the instruction reorders the top of the stack.
+     * Simulates an instruction other than a field access or a call, in order to follow a {@code this} reference on the
+     * operand stack. Returns how many slots lie above {@code this} afterwards. Returns {@code LOST} if that is unknown,
+     * for example because the instruction reorders the top of the stack.
      */
     private static int after(int opcode, int above) {
         char growth = GROWTH.charAt(opcode);
@@ -421,8 +425,9 @@ public final class ClassFile {
     }
 
     /**
-     * Records the target of a lambda or a method reference as a call. A reference that captures no receiver gets one
-     * when it is invoked, so the receiver's class is added to {@code others}.
+     * Records the target of a lambda or a method reference as a call. An unbound reference such as {@code Order::pay}
+     * can be invoked on any instance of its class, so that class is added to {@code others}, the classes of the objects
+     * that the method obtains.
      */
     private void dynamic(Code method, int[] callSite) {
         Signature taken = signature("", references[callSite[1]]);

@@ -25,8 +25,8 @@ public enum JsonTree {
     GSON("com.google.gson.", "JsonElement");
 
     /**
-     * Represents Jackson's {@code MissingNode} in the result of {@link #toPlain}. It is unambiguous, because that
-     * result contains no other set.
+     * Stands for Jackson's {@code MissingNode} when {@link #toPlain} converts a JSON tree into maps, lists and scalars.
+     * The empty set cannot be confused with real content, because the conversion produces no other sets.
      */
     private static final Set<Object> MISSING = Set.of();
 
@@ -53,7 +53,7 @@ public enum JsonTree {
         return OF.get(type);
     }
 
-    /** Returns whether the class is this library's base class of all nodes, such as {@code JsonNode}. */
+    /** Returns whether the class is the base class of all nodes in this JSON library, such as {@code JsonNode}. */
     public boolean isRoot(Class<?> type) {
         return type.getName().equals(root);
     }

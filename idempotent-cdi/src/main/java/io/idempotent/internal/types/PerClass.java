@@ -43,8 +43,8 @@ public final class PerClass<T> {
     }
 
     /**
-     * Returns whether a class counts as one of the JDK or the server, because it has another class loader than this
-     * library. An application's classes share their loader with its libraries.
+     * Returns whether a class is treated as belonging to the JDK or the server. That is assumed if its class loader is
+     * not this library's, because an application's classes share their loader with its libraries.
      */
     private static boolean isOfThePlatform(Class<?> type) {
         return type.getClassLoader() != PerClass.class.getClassLoader();

@@ -7,8 +7,8 @@ import java.lang.reflect.Modifier;
 import java.util.Set;
 
 /**
- * Distinguishes a transient field that is not part of an object's state from one that its class serializes with custom
- * code.
+ * Finds out whether a transient field is really excluded from an object's state. That cannot be assumed if its class
+ * has custom serialization code, which may write the field anyway.
  */
 public final class Transients {
     private static final Set<String> SERIALIZERS = Set.of("writeObject", "writeReplace", "writeExternal");
