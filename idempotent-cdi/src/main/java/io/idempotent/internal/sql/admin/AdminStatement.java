@@ -13,8 +13,9 @@ import io.idempotent.internal.sql.SqlStatement;
  */
 public enum AdminStatement implements Sql {
     /**
-     * Returns a page of the attempts whose lease has expired and that must be reconciled before they may run again, the
-     * longest expired first. It takes no lock on purpose, because it scans past the rows of running calls.
+     * Returns a page of the attempts whose lease has expired, and whose call may not run again until somebody has found
+     * out whether it took effect. The leases that expired first come first. The query takes no lock on purpose, because
+     * it scans past the rows of running calls.
      */
     EXPIRED_LEASES(Locks.NONE, """
             SELECT r.id, r.attempt, r.owner, r.digest, r.fingerprint, r.recovery, r.tenant_id, r.operation, r.key_text,
@@ -31,7 +32,8 @@ public enum AdminStatement implements Sql {
             FROM {reservation} WHERE state = 'D' GROUP BY operation"""),
 
     /**
-     * Returns a page of one operation's records in doubt that are due for the reconciler, the longest overdue first.
+     * Returns a page of one operation's records for which it is time to ask the application's reconciler whether the
+     * call took effect. The records that have been due longest come first.
      */
     DUE_FOR_RECONCILIATION(Locks.NONE, """
             SELECT id, attempt, owner, digest, fingerprint, tenant_id, operation, key_text,
@@ -46,8 +48,9 @@ public enum AdminStatement implements Sql {
             WHERE id = :id AND owner = :owner AND attempt = :attempt AND {in_doubt} AND asked = :asked"""),
 
     /**
-     * Settles a record in doubt as succeeded. The row gets a random new owner, so that the former owner, if it resumes,
-     * does not mistake this decision for its own commit.
+     * Marks a call as succeeded after the reconciler or an operator has found out that it took effect. The row gets a
+     * random new owner id. Otherwise the original attempt, if it resumes, would mistake this decision for its own
+     * commit.
      */
     RECONCILE_AS_SUCCEEDED(Locks.SEVERAL, """
             UPDATE {reservation}
@@ -79,8 +82,8 @@ public enum AdminStatement implements Sql {
             ORDER BY r.handled_at DESC, r.id DESC {limit}"""),
 
     /**
-     * Releases a completed record at an operator's request. The row gets a new owner, so that the former owner can
-     * neither change the result afterwards nor conclude that it released the row itself.
+     * Releases a completed record at an operator's request. The row gets a new owner id, so that the attempt that
+     * completed it can neither change the result afterwards nor conclude that it released the row itself.
      */
     RUN_AGAIN(Locks.SEVERAL, """
             UPDATE {reservation}
@@ -88,15 +91,16 @@ public enum AdminStatement implements Sql {
             WHERE id = :id AND owner = :owner AND attempt = :attempt AND state = :state"""),
 
     /**
-     * Erases the key text and the result of a record. The row gets a new owner, so that the former owner cannot write
-     * its result again.
+     * Erases the key text and the result of a record. The row gets a new owner id, so that the attempt that completed
+     * it cannot write its result again.
      */
     ERASE(Locks.SEVERAL, """
             UPDATE {reservation} SET key_text = :key, result = :result, owner = :new_owner, verdict_note = :note
             WHERE id = :id AND owner = :owner AND attempt = :attempt AND state = :state"""),
 
     /**
-     * Releases a running attempt at an operator's request, but only if the call may run again without reconciliation.
+     * Releases the key of a running attempt at an operator's request. It does so only if the call may simply run again,
+     * without a check of whether it took effect.
      */
     RELEASE_BY_OPERATOR(Locks.SEVERAL, """
             UPDATE {reservation} SET state = 'R', verdict_note = :note, {released}
@@ -115,8 +119,8 @@ public enum AdminStatement implements Sql {
             SELECT id, operation, {now} - expires_at AS expired_for FROM {reservation} WHERE id IN (:ids)"""),
 
     /**
-     * Deletes the given rows. It checks again that they have expired, so it never removes a call that is running or in
-     * doubt, however the ids were chosen.
+     * Deletes the given rows. The statement checks again that they have expired. So however the ids were chosen, it
+     * never removes a call that is running, or one that is in doubt (nobody knows whether it took effect).
      */
     PURGE(Locks.SEVERAL, """
             DELETE FROM {reservation}
@@ -137,7 +141,10 @@ public enum AdminStatement implements Sql {
     PURGE_LEASES(Locks.SEVERAL, """
             DELETE FROM {lease} WHERE lease_until < {now} AND reservation_id IN (:ids)"""),
 
-    /** Inserts the row of a new number series, starting at zero. It fails if the series already has a row. */
+    /**
+     * Inserts the counter row for a new series of document numbers, starting at zero. It fails if the series already
+     * has a row.
+     */
     SEED_SERIES(Locks.SEVERAL, """
             INSERT INTO {series} (digest, tenant_id, series, last_number) VALUES (:digest, :tenant, :series, 0)"""),
 
@@ -148,8 +155,8 @@ public enum AdminStatement implements Sql {
             UPDATE {series} SET last_number = :count WHERE digest = :digest"""),
 
     /**
-     * Reads the last number of a series. To draw document numbers, run it only after {@link #ADVANCE_SERIES} in the
-     * same transaction, which then holds the row's lock.
+     * Reads the current value of the counter for a series of document numbers. To draw numbers, run this query only
+     * after {@link #ADVANCE_SERIES} in the same transaction, which then holds the row's lock.
      */
     LAST_NUMBER(Locks.NONE, """
             SELECT last_number FROM {series} WHERE digest = :digest"""),
@@ -181,8 +188,8 @@ public enum AdminStatement implements Sql {
             LEFT JOIN {lease} l ON l.reservation_id = r.id AND l.owner = r.owner""";
 
     /**
-     * The condition for a row in doubt (state D). It excludes the other states so that the planner does not choose the
-     * index on the state.
+     * The condition for a row in state D (in doubt), whose call may or may not have taken effect. It excludes the other
+     * states instead of testing for D, so that the query planner does not choose the index on the state.
      */
     private static final String IN_DOUBT = "state NOT IN ('P', 'S', 'C', 'R')";
 

@@ -13,7 +13,7 @@ import io.idempotent.internal.sql.Sql;
 
 /**
  * One page of rows that are ordered by a time column and then by id. The next page begins after the last row of this
- * one. So rows that are locked or cannot be changed never hide the rows behind them, however many there are.
+ * one. A scan therefore gets past rows that it could not process, for example locked ones, however many there are.
  *
  * @param rows the values that were read from the rows
  * @param time the time of the last row

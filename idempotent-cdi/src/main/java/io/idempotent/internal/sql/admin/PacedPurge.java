@@ -9,10 +9,10 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Spreads a {@link Purge} over short steps, and holds no thread between them. A step normally takes a small share of
- * the time, so that calls keep their throughput. It runs longer if it has not yet removed more records than this node
- * has added since the previous step. So a backlog shrinks under any load, with any number of nodes. Steps must not
- * overlap.
+ * Runs a {@link Purge} of expired records in short steps, and holds no thread between them. A step normally takes a
+ * small part of the interval between steps, so that calls keep their throughput. A step runs longer if it has not yet
+ * removed more records than this node has added since the previous step. A backlog therefore shrinks under any load,
+ * with any number of nodes. Steps must not overlap.
  */
 public final class PacedPurge {
     /** The time from one step of the purge to the next. */
@@ -21,8 +21,8 @@ public final class PacedPurge {
     private static final Duration SHORTEST_STEP = STEP_INTERVAL.dividedBy(20);
 
     /**
-     * The time after which a step starts no further batch. It is shorter than the time that a shutdown waits for
-     * background work.
+     * The time after which one step of the purge stops deleting further batches of rows. It is shorter than the time
+     * that a shutdown waits for background work.
      */
     private static final Duration LONGEST_STEP = Duration.ofSeconds(3);
 

@@ -20,8 +20,8 @@ import io.idempotent.internal.sql.SqlStatement;
  * transaction has locked are skipped, so no call waits for a purge and many nodes may purge at once.
  *
  * <p>The row of an attempt that never reported its end is also removed, if its lease has expired and the call may run
- * again. If the call needs reconciliation, the row stays, however old it is, until the reconciler has found out what
- * happened. Thread-safe.
+ * again. If the call must not simply run again, the row stays, however old it is, until the application's reconciler
+ * has found out whether the call took effect. Thread-safe.
  */
 public final class Purge {
     /**
@@ -88,7 +88,10 @@ public final class Purge {
         return new StateByState();
     }
 
-    /** A pass that purges the expired records of each state in turn, and then the orphaned lease rows. */
+    /**
+     * A pass that deletes the expired records, one record state after the other. It then deletes the expired lease rows
+     * whose reservation is gone or not in progress.
+     */
     private final class StateByState implements Pass {
         private final Deque<String> states = new ArrayDeque<>(STATES);
         private volatile KeysetPage<Long> page = KeysetPage.start();
@@ -144,7 +147,8 @@ public final class Purge {
 
     /**
      * Deletes rows, except those that another transaction has locked, and returns how many it deleted. Not every
-     * database can skip a locked row. If a row stays locked until the timeout there, it is left for the next pass.
+     * database can skip a locked row. On a database that cannot, a row that stays locked until the lock timeout is left
+     * for the next purge.
      */
     private int skippingLocked(List<Long> rows, Removal removal) throws Exception {
         if (rows.isEmpty()) {
@@ -169,8 +173,8 @@ public final class Purge {
     }
 
     /**
-     * Deletes orphaned lease rows. This runs in another transaction than the deletion of reservations, so that a purge
-     * never holds locks in both tables.
+     * Deletes lease rows whose reservation is gone or not in progress. This runs in another transaction than the
+     * deletion of reservations, so that a purge never holds locks in both tables.
      */
     private static int removeLeases(Session session, List<Long> orphans) throws SQLException {
         List<Long> locked =

@@ -29,7 +29,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param state the value of the state column
  * @param attempt the last attempt on the row, whether or not it is in doubt
- * @param reconciles whether the attempt is in doubt once its lease expires
+ * @param reconciles whether an expired lease leaves the attempt in doubt, so that the call may not run again until
+ *     somebody has found out whether it took effect
  * @param since when the row got its current state
  * @param heldUntil when the later of the original and the renewed lease expires
  * @param expiresAt when the retention expires
@@ -85,9 +86,9 @@ public record RecordRow(
     }
 
     /**
-     * Returns whether the recorded exception is a failure, and not an exception that {@code replayOn} lists. The
-     * outcome's kind usually shows that. Once an HTTP response has replaced the outcome, only the operation's
-     * definition does.
+     * Returns whether the exception with which the call ended is a failure, as opposed to an expected exception that
+     * {@code replayOn} lists. The kind of the stored outcome usually shows that. If an HTTP response has replaced that
+     * outcome, the exception's class is compared with the operation's {@code replayOn} list instead.
      */
     private boolean isFailure(String type, Optional<Definition> definition) {
         if (kind.equals(REJECTION) || kind.equals(kind(OutcomeKind.CODED_REJECTION))) {
@@ -107,8 +108,9 @@ public record RecordRow(
     }
 
     /**
-     * Returns the id by which operators refer to the record. It contains the attempt number, state and owner, so it
-     * changes with every step in the record's life, except when the reconciler is merely asked.
+     * Returns the id by which operators refer to the record. It contains the attempt number, state and owner, so an id
+     * becomes invalid as soon as one of them changes. Merely asking the reconciler about the record does not change the
+     * id.
      */
     String id() {
         return fence().row() + "-" + fence().attempt() + "-" + state + "-"

@@ -65,7 +65,8 @@ public record SqlAdmin(SqlDatabase database) {
     /**
      * Returns an identity that distinguishes databases which share one Redis, and is the same on every node. It
      * combines a random id, which differs between databases that were created separately, with the server's name, which
-     * differs for a copy. The random id is stored in the table of document numbers, under a digest that no series has.
+     * differs for a copy. The random id is stored as an extra row in the table of document numbers, under a digest that
+     * no real counter has.
      */
     public Digest identity() {
         try {

@@ -24,14 +24,17 @@ import io.idempotent.internal.store.LruMaps;
 import io.idempotent.spi.Digest;
 
 /**
- * Draws document numbers from a table with one row per series. The row is created and advanced in transactions of their
- * own. It is found by the digest of the tenant and the series name, so that no collation can merge two series.
- * Thread-safe.
+ * Draws document numbers from a table that has one counter row for each named series of numbers. The row is created and
+ * incremented in transactions of their own. It is found by the digest of the tenant and the series name, so that no
+ * collation can treat two different names as equal. Thread-safe.
  */
 public final class SqlDocumentNumbers implements DocumentNumbers {
     private static final String DOMAIN = "document numbers";
 
-    /** The maximum number of series whose unused numbers are cached. A cached block takes a few hundred bytes. */
+    /**
+     * The maximum number of document number series for which fetched but unused numbers are cached. Each cached range
+     * of numbers takes a few hundred bytes.
+     */
     private static final int SERIES_IN_MEMORY = 10_000;
 
     private final SqlDatabase database;
@@ -39,9 +42,9 @@ public final class SqlDocumentNumbers implements DocumentNumbers {
     private final int block;
 
     /**
-     * The numbers that this process has fetched but not yet handed out, by series. Each block maps its first unused
-     * number to its last number. If a series is evicted, its unused numbers are lost, which leaves a gap as a restart
-     * does.
+     * The document numbers that this process has fetched but not yet handed out, by the digest of their series. Each
+     * inner entry is a range, and maps its first unused number to its last number. If a series is evicted from this
+     * cache, its unused numbers are lost, which leaves a gap in the numbering as a restart does.
      */
     private final Map<Digest, NavigableMap<Long, Long>> blocks;
 
@@ -72,13 +75,16 @@ public final class SqlDocumentNumbers implements DocumentNumbers {
         return firstOf(digest, last - block + 1, last);
     }
 
-    /** Takes the smallest cached number of a series. Returns empty if none is cached. */
+    /** Removes and returns the smallest cached document number of a series. Returns empty if none is cached. */
     private synchronized OptionalLong nextCached(Digest series) {
         Map.Entry<Long, Long> left = blocksOf(series).pollFirstEntry();
         return left == null ? OptionalLong.empty() : OptionalLong.of(firstOf(series, left.getKey(), left.getValue()));
     }
 
-    /** Returns the first number of a block, and caches the rest of the block for later calls. */
+    /**
+     * Returns the first number of a fetched range of document numbers, and caches the rest of the range for later
+     * calls.
+     */
     private synchronized long firstOf(Digest series, long first, long last) {
         if (first < last) {
             blocksOf(series).put(first + 1, last);
@@ -121,7 +127,10 @@ public final class SqlDocumentNumbers implements DocumentNumbers {
                 .orElseThrow());
     }
 
-    /** Inserts the row of a new series. It does nothing if another node has inserted the row first. */
+    /**
+     * Inserts the counter row for a new series of document numbers. It does nothing if another node has inserted the
+     * row first.
+     */
     static void seed(SqlDatabase database, Digest digest, Optional<String> tenant, String series) throws Exception {
         try {
             database.inNewTransaction(session -> session.update(

@@ -37,9 +37,10 @@ import io.idempotent.spi.Monitoring.InDoubt;
 import io.idempotent.spi.Owner;
 
 /**
- * Finds and settles the records that are in doubt or whose lease has expired. Each change is a single update that
- * requires the owner and attempt that were read, and checks the state again. So any number of nodes can try the same
- * change, and the first one wins.
+ * Finds the records whose lease has expired or that are in doubt (nobody knows whether the call took effect), and
+ * stores the decisions about them. Each change is a single update, which applies only if the row still has the expected
+ * state, and the owner and attempt number that were read. So any number of nodes can try the same change, and the first
+ * one wins.
  */
 final class SqlInDoubtRecords implements InDoubtRecords {
     private static final int MAX_UNREADABLE = 100;
@@ -89,8 +90,8 @@ final class SqlInDoubtRecords implements InDoubtRecords {
     }
 
     /**
-     * Marks the attempts whose lease has expired, and that need reconciliation, as in doubt. A failure for one row does
-     * not stop the others; the first failure is thrown at the end.
+     * Marks attempts whose lease has expired as in doubt (nobody knows whether they took effect), unless their call may
+     * simply run again. A failure for one row does not stop the others; the first failure is thrown at the end.
      */
     @Override
     public void endExpired(int batch, Consumer<InDoubtRecord> ended) throws Exception {
@@ -111,7 +112,8 @@ final class SqlInDoubtRecords implements InDoubtRecords {
     private KeysetPage<Optional<InDoubtRecord>> expired(KeysetPage<Optional<InDoubtRecord>> after, int batch)
             throws Exception {
         SqlFunction<ResultSet, InDoubtRecord> reader = row -> {
-            // This throws for a recovery code that this version does not know, so that the row counts as unreadable.
+            // The result is not needed. The call throws if this version does not know the value of the recovery column,
+            // so that the row counts as unreadable.
             Row.reconciles(row.getString("recovery"));
             return readLastAttempt(row);
         };
@@ -120,8 +122,8 @@ final class SqlInDoubtRecords implements InDoubtRecords {
     }
 
     /**
-     * Marks one page of attempts with expired leases as in doubt. It skips rows that the method's transaction still
-     * locks, to avoid waiting for them.
+     * Marks one page of attempts with expired leases as in doubt, which means that nobody knows whether they took
+     * effect. It skips rows that the method's transaction still locks, to avoid waiting for them.
      */
     private void end(List<InDoubtRecord> found, Consumer<InDoubtRecord> ended, List<Exception> failures)
             throws Exception {
@@ -184,8 +186,8 @@ final class SqlInDoubtRecords implements InDoubtRecords {
     }
 
     /**
-     * Reads the last attempt of a row in any state. If the row is not in doubt, the time and the reason of the doubt
-     * are meaningless.
+     * Reads the last attempt of a row in any state. If the row's state is not "in doubt", the result's fields that say
+     * when and why the attempt came into doubt are meaningless.
      */
     static InDoubtRecord readLastAttempt(ResultSet row) throws SQLException {
         Hold hold = new Hold(

@@ -32,8 +32,8 @@ public final class SqlJobs {
     private static final Duration GRACE = Duration.ofMinutes(1);
 
     /**
-     * Lists the rows of one operation. It is not an {@link AdminStatement}, because startup runs all of those and this
-     * query can read the whole table.
+     * Lists the rows of one operation. This query can read the whole table, so it is not an {@link AdminStatement}: the
+     * startup checks may run every constant of that enum.
      */
     private static final Sql OF_OPERATION = Sql.of(Locks.NONE, """
             SELECT {record} WHERE r.operation IN (:operation) ORDER BY r.expires_at, r.id {limit}""");
@@ -93,7 +93,8 @@ public final class SqlJobs {
         if (row.state() == Row.State.IN_PROGRESS) {
             return sinceDue.isNegative() ? State.RUNNING : State.OVERDUE;
         }
-        // A released row without a note is a failed run. Only operators and the reconciler leave a note.
+        // If an operator or the reconciler releases a row, a note with the reason is stored. So a released row without
+        // a note means that the job's run has failed.
         boolean hasFailed = row.state() == Row.State.RELEASED && row.note().isEmpty();
         return hasFailed || sinceDue.compareTo(GRACE) > 0 || sinceDue.compareTo(period) > 0
                 ? State.OVERDUE
@@ -101,9 +102,9 @@ public final class SqlJobs {
     }
 
     /**
-     * Filters expired rows down to those that the purge may lock and delete, by leaving out the recent rows of periodic
-     * jobs. A job's row expires just before its next run, which would mistake the purge's lock for another run.
-     * Operators also need the row most when the job has stopped.
+     * Returns those of the expired rows that the purge may lock and delete, which excludes the recent rows of periodic
+     * jobs. A job's row expires just before the job's next run. If the purge locked the row then, that run would
+     * conclude that the job is already running elsewhere. Operators also need the row to see that a job has stopped.
      */
     List<Long> purgeable(List<Long> expired) throws Exception {
         if (expired.isEmpty() || periodic().isEmpty()) {

@@ -22,8 +22,8 @@ import io.idempotent.internal.sql.Session;
 import io.idempotent.internal.sql.SqlDatabase;
 
 /**
- * Detects that the structure (the shape) of an operation's key has changed since the last startup. The hash of each
- * shape is stored in the table of document numbers, as the last number of a series of its own.
+ * Detects that the structure of an operation's key (its shape) has changed since the last startup. The hash of each
+ * shape is stored in an extra row of the table of document numbers, in the column that otherwise holds a counter.
  */
 public final class SqlKeyShapes {
     private final SqlDatabase database;
@@ -33,8 +33,8 @@ public final class SqlKeyShapes {
     }
 
     /**
-     * Stores the key shapes of operations, and returns the names of the operations whose stored shape was different.
-     * After a database error it returns an empty list instead of throwing.
+     * Stores the structure (the shape) of each operation's key, and returns the names of the operations whose stored
+     * shape was different. After a database error it returns an empty list instead of throwing.
      *
      * @param shapes the key shapes by operation name; sorted, so that nodes that start together do not deadlock
      */

@@ -39,7 +39,10 @@ public final class SqlOperationNames {
      */
     public record Recent(String name, boolean isOfMethod) {}
 
-    /** Sets which operations are annotated methods, so that their records are marked as such from now on. */
+    /**
+     * Sets which operations are annotated methods, so that their records are marked as such from now on. The mark helps
+     * a later startup to detect that such an operation was renamed.
+     */
     public void markAsMethods(Set<String> operations) {
         database.markAsMethods(operations);
     }

@@ -42,9 +42,10 @@ import io.idempotent.spi.Transition;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shows records to operators and applies their decisions. A decision about a call in doubt takes the same path as a
- * reconciler's decision. Each change reads the row again, checks that it is still what the operator saw, and then runs
- * an update that requires the same owner and attempt. Thread-safe.
+ * Shows records to operators and applies their decisions. If an operator decides whether a call took effect, the
+ * decision is stored in the same way as one of the application's reconciler. Each change reads the row again, and
+ * checks that it is still what the operator saw. The update then applies only if the row still has the same owner and
+ * attempt number. Thread-safe.
  */
 final class SqlRecords implements IdempotencyRecords {
     private static final System.Logger LOG = System.getLogger("io.idempotent");
@@ -318,8 +319,9 @@ final class SqlRecords implements IdempotencyRecords {
     }
 
     /**
-     * Makes a call in doubt due for the reconciler at once. If the reconciler was never asked about the call, nothing
-     * changes, because the call is already due or may still be running.
+     * Makes the library ask the reconciler again, as soon as possible, whether a call in doubt took effect. If the
+     * reconciler was never asked about the call, nothing changes: the first question is either due already, or is
+     * delayed because the call may still be running.
      */
     @Override
     public boolean askAgain(String id, String who, String why) {
@@ -333,8 +335,9 @@ final class SqlRecords implements IdempotencyRecords {
     }
 
     /**
-     * Applies an operator's decision to a call in doubt. It tries again if the reconciler was asked since the row was
-     * read, because to an operator the record is still unchanged.
+     * Applies an operator's decision about a call in doubt (nobody knew whether it took effect). The update misses the
+     * row if the reconciler was asked about the call after the row was read. This method then tries again, because to
+     * an operator the record is still unchanged.
      */
     private boolean settle(RecordRow seen, ReconciliationDecision decision) {
         InDoubtRecord doubt = seen.inDoubt();
@@ -353,7 +356,7 @@ final class SqlRecords implements IdempotencyRecords {
      * Applies an operator's change if the row is unchanged since the operator saw it, and logs the change. The log is
      * the audit trail, because the record retains only the last decision, and expires.
      *
-     * @return the row as it was before, if the step has changed it
+     * @return the row as it was before, if the change was applied
      */
     private Optional<RecordRow> audited(String id, String note, Predicate<RecordRow> step) {
         Optional<RecordRow> changed = unchanged(id).filter(step);
