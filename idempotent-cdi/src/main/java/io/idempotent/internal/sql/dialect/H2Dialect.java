@@ -51,8 +51,8 @@ final class H2Dialect extends StandardDialect {
 
     /**
      * Sets only the lock timeout. It is a session setting, so it is restored before the connection returns to the
-     * application's pool. A timeout that is up to twice as long as the wanted one, as H2's default is, stays unchanged,
-     * because each {@code SET} makes all sessions parse their statements again.
+     * application's pool. Each {@code SET} makes all sessions parse their statements again. To avoid that cost, an
+     * existing timeout is left alone if it is up to twice as long as the wanted one, as H2's default is.
      */
     @Override
     public Undo setTimeouts(Connection connection, Options options) throws SQLException {
@@ -65,8 +65,8 @@ final class H2Dialect extends StandardDialect {
     }
 
     /**
-     * Returns true, or throws if a whole table is locked. Apart from DDL, only a row with the same digest makes an
-     * insert wait on H2.
+     * Returns true, which means that a call with the same key holds the lock, or throws if a whole table is locked. No
+     * other case exists on H2: apart from DDL, only a row with the same digest makes an insert wait.
      */
     @Override
     @SuppressWarnings("try") // the resource is only there to be closed
@@ -87,9 +87,9 @@ final class H2Dialect extends StandardDialect {
     }
 
     /**
-     * Sets no query timeout, because H2's ends neither a wait for a lock nor a wait for the network. It is also
-     * expensive: the driver reads it from the table of all settings, and each change makes all sessions parse their
-     * statements again.
+     * Sets no query timeout, because on H2 a query timeout ends neither a wait for a lock nor a wait for the network.
+     * It is also expensive: the driver reads the timeout from the table of all settings, and each change makes all
+     * sessions parse their statements again.
      */
     @Override
     public Undo setQueryTimeout(Statement statement, NamedSql sql, Options options) {

@@ -24,9 +24,10 @@ import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Digest;
 
 /**
- * Claims the keys of one chunk of a batch on MariaDB or MySQL. It first inserts all keys together, without a read that
- * would fix the snapshot that the items see. If there are duplicates, one query reads their rows, and the keys without
- * a row are then inserted together. Only the remaining keys are claimed one by one.
+ * Claims the keys of one chunk of a batch on MariaDB or MySQL. It first tries to insert all keys together. It does not
+ * read before that, because the transaction's first read determines the snapshot that the batch's items see. If there
+ * are duplicates, one query reads their rows, and the keys without a row are then inserted together. Only the remaining
+ * keys are claimed one by one.
  */
 abstract class InnoDbBatch {
     /**
@@ -55,7 +56,10 @@ abstract class InnoDbBatch {
         /** The insert of the key has waited for a lock for as long as a claim may wait. */
         record Locked() implements Status {}
 
-        /** The batch statements could not settle the key, so it must be claimed on its own. */
+        /**
+         * The statements for the whole batch could not find out whether the key is free, so the key must be claimed on
+         * its own.
+         */
         record Undecided() implements Status {}
     }
 
@@ -85,7 +89,10 @@ abstract class InnoDbBatch {
         return ClaimedRow.parameters(claim).and("now", TimeUnit.MICROSECONDS.toMillis(micros));
     }
 
-    /** Claims the keys of a chunk, and returns their replies up to and including the first rejection. */
+    /**
+     * Claims the keys of one chunk of a batch, and returns their replies in order. The list ends with the first key
+     * that is rejected, for example because another call holds it.
+     */
     final List<Acquisition> run(List<Claim> chunk) throws SQLException {
         if (chunk.size() > 1) {
             if (chunk.stream().noneMatch(Claim::readsFirst)) {
@@ -119,8 +126,8 @@ abstract class InnoDbBatch {
     }
 
     /**
-     * Inserts the next keys that have no row. It stops before a key that may be rejected, because otherwise two
-     * overlapping batches could each block the other.
+     * Inserts the next keys of the batch that have no row. It stops before a key whose claim may be rejected. If it
+     * inserted the keys after that one, two batches with overlapping keys could each block the other.
      */
     private void insertNext(List<Claim> rest) throws SQLException {
         List<Claim> next = rest.stream()

@@ -21,9 +21,10 @@ import io.idempotent.spi.Completion;
 import io.idempotent.spi.Hold;
 
 /**
- * Completes all items of a batch with one statement per chunk, provided that the database has rolled no item back. A
- * savepoint from before the first item usually proves that. If DDL has removed the savepoint, the session's rollback
- * counter must be unchanged instead. That counter also counts failed statements.
+ * Writes the outcomes of all items of a batch with one statement per chunk, provided that the database has rolled no
+ * item back. That is usually proved by a savepoint that was set before the first item and still exists. DDL also
+ * removes the savepoint, so without it the proof is that the session's rollback counter is unchanged. That counter also
+ * counts failed statements.
  *
  * @param rollbacks the session's rollback counter before the first item
  */
@@ -37,8 +38,9 @@ record InnoDbCompleter(InnoDbSavepoint savepoint, long rollbacks) implements Dia
     static final Sql OWN_RESULTS = completion("UNHEX(ELT(FIELD(id, :ids), :results))");
 
     /**
-     * Builds the update that completes a chunk of rows. If the batch ends within the retention margin, the expiry keeps
-     * its value, so its index is not written.
+     * Builds the update that writes the outcomes of a chunk of rows. The rows were inserted with a slightly longer
+     * retention than needed ({@code RetentionMargin}). If the batch ends within that extra time, the expiry keeps its
+     * value, so its index is not written.
      */
     private static Sql completion(String result) {
         return Sql.of(
@@ -49,8 +51,8 @@ record InnoDbCompleter(InnoDbSavepoint savepoint, long rollbacks) implements Dia
     }
 
     /**
-     * Sets the savepoint and reads the rollback counter before the first item. Returns empty if the server does not
-     * count rollbacks.
+     * Sets a savepoint and reads the session's rollback counter before the first item of a batch, so that a rollback
+     * during the batch can be detected. Returns empty if the server does not count rollbacks.
      */
     static Optional<Dialect.Completer> begin(Session session) throws SQLException {
         Optional<Long> rollbacks = countRollbacks(session.connection());

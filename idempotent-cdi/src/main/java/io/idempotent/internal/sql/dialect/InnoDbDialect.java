@@ -38,11 +38,12 @@ import io.idempotent.spi.Digest;
 import io.idempotent.spi.Hold;
 
 /**
- * The common base of the dialects for MariaDB and MySQL. InnoDB also locks the gaps between rows, so the algorithms
- * find rows by id, and distinguish a lock of a neighbouring key from a lock of a call with the same key.
+ * The common base of the dialects for MariaDB and MySQL. InnoDB locks not only rows but also the index gaps between
+ * them, so one key can block the keys next to it. The algorithms therefore find rows by id, and check whether a lock
+ * really belongs to a call with the same key.
  *
- * <p>A plain INSERT and the unique key decide which call was first. INSERT IGNORE would hide other errors, and the row
- * count of ON DUPLICATE KEY UPDATE depends on the connection's settings.
+ * <p>A plain INSERT and the unique key decide which call was first. The alternatives are unsuitable: INSERT IGNORE
+ * would hide other errors, and the row count of ON DUPLICATE KEY UPDATE depends on the connection's settings.
  */
 abstract class InnoDbDialect extends StandardDialect {
     /**
@@ -74,8 +75,9 @@ abstract class InnoDbDialect extends StandardDialect {
             UPDATE {reservation} SET result = :result, handled_at = {present} WHERE id = :id AND owner = :owner""");
 
     /**
-     * Inserts an expired lease row for an attempt that has none. A later search for the lease then locks that row, and
-     * not the index gap into which other calls insert their first leases.
+     * Inserts an already expired row into the lease table for an attempt that has no row there. A later search for the
+     * attempt's lease then locks only that row. A search that finds nothing would lock an index gap, and block other
+     * calls from inserting their leases.
      */
     static final Sql ADD_EXPIRED_LEASE = Sql.of(Locks.SEVERAL, """
             INSERT IGNORE INTO {lease} (reservation_id, owner, lease_until) VALUES (:id, :owner, 0)""");
@@ -92,8 +94,8 @@ abstract class InnoDbDialect extends StandardDialect {
             Sql.of(Locks.NONE, "SELECT result FROM {reservation} WHERE id = :id AND owner = :owner");
 
     /**
-     * Reads the results of this transaction's claims. It uses FOR UPDATE, because a locking read fixes no snapshot for
-     * the rest of the caller's transaction.
+     * Reads the results of the rows that this transaction has claimed. It uses FOR UPDATE, because a plain read could
+     * establish the snapshot that the rest of the caller's transaction sees.
      */
     private static final Sql RESULTS = Sql.of(Locks.SEVERAL, "SELECT result FROM " + TABLE + OWN_ROWS + " FOR UPDATE");
 
@@ -105,7 +107,10 @@ abstract class InnoDbDialect extends StandardDialect {
     private static final int LOCKED_NOW = 3572;
     private static final int ROW_CHANGED_SINCE_SNAPSHOT = 1020;
 
-    /** The number of bytes in a packet that are set aside for the rest of a statement that stores a result. */
+    /**
+     * The number of bytes of {@code max_allowed_packet} that are set aside for everything but the result, in a
+     * statement that stores a result.
+     */
     private static final int STATEMENT_BYTES = 8192;
 
     private final String idleTimeout;
@@ -150,8 +155,8 @@ abstract class InnoDbDialect extends StandardDialect {
 
     /**
      * Sets the lock timeout and the idle timeout, in whole seconds. Both are session settings, which are restored
-     * before the connection returns to the application's pool. So if a process freezes after the library's last
-     * statement and just before the commit, only the server's own idle timeout applies.
+     * before the connection returns to the application's pool. They are restored before the commit, so if the process
+     * freezes in that short interval, only the server's own idle timeout ends the transaction.
      */
     @Override
     public Undo setTimeouts(Connection connection, Options options) throws SQLException {
@@ -196,8 +201,9 @@ abstract class InnoDbDialect extends StandardDialect {
     }
 
     /**
-     * Inserts the reservation, and throws if that took as long as the statement timeout. When that timeout ends the
-     * wait for a semi-synchronous replica, the server can still report success.
+     * Inserts the reservation, and throws if that took as long as the statement timeout. The timeout may have cut short
+     * the wait for a semi-synchronous replica. The server can then still report success, although the replica has not
+     * confirmed the row.
      */
     @Override
     OptionalLong insertReservation(Session session, Parameters values) throws SQLException {
@@ -211,8 +217,8 @@ abstract class InnoDbDialect extends StandardDialect {
     }
 
     /**
-     * Skips the read before the insert if nothing is known about the key. Most keys are new, and a rejected reservation
-     * holds its locks only for a moment.
+     * Skips the read before the insert if nothing is known about the key. Most keys are new, and if the insert does
+     * fail as a duplicate, its locks are released a moment later.
      */
     @Override
     public boolean readsFirst(KeyHint hint, boolean isClaim, Callable<Boolean> isSerializable) throws Exception {
@@ -320,7 +326,10 @@ abstract class InnoDbDialect extends StandardDialect {
         return claims.isEmpty() ? List.of() : session.find(RESULTS, StandardDialect::written, ownRows(session, claims));
     }
 
-    /** Returns the parameters of {@link #OWN_ROWS} for claims of the present transaction. */
+    /**
+     * Returns the ids and owners of the rows that the current transaction has claimed, as parameters for the condition
+     * {@link #OWN_ROWS}.
+     */
     static Parameters ownRows(Session session, List<Hold> claims) {
         List<Long> ids = claims.stream()
                 .map(hold -> session.resource(hold.owner(), ClaimedRow.class)
@@ -397,8 +406,8 @@ abstract class InnoDbDialect extends StandardDialect {
     }
 
     /**
-     * Queries the server for its version. Drivers report the version from the handshake, which MariaDB and proxies
-     * disguise.
+     * Queries the server for its version. The driver's metadata is not used, because it has the version from the
+     * connection handshake, in which MariaDB and proxies disguise the real one.
      */
     @Override
     String version(Connection connection) throws SQLException {

@@ -14,8 +14,8 @@ record InnoDbSavepoint(String name) {
     private static final int NO_SUCH_SAVEPOINT = 1305;
 
     /**
-     * The key of the transaction resource that numbers the savepoints. Each needs its own name, because an item may run
-     * another batch.
+     * The key of the transaction resource that counts the savepoints, so that each savepoint gets a name of its own.
+     * One transaction can have several, because an item of a batch may run another batch.
      */
     private static final String COUNT = InnoDbSavepoint.class.getName();
 

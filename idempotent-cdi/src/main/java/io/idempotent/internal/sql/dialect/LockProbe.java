@@ -19,12 +19,15 @@ import io.idempotent.spi.Owner;
 
 /**
  * Finds out whether a statement timed out because its key is locked, or because the table is locked or the database is
- * slow. Without this probe a stalled disk would look like "in progress", and a job that is skipped in that case would
- * be lost. The key counts as locked only if a write with another key succeeds, and the next write with this key times
- * out again. The probe leaves no row behind.
+ * slow. Without this probe a stalled disk would look like another call in progress. A job would then skip its run,
+ * although no other node is running it. The key counts as locked only if a write with another key succeeds, and the
+ * next write with this key times out again. The probe leaves no row behind.
  */
 final class LockProbe {
-    /** Inserts a probe row. The row is released and expired, so it never counts as the record of a call. */
+    /**
+     * Inserts a test row, to see whether a write with its digest has to wait. The row is released and expired, so it
+     * never counts as the record of a call.
+     */
     private static final Sql INSERT = Sql.of(Locks.SEVERAL, """
             INSERT INTO {reservation}
               (digest, owner, fingerprint, tenant_id, operation, key_text, recovery, state, attempt, reserved_at, lease_until, expires_at)

@@ -56,8 +56,8 @@ sealed interface LockWait {
 
         /**
          * Restores the timeout, or aborts the connection if that fails. After a lock timeout under XA, Db2's driver
-         * rejects all SQL until the rollback, which does not reset the setting. The pool must then discard the
-         * connection, or the application's own transactions would get the library's timeout.
+         * rejects all SQL until the rollback, and the rollback does not reset the timeout. Aborting makes the pool
+         * discard the connection. Otherwise the application's own transactions would run with the library's timeout.
          */
         private void restore(Connection connection, long value) throws SQLException {
             try {

@@ -54,9 +54,9 @@ final class MariaDbDialect extends InnoDbDialect {
     }
 
     /**
-     * Prefixes a statement with a lock timeout and a statement timeout. The driver sends its query timeout as a SET
-     * STATEMENT too, which this prefix replaces. So the prefix must set max_statement_time, or the statement would wait
-     * a day for a locked table.
+     * Prefixes a statement with a lock timeout and a statement timeout. The driver implements the JDBC query timeout
+     * with a SET STATEMENT prefix of its own, which this prefix overrides. So the prefix must set max_statement_time,
+     * or the statement would wait a day for a locked table.
      */
     private static String waiting(String seconds, String template) {
         return "SET STATEMENT innodb_lock_wait_timeout = " + seconds + ", max_statement_time = {statement_seconds} FOR "

@@ -22,22 +22,24 @@ import static io.idempotent.internal.sql.dialect.InnoDbDialect.OWN_ROWS;
 import static io.idempotent.internal.sql.dialect.InnoDbDialect.TABLE;
 
 /**
- * Inserts the keys of a chunk on MySQL in the way that {@link MySqlClaim} inserts one key. One insert writes all rows
- * under temporary digests, and one update sets the real digests.
+ * Inserts the keys of one chunk of a batch on MySQL. One insert writes all rows under temporary digests, and one update
+ * then sets the real digests. As in {@link MySqlClaim}, this avoids a rejected insert, which would leave a lock that
+ * blocks other calls.
  */
 final class MySqlBatch extends InnoDbBatch {
     /**
-     * Reads the first id of the last insert, and the step between ids. The drivers' generated keys are unreliable:
-     * MariaDB's driver returns only the first, and MySQL's caches the step, which clusters change.
+     * Reads the first id that the last insert has generated, and the increment between ids, from which the ids of all
+     * its rows follow. JDBC's generated keys are unreliable for that: MariaDB's driver returns only the first id, and
+     * MySQL's driver caches the increment, which a cluster can change.
      */
     private static final Sql LAST_ID =
             Sql.of(Locks.NONE, "SELECT LAST_INSERT_ID(), @@SESSION.auto_increment_increment");
 
     /**
-     * Gives the temporary rows their real digests, and skips duplicates. Without IGNORE, a duplicate would undo the
-     * rows before it, and leave a gap lock in place of each. IGNORE hides no error for good, because a skipped key
-     * without a row is later claimed on its own. After a lock timeout, LAST_INSERT_ID() is the id of the row that
-     * waited.
+     * Gives the rows that were inserted under temporary digests their real digests, and skips the keys that exist
+     * already. Without IGNORE, one duplicate would undo the updates of the rows before it, and leave a gap lock in
+     * place of each. If IGNORE hides another error, that error still appears later, when the skipped key is claimed on
+     * its own. After a lock timeout, LAST_INSERT_ID() is the id of the row that waited.
      */
     private static final Sql SET_DIGESTS = Sql.of(
             Locks.SEVERAL,
@@ -45,8 +47,9 @@ final class MySqlBatch extends InnoDbBatch {
                     + OWN_ROWS);
 
     /**
-     * Reads which rows got their real digest, because the update's row count includes the skipped rows. It uses FOR
-     * UPDATE, because a locking read fixes no snapshot for the caller's transaction.
+     * Reads the digests of the inserted rows, to see which temporary digests were replaced by real ones. The update's
+     * row count cannot show that, because it includes the skipped duplicates. The query uses FOR UPDATE, because a
+     * plain read could establish the snapshot that the rest of the caller's transaction sees.
      */
     private static final Sql DIGESTS =
             Sql.of(Locks.SEVERAL, "SELECT digest, id FROM " + TABLE + OWN_ROWS + " FOR UPDATE");

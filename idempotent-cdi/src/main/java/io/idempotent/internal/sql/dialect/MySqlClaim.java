@@ -18,14 +18,14 @@ import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Digest;
 
 /**
- * Claims a key on MySQL without ever having an insert rejected. At REPEATABLE READ, MySQL undoes a rejected row but
- * keeps a lock on its place at the end of the primary key, where all first calls insert. Reading first would avoid that
- * only for committed rows, and would fix the snapshot that the method sees.
+ * Claims a key on MySQL without ever having an insert rejected as a duplicate. At REPEATABLE READ, a rejected insert
+ * leaves a lock at the end of the primary key, which blocks the inserts of all new keys. Reading before the insert
+ * would avoid that only for committed rows, and would establish the snapshot that the method then sees.
  *
  * <p>So the row is inserted under a temporary digest, and an update gives it the real digest. If the update is
  * rejected, the row is deleted. That rejection also locks the index gap before the real digest. The temporary digest
- * sorts just before the real one, so no other key lies in that gap. Temporary digests decrease over time, so that of a
- * later duplicate lies outside the gap, too.
+ * sorts just before the real one, so no other key lies in that gap. Temporary digests decrease over time, so the
+ * temporary digest of a later duplicate lies outside the gap, too.
  */
 final class MySqlClaim extends InnoDbDialect.InnoDbClaim {
     private static final int PREFIX_LENGTH = 16;

@@ -43,8 +43,9 @@ final class MySqlDialect extends InnoDbDialect {
     }
 
     /**
-     * Returns true if the key's row is locked and no valid record of the key is visible. A lock alone is not enough,
-     * because duplicates also lock the row of a completed call, and that does not make a claim wait.
+     * Returns true if claiming the key would wait, which is the case if its row is locked and no valid record of the
+     * key is visible. A lock alone is not enough, because duplicates also lock the row of a completed call, and that
+     * does not make a claim wait.
      */
     @Override
     public boolean claimWouldWait(Session session, Digest digest) throws SQLException {

@@ -22,8 +22,8 @@ final class PortableClaim {
     private static final int ROUNDS = 5;
 
     /**
-     * The reply if another transaction holds the key. Its one second is a guess, because nobody knows when that
-     * transaction ends.
+     * The reply "in progress" for a key that another transaction holds. It gives one second as the remaining time. That
+     * is a guess, because nobody knows when the other transaction ends.
      */
     private static final Acquisition IN_PROGRESS = new Acquisition.InProgress(Duration.ofSeconds(1));
 
@@ -44,9 +44,9 @@ final class PortableClaim {
     }
 
     /**
-     * Claims the key and returns the reply. A lock timeout means "in progress" only if it has left the transaction
-     * intact. After {@link Fault#ROLLED_BACK} the connection continues without the caller's earlier work, so a caller
-     * that just skipped the call would commit only the rest of its work.
+     * Claims the key and returns the reply. A lock timeout is reported as "in progress" only if it has left the
+     * caller's transaction intact. If the timeout has rolled the transaction back ({@link Fault#ROLLED_BACK}), the
+     * reply is "unavailable". Otherwise the caller might skip the call and commit, although its earlier work is lost.
      */
     Acquisition run() throws SQLException {
         try {
@@ -60,7 +60,8 @@ final class PortableClaim {
             if (fault == Fault.LOCKED && dialect.isLockedByCall(session, digest)) {
                 return IN_PROGRESS;
             }
-            // Do not retry: the lock probe may have locked the row, and only the caller's rollback releases that lock.
+            // Do not retry: isLockedByCall may have locked the key's row, and only the caller's rollback releases that
+            // lock.
             throw failure;
         }
     }
@@ -80,7 +81,7 @@ final class PortableClaim {
         if (dialect.read(session, digest).isEmpty()) {
             throw new SQLException("The table has a unique constraint besides those of the schema script");
         }
-        // Other calls have changed the row in every round, so ask the caller to retry.
+        // Other calls have changed the key's row during each of the tries, so ask the caller to retry.
         return new Acquisition.InProgress(Duration.ZERO);
     }
 

@@ -147,8 +147,9 @@ final class PortableDialect extends StandardDialect {
     }
 
     /**
-     * Returns the query timeout for a statement, in seconds. If only a cancellation can end a wait for a lock,
-     * statements that are otherwise fast get the shorter lock wait as their timeout.
+     * Returns the query timeout for a statement, in seconds. If the database has no lock timeout, the query timeout
+     * must also end waits for locks. Statements that are slow only when they wait for a lock then get the shorter
+     * {@code lockWait} as their timeout.
      */
     private int seconds(String text, Options options) {
         return vendor.lockWait() instanceof LockWait.Cancellation
@@ -197,8 +198,9 @@ final class PortableDialect extends StandardDialect {
     // Algorithms
 
     /**
-     * Always reads a key's row before a claim inserts it. A rejected insert can lock the row until the caller's
-     * transaction ends, whereas a read at READ COMMITTED fixes no snapshot and so does no harm.
+     * Returns true for every claim, so that the key's row is read before the insert is tried. A rejected insert can
+     * lock the row until the caller's transaction ends. The read does no harm, because at READ COMMITTED it does not
+     * affect what later statements see.
      */
     @Override
     public boolean readsFirst(KeyHint hint, boolean isClaim, Callable<Boolean> isSerializable) throws Exception {
@@ -206,9 +208,10 @@ final class PortableDialect extends StandardDialect {
     }
 
     /**
-     * Reads the reservation and its lease with two statements. If reads take locks, a join would hold the reservation
-     * while it waits for the lease, and deadlock with a takeover. The two reads need not be consistent, because any
-     * later change of the row checks both again.
+     * Reads the reservation and its renewed lease with two statements instead of a join. On a database whose reads take
+     * locks, a join would hold the reservation while it waits for the lease row. It could then deadlock with an attempt
+     * that is taking the key over. The two reads need not be consistent, because any later change of the row checks
+     * both again.
      */
     @Override
     public Optional<Row> read(Session session, Digest digest) throws SQLException {

@@ -64,8 +64,8 @@ final class PortableStatements {
                      WHERE l.lease_until < {now}
                        AND NOT EXISTS (SELECT 1 FROM {reservation} r WHERE r.id = l.reservation_id AND r.{unfinished})
                      ORDER BY l.reservation_id {limit}"""),
-            // Unlike their originals, the next two queries neither lock rows nor skip locked ones. The statement that
-            // follows them waits instead, up to the lock timeout.
+            // Unlike the versions in SqlStatement, the next two queries neither lock rows nor skip locked ones. The
+            // update or delete that is sent after them waits for a locked row instead, up to the lock timeout.
             Map.entry(SqlStatement.UNLOCKED, "SELECT id FROM {reservation} WHERE id IN (:ids) {without_locks}"),
             Map.entry(
                     SqlStatement.LOCK_LEASES,

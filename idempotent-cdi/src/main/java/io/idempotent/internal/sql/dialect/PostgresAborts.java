@@ -52,9 +52,10 @@ final class PostgresAborts {
     }
 
     /**
-     * Returns a test that asks the driver whether the connection's transaction is aborted. The test cannot use the
-     * pool's handle, which is closed before the commit and which not every pool unwraps. So this creates an SQL array,
-     * whose result set leads to the connection behind the handle: that of pgJDBC or of a wrapping driver.
+     * Returns a test that asks the driver whether the connection's transaction is aborted. The test needs the driver's
+     * own connection, because the pool's handle is closed before the commit. Not every pool unwraps its handle, so this
+     * method creates an SQL array instead. The array's result set leads to the connection of pgJDBC, or of a driver
+     * that wraps pgJDBC.
      */
     BooleanSupplier watch(Connection handle) throws SQLException {
         try (ResultSet none = handle.createArrayOf("int8", new Long[0]).getResultSet()) {
@@ -70,8 +71,8 @@ final class PostgresAborts {
             return connection.getMethod(STATE_GETTER);
         } catch (NoSuchMethodException wrapper) {
             try {
-                // Use the wrapper's class loader: a server may hide its drivers from the application, but not from
-                // their wrapper.
+                // The connection belongs to a driver that wraps pgJDBC, so use its class loader. A server may hide
+                // pgJDBC from the application, but not from the wrapping driver.
                 return Class.forName(DRIVERS_CONNECTION, false, connection.getClassLoader())
                         .getMethod(STATE_GETTER);
             } catch (ReflectiveOperationException other) {

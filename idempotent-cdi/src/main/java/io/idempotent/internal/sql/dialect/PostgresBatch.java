@@ -37,8 +37,8 @@ final class PostgresBatch {
      * nothing, because otherwise two overlapping batches could each block the other.
      *
      * <p>UNNEST is in the SELECT list, because in FROM it would first copy each array into a table. The subquery around
-     * the digests hides their number from the planner, which for fewer than ten would plan each execution again instead
-     * of using its cached plan.
+     * the digests hides their number from the planner. If the planner saw fewer than ten digests, it would plan each
+     * execution again instead of using its cached plan.
      */
     static final Sql CLAIM = Sql.of(
             Locks.SEVERAL,
@@ -73,8 +73,9 @@ final class PostgresBatch {
                                WHERE reservation_id = r.id AND owner = r.owner OFFSET 0) AS l ON TRUE""");
 
     /**
-     * Reads the rows of the duplicates, for which the insert takes no advisory lock. It returns nothing at
-     * SERIALIZABLE, where duplicates do take locks; see {@link PostgresClaim#isDuplicate}.
+     * Reads the rows of the keys that are duplicates, to count the keys for which the insert takes no advisory lock.
+     * The query returns nothing at SERIALIZABLE, because at that level the insert locks duplicates, too; see
+     * {@link PostgresClaim#isDuplicate}.
      */
     static final Sql READ_UNLESS_SERIALIZABLE =
             Sql.of(Locks.NONE, READ.template() + " WHERE current_setting('transaction_isolation') <> 'serializable'");
@@ -84,14 +85,16 @@ final class PostgresBatch {
     /**
      * Claims the keys in their order, and returns their replies up to and including the first rejection.
      *
-     * @param alone claims a single key that the batch statements could not settle
+     * @param alone claims a single key that the statements for the whole batch have neither inserted nor found a valid
+     *     record for
      */
     static List<Acquisition> claim(
             Session session, List<Claim> claims, PostgresLockBudget locks, SqlFunction<Claim, Acquisition> alone)
             throws SQLException {
         Map<Digest, Row> rows = new HashMap<>();
         if (!locks.tryTake(session, claims.size())) {
-            // Duplicates need no locks, so the lock budget may still suffice for the new keys alone.
+            // Locks for all keys would exceed the limit on advisory locks. Duplicates need no locks, so find them, and
+            // count only the new keys against the limit.
             rows.putAll(read(session, READ_UNLESS_SERIALIZABLE, claims));
             locks.take(session, claims.size() - rows.size());
         }

@@ -51,8 +51,10 @@ final class PostgresClaim extends StandardClaim {
     /**
      * Returns an SQL expression that tries to take the two advisory locks of a key, and is true if it got both.
      * Advisory locks are global to a database, so the exclusive lock includes the table's OID, which separates equal
-     * keys in different schemas. Nodes of earlier releases lock the bare number exclusively. The shared lock on that
-     * number excludes those nodes, but no node of this release.
+     * keys in different schemas.
+     *
+     * <p>The second lock is a shared one on the key's lock number without the OID. Nodes of earlier releases lock that
+     * number exclusively, so the shared lock keeps them from claiming the key. It does not block nodes of this release.
      */
     static String locks(String number) {
         return "CASE WHEN pg_try_advisory_xact_lock(CAST(" + number
@@ -80,7 +82,8 @@ final class PostgresClaim extends StandardClaim {
     }
 
     /**
-     * Returns the claim's parameters with its lock number, and with the {@link RetentionMargin} added to the retention.
+     * Returns the parameters for the insert of a claim's row, including the number of the key's advisory lock. The
+     * retention is extended by the {@link RetentionMargin}, so that a short call need not update the row's expiry.
      */
     static Parameters parameters(Claim claim) {
         return claim.parameters()
@@ -99,8 +102,8 @@ final class PostgresClaim extends StandardClaim {
     }
 
     /**
-     * Tries to take the key's advisory locks, which must happen before an old row of the key is locked. If one caller
-     * had the advisory locks and another had the row, neither would run.
+     * Tries to take the key's advisory locks, which must happen before an old row of the key is locked. Otherwise one
+     * call could get the advisory locks and another the row's lock, and neither would run.
      */
     @Override
     boolean lockKey() throws SQLException {
@@ -113,8 +116,9 @@ final class PostgresClaim extends StandardClaim {
     }
 
     /**
-     * Treats a locked row as held by a call only if it is in progress, because its owner can still commit after the
-     * lease has expired. No other claim can hold the row, because this claim has the advisory lock.
+     * Returns whether another transaction's lock on an old row means that a call holds the key. That is so only if the
+     * row is in progress, because its attempt can still commit after the lease has expired. The lock cannot be another
+     * claim's, because this claim has the key's advisory lock.
      */
     @Override
     boolean countsAsHeld(Row row) {

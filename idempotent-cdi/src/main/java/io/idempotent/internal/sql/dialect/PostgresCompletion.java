@@ -14,8 +14,9 @@ import io.idempotent.internal.sql.SqlStatement;
 /**
  * Completes a call in the method's transaction on PostgreSQL. A plain UPDATE is cheapest, but at SERIALIZABLE its
  * search would make calls with different keys conflict. Each transaction can choose its isolation level, so the UPDATE
- * checks the level itself, and reads and changes nothing at SERIALIZABLE. The upsert of {@link PostgresStatements} then
- * completes the call. Once that has happened, all later completions skip the UPDATE. Thread-safe.
+ * checks the level itself, and reads and changes nothing at SERIALIZABLE. An INSERT … ON CONFLICT DO UPDATE from
+ * {@link PostgresStatements}, which causes no such conflicts, then completes the call. Once that has been needed, all
+ * later calls use it without trying the UPDATE. Thread-safe.
  */
 final class PostgresCompletion {
     private static final String UNLESS_SERIALIZABLE = " AND current_setting('transaction_isolation') <> 'serializable'";

@@ -194,8 +194,9 @@ final class PostgresDialect extends StandardDialect {
     }
 
     /**
-     * Adds the {@link RetentionMargin}, except under {@code RECONCILE}. The margin only serves to avoid an index
-     * update, and the completion of such a row changes an indexed column anyway.
+     * Adds a small {@link RetentionMargin} to the retention, so that completing a short call need not update the
+     * indexed expiry. Operations with {@code Recovery.RECONCILE} get no margin, because completing their rows changes
+     * an indexed column anyway.
      */
     @Override
     public Duration initialRetention(Reservation reservation) {

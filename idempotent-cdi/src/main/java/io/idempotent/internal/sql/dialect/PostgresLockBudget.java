@@ -28,14 +28,14 @@ final class PostgresLockBudget {
                    concat_ws('/', inet_server_addr(), inet_server_port())""");
 
     /**
-     * The number of claims per transaction that are never rejected, so that single calls still work while large batches
-     * use up the budget.
+     * The number of claims that each transaction may make without being counted against the limits on locks. Single
+     * calls therefore still work while large batches use up the node's share of the lock table.
      */
     private static final int UNCOUNTED = 4;
 
     /**
-     * The number of open claims of this node. They are counted per database server, because the databases of several
-     * tenants can share one server.
+     * The number of this node's claims whose transactions have not ended, and which therefore hold locks. They are
+     * counted per database server, because the databases of several tenants can share one server.
      */
     private static final Map<String, AtomicLong> OPEN_CLAIMS = new ConcurrentHashMap<>();
 
@@ -52,13 +52,14 @@ final class PostgresLockBudget {
     }
 
     /**
-     * Counts claims against the budget until the transaction ends, or throws if they exceed it. A negative number
-     * returns claims to the budget.
+     * Counts claims against the limits on advisory locks until the transaction ends, or throws if they exceed a limit.
+     * A negative number subtracts claims that turned out to need no locks.
      */
     void take(Session session, int claims) throws SQLException {
         if (!tryTake(session, claims)) {
             LockTable table = lockTable(session);
-            // The retry reads the server's settings again, because they may have been raised.
+            // Forget the size of the lock table, so that a retry reads it again. An operator may have raised it by
+            // then.
             known = null;
             throw session.rejection(new Problem(
                     Message.LOCK_TABLE_FULL,
@@ -87,8 +88,9 @@ final class PostgresLockBudget {
     }
 
     /**
-     * Counts a duplicate against the budget if it may hold locks, which it does only at SERIALIZABLE. Reading the
-     * isolation level costs a round trip, so the first few claims of a transaction are counted without reading it.
+     * Counts a duplicate call against the limits on advisory locks if it may hold such locks, which it does only at
+     * SERIALIZABLE. Reading the isolation level costs a round trip, so the first few claims of a transaction are
+     * counted without reading it.
      */
     void takeForDuplicate(Session session) throws SQLException {
         if (taken(session) < UNCOUNTED || isSerializable(session)) {

@@ -21,8 +21,8 @@ final class PostgresStatements {
     static final String PRESENT = "CAST(FLOOR(date_part('epoch', clock_timestamp()) * 1000) AS BIGINT)";
 
     /**
-     * The values that describe a call in an insert. The second fingerprint is cast, because it can be NULL, which has
-     * no type in a SELECT list.
+     * The values that describe a call in an insert. The parameter <code>:second_fingerprint</code> is cast, because it
+     * can be NULL, which has no type in a SELECT list.
      */
     static final String CALL_VALUES =
             ":digest, :tenant, :operation, :key, :new_owner, :fingerprint, :recovery, <<2:CAST(:second_fingerprint AS BYTEA), :of_method,>>";
@@ -90,9 +90,10 @@ final class PostgresStatements {
             {limit}""";
 
     /**
-     * The assignment with which a completion moves a row out of the range that the scan for expired leases reads. After
-     * migration 3, the index for that scan contains all rows that need reconciliation, whatever their state. All other
-     * rows keep their value, so that their update writes no index (a heap-only update).
+     * The assignment that moves {@code lease_until} into the future when a call completes, so that the periodic scan
+     * for expired leases does not read the row. That is needed for rows with {@code Recovery.RECONCILE}, because after
+     * {@code migration-3.sql} the scan's index contains them in every state. All other rows keep their value, so that
+     * their update writes no index (a heap-only update).
      */
     private static final String EXCLUDE_FROM_LEASE_SCAN =
             "lease_until = CASE r.recovery WHEN 'A' THEN r.lease_until ELSE r.expires_at END";
@@ -100,7 +101,10 @@ final class PostgresStatements {
     static final String COMPLETE_APART = "UPDATE {reservation} r SET {completed}, " + EXCLUDE_FROM_LEASE_SCAN
             + " WHERE id = :id AND owner = :owner AND {unfinished}";
 
-    /** The SET clause of a completion in an upsert, where a column that is read must be qualified with its table. */
+    /**
+     * The SET clause that writes a call's outcome in an INSERT … ON CONFLICT DO UPDATE. In such a statement, a column
+     * that is read must be qualified with its table.
+     */
     private static final String COMPLETED = """
             state = :state, result = :result, failure_note = :failure, handled_at = {present},
             expires_at = LEAST(GREATEST(r.expires_at, {present} + :retention), {present} + :max_retention)""";
@@ -113,16 +117,18 @@ final class PostgresStatements {
     private static final String AMEND = upsert("0, :digest", "digest", "result = :result", "r.state = 'S'");
 
     /**
-     * Counts the records in doubt by operation. Every such record has an {@code ask_at}, but stating that lets the
-     * query use the partial index of migration 3.
+     * Counts the records in doubt (nobody knows whether the call took effect) by operation. The condition on
+     * {@code ask_at} is true for every such record. It is only there to let the query use the partial index of
+     * {@code migration-3.sql}.
      */
     private static final String OPERATIONS_IN_DOUBT = """
             SELECT operation, COUNT(*) AS records, MIN(doubt_at) AS oldest
             FROM {reservation} WHERE state = 'D' AND ask_at IS NOT NULL GROUP BY operation""";
 
     /**
-     * Lists the oldest records that are in doubt, or those in progress. Each of the two states has its own subquery, of
-     * which only one runs, so that the query for records in doubt can use the partial index of migration 3.
+     * Lists the oldest records in the requested state, which is either "in doubt" (D) or "in progress" (P). Each state
+     * has its own subquery, and only one of the two runs. That lets the subquery for state D use the partial index of
+     * {@code migration-3.sql}.
      */
     private static final String OLDEST_RECORDS = """
             WITH wanted AS (SELECT CAST(:state AS CHAR(1)) AS state)
@@ -147,10 +153,10 @@ final class PostgresStatements {
     private PostgresStatements() {}
 
     /**
-     * Builds an upsert that changes one existing row in the method's transaction, at any isolation level. An UPDATE's
-     * search would count as a read of the index, so at SERIALIZABLE calls with different keys would fail with
-     * serialization errors. If the row is gone, the upsert inserts a released row but reports zero changed rows, so
-     * that the transaction is rolled back.
+     * Builds an upsert that changes one existing row in the method's transaction, at any isolation level. A plain
+     * UPDATE does not work at SERIALIZABLE: its search counts as a read of the index, so calls with different keys
+     * would fail with serialization errors. If the row is gone, the upsert inserts a released row but reports zero
+     * changed rows, so that the transaction is rolled back.
      */
     private static String upsert(String idAndDigest, String uniqueColumn, String assignments, String condition) {
         return """

@@ -31,8 +31,8 @@ class StandardClaim {
     private static final int RETRIES = 3;
 
     /**
-     * The reply if another transaction holds the key. Its one second is a guess, because nobody knows when that
-     * transaction ends.
+     * The reply "in progress" for a key that another transaction holds. It gives one second as the remaining time. That
+     * is a guess, because nobody knows when the other transaction ends.
      */
     private static final Acquisition IN_PROGRESS = new Acquisition.InProgress(Duration.ofSeconds(1));
 
@@ -66,8 +66,8 @@ class StandardClaim {
     }
 
     /**
-     * Continues the claim after its first insert, which a batch may have sent for many keys at once, and returns the
-     * reply.
+     * Continues to claim the key after the first try to insert its row, and returns the reply. The result of that try
+     * is a parameter, because a batch may have sent one insert for many keys.
      */
     final Acquisition runAfter(Insert first) throws SQLException {
         boolean tookOver = false;
@@ -157,8 +157,8 @@ class StandardClaim {
     }
 
     /**
-     * Takes any lock on the key that the next insert needs in addition to the row's lock. Returns false if another
-     * transaction has that lock.
+     * Takes any further lock that the dialect needs before it inserts the key's row, for example an advisory lock.
+     * Returns false if another transaction has that lock. By default no such lock is needed.
      */
     boolean lockKey() throws SQLException {
         return true;

@@ -166,7 +166,10 @@ abstract class StandardDialect implements Dialect {
         return replies;
     }
 
-    /** Returns whether a batch may claim its next key, which it may unless the last reply was a rejection. */
+    /**
+     * Returns whether a batch may claim its next key. It may unless the previous key was rejected, which means neither
+     * acquired nor found to have succeeded already.
+     */
     static boolean shouldContinue(List<Acquisition> replies) {
         return replies.isEmpty()
                 || replies.get(replies.size() - 1) instanceof Acquisition.Acquired
@@ -198,8 +201,8 @@ abstract class StandardDialect implements Dialect {
     }
 
     /**
-     * Returns what the current transaction sees of each attempt's completion. An attempt whose row is gone has no
-     * element in the list.
+     * Returns, for each attempt, whether the current transaction still sees the outcome that it wrote, or only the
+     * placeholder outcome with which the row was inserted. An attempt whose row is gone has no element in the list.
      */
     List<Written> findCompletions(Session session, List<Hold> chunk) throws SQLException {
         return session.find(

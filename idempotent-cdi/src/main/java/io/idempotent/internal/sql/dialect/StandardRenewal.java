@@ -26,7 +26,8 @@ import io.idempotent.spi.Renewal;
 /** Renews leases in several plain statements: read, lock the lease rows that exist, then update or insert. */
 final class StandardRenewal {
     /**
-     * Extends lease rows without checking their owners, so it is safe only for rows that this transaction has locked.
+     * Extends leases without checking which attempts own their rows, so it is safe only for rows that this transaction
+     * has locked.
      */
     private static final Sql EXTEND_LEASES = Sql.of(Locks.SEVERAL, """
             UPDATE {lease} SET lease_until = {now} + :lease WHERE reservation_id IN (:ids)""");
@@ -71,8 +72,9 @@ final class StandardRenewal {
     }
 
     /**
-     * Reads the reservations of the renewals that are still in progress. The result maps the current owner of each
-     * reservation to the owner of its lease row, or to empty if it has no lease row.
+     * Reads which of the attempts to be renewed are still in progress. The result has one entry for each reservation in
+     * progress, under the id of the attempt that owns it. The entry's value is the owner of the reservation's row in
+     * the lease table, which can be an earlier attempt. The value is empty if there is no such row.
      */
     static Map<Owner, Optional<Owner>> leases(Session session, List<Renewal> renewals) throws SQLException {
         Map<Owner, Optional<Owner>> leases = new HashMap<>();

@@ -94,8 +94,8 @@ final class StatementTimer {
         private final int timeoutOfPool;
 
         /**
-         * Keeps {@code close} from returning during a cancellation, which could otherwise hit the connection's next
-         * statement.
+         * Keeps {@code close} from returning while the timer is cancelling the statement. Otherwise the cancellation
+         * could hit the connection's next statement.
          */
         private final Lock cancelling = new ReentrantLock();
 
@@ -132,8 +132,9 @@ final class StatementTimer {
         }
 
         /**
-         * Stops watching the statement, and throws if it was cancelled in auto-commit mode. A commit that is cancelled
-         * while it waits for a synchronous standby reports success, although a failover would lose it.
+         * Stops watching the statement, and throws if it was cancelled in auto-commit mode. The statement's own result
+         * cannot be trusted then: a commit that is cancelled while it waits for a synchronous standby reports success,
+         * although a failover would lose it.
          */
         @Override
         public void close() throws SQLException {
