@@ -103,8 +103,9 @@ final class DatabaseCheck {
 
     /**
      * Runs the checks that write rows and roll them back, and returns the problems that they find. They need a
-     * datasource that takes part in transactions. An unexpected SQL error is a problem only on an untested database. On
-     * the others it is a warning, because the statements are known to work there.
+     * datasource that takes part in transactions. An unexpected SQL error makes the database unusable only if the
+     * project's tests have not run on that product. On a tested product it is a warning, because the statements are
+     * known to work.
      */
     List<String> problemsInTransactions() {
         try {
@@ -138,9 +139,9 @@ final class DatabaseCheck {
     }
 
     /**
-     * Warns if the lease table or the series table lacks its primary key. This does not fail startup, because earlier
-     * releases did not validate these keys, and an application works without them until two nodes insert the same row
-     * at once.
+     * Warns if the lease table or the table of document numbers lacks its primary key. This does not fail startup,
+     * because earlier releases did not validate these keys, and an application works without them until two nodes
+     * insert the same row at once.
      */
     private void warnOfMissingKeys() {
         try {
@@ -159,8 +160,8 @@ final class DatabaseCheck {
 
     /**
      * Returns whether the statements must be checked by running them instead of only parsing them. That is needed if
-     * the driver cannot parse alone, or is untested and so may parse nothing on the server or reject statements that
-     * work.
+     * the driver cannot parse a statement without running it. It is also needed for an untested database, whose driver
+     * may not send the statement to the server, or may reject statements that work.
      */
     private boolean runsStatements(Session session) throws SQLException {
         return isUntested() || !dialect.canParse(session);

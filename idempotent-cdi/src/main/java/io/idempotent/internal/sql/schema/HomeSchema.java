@@ -20,9 +20,9 @@ import io.idempotent.internal.sql.SqlDatabase;
 import io.idempotent.internal.sql.TableNames;
 
 /**
- * Decides with which schema the statements qualify the library's tables, so that it does not matter to which schema a
- * tenant has switched a connection. It never moves records. It never chooses among several schemas that have the
- * tables, because each of them may contain records.
+ * Decides with which schema the statements qualify the library's tables. The statements then find the tables even if
+ * the application has switched a connection to a tenant's schema. This class never moves records. If several schemas
+ * have the tables, it chooses none of them, because each may contain records.
  */
 public final class HomeSchema {
     private static final String SETTING = "idempotent.sql.schema-name";

@@ -52,9 +52,9 @@ final class ReservationProbe {
     }
 
     /**
-     * Returns a problem if the new row has expired long ago, which shows that its time columns are too small. Some
-     * databases silently store a column's largest value in place of one that does not fit, and as a time that value
-     * lies in 1970.
+     * Returns a problem if a row that was just inserted appears to have expired long ago. That shows that its time
+     * columns are too small: some databases silently store a column's largest value in place of one that does not fit,
+     * and as a time that value lies in 1970.
      */
     private static Optional<String> checkTimeColumns(Row row) {
         return Math.min(row.leaseLeft(), row.retentionLeft()) > -LONG_AGO.toMillis()

@@ -161,8 +161,8 @@ public final class Schema {
             return;
         }
         if (!connection.getAutoCommit()) {
-            // Without auto-commit, nothing would commit the row of the schema lock. So only run the CREATE statements,
-            // which some databases commit by themselves.
+            // The lock that lets only one node change the tables is a row, and without auto-commit nothing would commit
+            // that row. So take no lock, and run only the CREATE statements, which some databases commit by themselves.
             run(
                     connection,
                     pending.stream()
@@ -170,7 +170,8 @@ public final class Schema {
                             .toList());
             throw new SQLException("outside a transaction, the datasource's connections are not in auto-commit mode");
         }
-        // Create the series table first, because the schema lock is a row in it.
+        // Create the table of document numbers first, because the lock that guards the other changes is a row in that
+        // table.
         run(
                 connection,
                 pending.stream()
@@ -202,8 +203,8 @@ public final class Schema {
             }
             String name = creates.group(2);
             boolean exists = switch (creates.group(1)) {
-                // Reuse the first check of the reservation table. A second one could differ, because ALTER TABLE can
-                // hide a table for a moment.
+                // Reuse isNew instead of checking again whether the reservation table exists. A second check could give
+                // another result, because ALTER TABLE can hide a table for a moment.
                 case "TABLE" -> name.equals(TableNames.RESERVATION) ? !isNew : tables.exists(name);
                 case "INDEX" -> tables.hasIndex(name);
                 default -> hasFunction(connection, name);
@@ -240,9 +241,9 @@ public final class Schema {
     }
 
     /**
-     * Returns the path of the dialect's original schema script, against which existing tables are checked. Those tables
-     * must not get indexes that only the current script has, because building an index blocks writers, and older nodes
-     * may need the original indexes.
+     * Returns the path of the dialect's original schema script, against which existing tables are checked. The current
+     * script has other indexes, which must not be added to existing tables. Building an index blocks writers, and older
+     * nodes may need the original indexes.
      */
     private String originalScript() {
         String original = "io/idempotent/internal/sql/" + database.dialect().name() + "/" + FIRST_SCRIPT;

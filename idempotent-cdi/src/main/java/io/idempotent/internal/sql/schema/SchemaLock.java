@@ -16,15 +16,15 @@ import io.idempotent.spi.Digest;
 
 /**
  * Lets one node at a time change the tables. The lock is a committed row in the table of document numbers, under a
- * digest that no series has. A row lock would not work, because some databases commit around DDL, which would release
- * it.
+ * digest that no real counter has. A row lock would not work, because some databases commit around DDL, which would
+ * release it.
  */
 final class SchemaLock implements AutoCloseable {
     private static final Duration POLL = Duration.ofMillis(50);
 
     /**
      * The time after which a node that still holds the lock counts as crashed, so that its lock is removed. That is
-     * safe because each step under the lock can be repeated.
+     * safe because each change of the tables can be repeated.
      */
     static final Duration ABANDONED_AFTER = Duration.ofSeconds(30);
 
@@ -58,8 +58,8 @@ final class SchemaLock implements AutoCloseable {
                 return lock;
             } catch (SQLException failure) {
                 OptionalLong holder = lock.holder();
-                // If no holder is found once, it may just have released the lock. If none is found twice in a row, the
-                // insert fails for another reason.
+                // The insert has failed. If nobody holds the lock, another node may just have released it, so try
+                // again. If that happens twice in a row, the insert fails for another reason.
                 if (holder.isEmpty() && wasUnlocked) {
                     throw failure;
                 }

@@ -53,8 +53,8 @@ final class SingleDatabase implements Route {
     }
 
     /**
-     * Installs this route on a database. All later connections are compared with the one that the calling thread gets
-     * now.
+     * Makes the given {@link SqlDatabase} warn if its datasource ever leads to a second database. All later connections
+     * are compared with the one that the calling thread gets now.
      */
     static void watch(SqlDatabase database, boolean isSchemaConfigured, Consumer<Problem> warnings)
             throws SQLException {

@@ -80,7 +80,7 @@ public final class SqlBackend {
      * Opens and checks one of the databases behind a routing datasource, namely the one that the calling thread
      * reaches.
      *
-     * @param route the route by which other threads reach this database
+     * @param route switches other threads to this database
      * @param warnings receives the findings that do not prevent the use of the database
      */
     public static Optional<SqlStore> openRouted(
@@ -148,7 +148,8 @@ public final class SqlBackend {
 
     /**
      * Finds the schema of the tables, runs the startup checks, and returns the problems. Warnings about the schema are
-     * logged only if the database is usable, because a failed try is repeated and would log them again.
+     * logged only if the database is usable, because the library tries again to open an unusable database, and would
+     * log them each time.
      */
     private static List<String> prepareSingle(SqlDatabase database, ServerLookup server, Settings settings)
             throws SQLException {
@@ -177,7 +178,8 @@ public final class SqlBackend {
         int overhead = OutcomeCipher.overhead(settings.encryption());
         List<String> problems = problems(database, settings.schema(), settings.maxResult(), overhead, warnings);
         if (problems.isEmpty()) {
-            // This must come after the checks above, which have to get their connections from the pool itself.
+            // This must come after the checks above, which test the pool's own connections. After findPayaraPool(), the
+            // library reuses the transaction's connection instead of asking the pool.
             if (PayaraPool.isBehind(database.source())) {
                 database.findPayaraPool();
             }
@@ -283,7 +285,7 @@ public final class SqlBackend {
         return session.update(SqlStatement.RESERVE, Probe.values(probe));
     }
 
-    /** Deletes the row of a probe, and returns whether that row existed. */
+    /** Deletes the test row that a startup check has inserted, and returns whether that row existed. */
     private static boolean remove(SqlDatabase database, Digest digest) throws Exception {
         Optional<Row> row = database.inNewTransaction(
                 session -> session.first(SqlStatement.READ, Row::read, Parameters.of("digest", digest)));

@@ -171,7 +171,7 @@ public final class StatementCheck {
 
     /**
      * Returns a sample value for every parameter of the shared statements. The values match no row except that of the
-     * given probe.
+     * given test reservation.
      */
     private static Parameters samples(Reservation call) {
         return Probe.values(call)

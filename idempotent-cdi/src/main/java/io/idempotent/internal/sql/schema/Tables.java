@@ -106,8 +106,8 @@ final class Tables {
     }
 
     /**
-     * Returns the key columns of the lease table and the series table that have no unique index, in the form
-     * {@code table.column}.
+     * Returns the key columns of the lease table and the table of document numbers that have no unique index, in the
+     * form {@code table.column}.
      */
     List<String> withoutPrimaryKey() throws SQLException {
         List<String> columns = new ArrayList<>();
@@ -164,8 +164,8 @@ final class Tables {
     }
 
     /**
-     * Returns whether a table exists, even if this user may not read it. Otherwise a second table would be created in
-     * another schema, and would hide the records of the first.
+     * Returns whether a table exists, even if this user may not read it. If an unreadable table counted as missing, a
+     * second table would be created in another schema, and would hide the records of the first.
      */
     boolean exists(String table) throws SQLException {
         if (dialect.schemaOf(connection, names.of(table)).isPresent()) {
