@@ -28,11 +28,13 @@ final class AbortWatch {
 
     /**
      * Throws if an SQL error has aborted the transaction, and registers the same check to run before the commit. Each
-     * call registers another check, which runs after the synchronizations that are registered so far.
+     * invocation of this method registers the check anew, so that it also runs after all the synchronizations that have
+     * been registered so far.
      */
     void preventSilentRollback() {
         if (isAborted.getAsBoolean()) {
-            // This is not logged, because the idempotent method may just have thrown the SQLException itself.
+            // This failure is not logged, because the application may know of the error already: the idempotent method
+            // may just have thrown the SQLException.
             throw new IllegalStateException(ABORTED);
         }
         new JtaTransaction(registry, registry.getTransactionKey()).beforeCommit(this::requireNotAborted);

@@ -10,7 +10,8 @@ import io.idempotent.spi.Reservation;
  * A request to claim a key, which means to insert its row in the caller's transaction before the method runs.
  *
  * @param reservation the key, and the attempt that asks for it
- * @param presumed how the record is completed if the transaction commits without another completion
+ * @param presumed the outcome that the row is inserted with; it stands if the transaction commits before the call's
+ *     real outcome is written
  * @param readsFirst whether the key's row is read before the insert is tried; see {@link Dialect#readsFirst}
  * @param recurs whether the key belongs to a periodic job, so that another transaction that changes its row counts as
  *     another run of the job

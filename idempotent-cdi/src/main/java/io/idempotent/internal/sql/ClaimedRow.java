@@ -9,8 +9,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import io.idempotent.internal.sql.Row.State;
 
 /**
- * Remembers the row that a claim has inserted with {@link #parameters}, so that the completion can update the row by
- * its id. It is stored as a resource of the caller's transaction.
+ * Remembers the id of the row that a claim has inserted with {@link #parameters}, so that the call's outcome can later
+ * be written to the row by that id. An instance is stored as a resource of the caller's transaction.
  */
 public final class ClaimedRow {
     private final long id;
@@ -24,14 +24,18 @@ public final class ClaimedRow {
         this.sentAt = sentAt;
     }
 
-    /** Returns the claim's parameters for the insert, with the {@link RetentionMargin} added to the retention. */
+    /**
+     * Returns the parameters for the insert of the claim's row. The retention is extended by the
+     * {@link RetentionMargin}, so that a short call need not update the row's expiry when it completes.
+     */
     public static Parameters parameters(Claim claim) {
         return claim.parameters()
                 .and("retention", RetentionMargin.addedTo(claim.reservation().retention()));
     }
 
     /**
-     * Remembers an inserted row in the current transaction, under the owner of the claim.
+     * Remembers the row that a claim has inserted, until the current transaction ends. The row is stored as a
+     * transaction resource, whose key is the claim's owner (the id of the attempt).
      *
      * @param sentAt {@link System#nanoTime} before the insert was sent
      */
@@ -44,8 +48,9 @@ public final class ClaimedRow {
     }
 
     /**
-     * Returns whether the row already has the state and the retention that a completion asks for, so that only the
-     * result has to be written. Only the first call can return true, because the completion changes the row.
+     * Returns whether the row already has the state and the retention that the completed call needs, so that only the
+     * result has to be written. Only the first invocation of this method can return true, because the row is changed
+     * afterwards.
      */
     public boolean lacksOnlyResult(Parameters completion) {
         Duration retention = claim.reservation().retention();

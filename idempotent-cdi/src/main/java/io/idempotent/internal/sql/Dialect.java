@@ -54,8 +54,9 @@ public interface Dialect {
         OTHER;
 
         /**
-         * Returns whether a statement waited too long for a lock. Use it only for the library's own transactions, which
-         * are rolled back after both kinds of lock timeout.
+         * Returns whether a statement waited too long for a lock, no matter whether only the statement or its whole
+         * transaction has failed. Use this method only for the library's own transactions, which are rolled back in
+         * both cases.
          */
         public boolean isLockTimeout() {
             return this == LOCKED || this == ROLLED_BACK;
@@ -81,8 +82,8 @@ public interface Dialect {
     String template(Sql statement);
 
     /**
-     * Returns the template of a statement that runs in the caller's transaction, where it must not wait for calls with
-     * other keys.
+     * Returns the template of a statement for use in the caller's transaction. The text can differ from
+     * {@link #template}, because in that transaction a statement must not wait for calls with other keys.
      */
     String templateInCallers(Sql statement);
 
@@ -112,8 +113,8 @@ public interface Dialect {
     // Timeouts
 
     /**
-     * Returns a form of the template that needs no call of {@link #setTimeouts} before it, which saves round trips.
-     * Returns empty if the dialect has no such form.
+     * Returns a variant of the SQL template that can be sent without calling {@link #setTimeouts} first, for example
+     * because it sets its own timeouts. That saves round trips. Returns empty if the dialect has no such variant.
      */
     Optional<String> withTimeouts(Locks locks, String template);
 
@@ -133,7 +134,10 @@ public interface Dialect {
         return session.first(SqlStatement.READ, Row::read, Parameters.of("digest", digest));
     }
 
-    /** Returns the retention with which a new row is inserted. It may include the {@link RetentionMargin}. */
+    /**
+     * Returns the retention with which a new row is inserted. A dialect may add a {@link RetentionMargin}, so that a
+     * short call need not update the row's expiry when it completes.
+     */
     default Duration initialRetention(Reservation reservation) {
         return reservation.retention();
     }
@@ -155,8 +159,8 @@ public interface Dialect {
     /**
      * Returns whether a key's row should be read before the insert is tried. With the read, a duplicate call takes one
      * round trip and no lock, but a first call takes one more round trip. The read has two more drawbacks. For a claim,
-     * it can fix the snapshot that the idempotent method then sees. At SERIALIZABLE, the read of a new key can make
-     * other transactions fail at their commit.
+     * it can be the transaction's first read, after which the idempotent method does not see what other transactions
+     * commit. At SERIALIZABLE, the read of a new key can make other transactions fail at their commit.
      */
     default boolean readsFirst(KeyHint hint, boolean isClaim, Callable<Boolean> isSerializable) throws Exception {
         return switch (hint) {
@@ -176,8 +180,9 @@ public interface Dialect {
     }
 
     /**
-     * Finds out, after a write has run into a lock, whether a call with the same key holds that lock. Returns false if
-     * the lock belongs to a neighbouring key, or has ended in the meantime.
+     * Finds out, after a write of a key's row has run into a lock, whether a call with the same key holds that lock.
+     * Returns false if the lock was taken for a key that is adjacent in the index, or has been released in the
+     * meantime.
      *
      * @throws SQLException if the database fails, or if the whole table is locked
      */
@@ -190,8 +195,8 @@ public interface Dialect {
     Acquisition claim(Session session, Claim claim) throws SQLException;
 
     /**
-     * Claims several different keys in the given order, and returns one reply per key. It stops after the first reply
-     * that is neither acquired nor succeeded, so the list can be shorter than the claims.
+     * Claims several different keys in the given order, and returns one reply per key. It stops after the first key
+     * that is neither acquired nor the duplicate of a succeeded call, so there can be fewer replies than claims.
      */
     List<Acquisition> claimAll(Session session, List<Claim> claims) throws SQLException;
 
@@ -212,8 +217,9 @@ public interface Dialect {
     boolean completeClaim(Session session, Hold hold, Parameters completion) throws SQLException;
 
     /**
-     * Begins a batch whose claims are all completed together after its last item. Returns empty if the database cannot
-     * reveal a rollback without one completion statement per item.
+     * Begins a batch that writes the outcomes of all its items together, after the last item. Returns empty if each
+     * outcome needs its own statement on this database, because a rollback during the batch could not be detected
+     * otherwise.
      */
     default Optional<Completer> deferCompletions(Session session) throws SQLException {
         return Optional.empty();
@@ -221,19 +227,23 @@ public interface Dialect {
 
     /**
      * Sets a savepoint, and returns a function that releases it. That function returns false if the savepoint was
-     * already gone. Returns empty if the dialect has no cheap savepoints.
+     * already gone, which shows that the database has ended the transaction in between. Returns empty if the dialect
+     * has no cheap savepoints.
      */
     default Optional<Session.SqlFunction<Session, Boolean>> setSavepoint(Session session) throws SQLException {
         return Optional.empty();
     }
 
-    /** Completes the claims of a batch after its last item. */
+    /** Writes the outcomes of all items of a batch together, after the last item has run. */
     interface Completer {
         /** Stores the outcomes of the successful items. Returns false if the database may have rolled an item back. */
         boolean complete(Session session, Map<Hold, Completion> completions) throws SQLException;
     }
 
-    /** Checks whether the current transaction still sees the completion that it wrote for an attempt. */
+    /**
+     * Checks whether the current transaction still sees the outcome that it wrote for an attempt. A missing outcome is
+     * a sign that the database has silently rolled back.
+     */
     default Written findCompletion(Session session, Hold hold) throws SQLException {
         return read(session, hold.digest())
                 .filter(row -> row.isCompletedBy(hold))
@@ -242,13 +252,14 @@ public interface Dialect {
     }
 
     /**
-     * Returns true if the row of one of these attempts has lost its completion, so that the current transaction sees
-     * only the provisional outcome that the claim inserted.
+     * Returns true if the outcome that the current transaction wrote for one of these attempts has been undone. The row
+     * then still contains the placeholder outcome with which it was inserted when its key was claimed.
      */
     boolean hasProvisional(Session session, List<Hold> completed) throws SQLException;
 
     /**
-     * Renews leases in one of the library's own transactions. An owner without an entry in the result has lost its key.
+     * Renews leases in one of the library's own transactions, and returns the replies by the owner (the id) of each
+     * attempt. An attempt without an entry in the result no longer holds its key.
      */
     Map<Owner, Renewal.Answer> renew(Session session, List<Renewal> renewals) throws SQLException;
 
@@ -279,7 +290,10 @@ public interface Dialect {
         return Optional.empty();
     }
 
-    /** Returns true if a claim of this key would wait for a lock, and the database can report that at once. */
+    /**
+     * Returns true if claiming this key would have to wait for another transaction's lock. Returns false if it would
+     * not, or if the database cannot report that without waiting.
+     */
     default boolean claimWouldWait(Session session, Digest digest) throws SQLException {
         return false;
     }
@@ -330,8 +344,8 @@ public interface Dialect {
     }
 
     /**
-     * Returns the real name of the product if the server is a known compatible product that only reports the name of
-     * this dialect's database.
+     * Returns the real product name of a server that presents itself as this dialect's database, but is known to be
+     * another, compatible product. Returns empty for any other server.
      */
     default Optional<String> compatibleProduct(Session session) throws SQLException {
         return Optional.empty();

@@ -84,7 +84,10 @@ final class FailureLog {
         return new IllegalStateException(text);
     }
 
-    /** Logs why the library rejects a step, at most once a minute, and returns the exception to throw. */
+    /**
+     * Logs the problem for which the library rejects some work, and returns the exception to throw. Each kind of
+     * problem is logged at most once a minute.
+     */
     IllegalStateException rejection(Problem problem) {
         log(problem);
         return new IllegalStateException(problem.text());
@@ -102,7 +105,7 @@ final class FailureLog {
             return;
         }
         // Use the first error with an SQLState. Pools wrap the driver's error in an exception without one, and errors
-        // of the cleanup come later in the list.
+        // from closing or rolling back come later in the list.
         SQLException error = errors.stream()
                 .filter(one -> one.getSQLState() != null)
                 .findFirst()

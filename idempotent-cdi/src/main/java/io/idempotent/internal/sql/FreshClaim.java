@@ -14,9 +14,9 @@ import io.idempotent.spi.Completion;
 import io.idempotent.spi.Hold;
 
 /**
- * Remembers that a claim has inserted its row with a {@link RetentionMargin}. If the row already contains what the
- * completion would write, completing the call needs neither a statement nor a connection. An instance is stored as a
- * resource of the caller's transaction.
+ * Remembers the row that a claim has just inserted, in order to save the update at the end of the call. If the row
+ * already has the call's outcome, and its expiry is late enough thanks to the {@link RetentionMargin}, completing the
+ * call needs neither a statement nor a connection. An instance is stored as a resource of the caller's transaction.
  */
 public final class FreshClaim {
     private final Claim claim;
@@ -31,9 +31,9 @@ public final class FreshClaim {
     }
 
     /**
-     * Remembers the claims that one statement has inserted. It remembers nothing if the database has no
-     * {@link AbortWatch}, because then only the completion's statement can find out whether the transaction was rolled
-     * back.
+     * Remembers the claims whose rows one statement has inserted, so that their updates at the end of the calls may be
+     * skipped. It remembers nothing if the driver cannot report an aborted transaction ({@link AbortWatch}). The update
+     * is then the only way to find out whether the transaction was rolled back.
      *
      * @param sentAt {@link System#nanoTime} before the statement was sent
      */
@@ -59,8 +59,8 @@ public final class FreshClaim {
     }
 
     /**
-     * Returns whether the inserted row already has the completion's outcome and retention, so that no update is needed.
-     * Only the first call can return true, because a completion may change the row.
+     * Returns whether the inserted row already has the outcome and retention of the completed call, so that no update
+     * is needed. Only the first invocation of this method can return true, because the row may be changed afterwards.
      */
     boolean covers(Completion completion) {
         return isUnchanged.getAndSet(false)

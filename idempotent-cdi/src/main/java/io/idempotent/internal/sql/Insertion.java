@@ -15,8 +15,8 @@ public sealed interface Insertion {
     record Skipped() implements Insertion {}
 
     /**
-     * A unique constraint rejected the row. Constraints can have any name, so the caller must read the key's row to
-     * confirm that the key was the duplicate.
+     * A unique constraint rejected the row. The error does not prove that the key exists already, because it could come
+     * from another constraint, and constraints can have any name. The caller must read the key's row to confirm that.
      */
     record Rejected(SQLException error) implements Insertion {}
 

@@ -30,8 +30,9 @@ final class RecentKeys {
     }
 
     /**
-     * Returns {@code REPEATED} only if this node knows that the key has a committed row. That hint makes a claim read
-     * first, and a read before the commit would give the transaction a snapshot without the row.
+     * Returns the hint {@code REPEATED} if this node knows that the key has a committed row, and otherwise the given
+     * hint. {@code REPEATED} makes a claim read the row before it tries to insert. It is not enough that the key was
+     * seen: a read before the row is committed would give the transaction a snapshot in which the row is missing.
      */
     KeyHint forClaim(Digest digest, KeyHint hint) {
         return hasRow.getOrDefault(digest, false) ? KeyHint.REPEATED : hint;

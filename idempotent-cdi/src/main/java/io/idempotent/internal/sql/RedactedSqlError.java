@@ -31,7 +31,10 @@ public final class RedactedSqlError extends Exception {
     /** The SQLState of a syntax error, whose message can quote the statement with its values. */
     private static final String SYNTAX_ERROR = "42000";
 
-    /** Marks a message that lists parameter values. A server can be configured to append them to any error. */
+    /**
+     * The text by which an error message that lists the statement's parameter values is recognised. A server can be
+     * configured to append those values to any error.
+     */
     private static final String FIRST_PARAMETER = "$1 = ";
 
     private RedactedSqlError(SQLException error) {
@@ -56,7 +59,10 @@ public final class RedactedSqlError extends Exception {
         System.getLogger("io.idempotent").log(level, message, redact(failure));
     }
 
-    /** Runs a step, and redacts any exception that it throws, so that the caller can log the exception safely. */
+    /**
+     * Runs work, and replaces an exception whose database message could quote data with a {@code RedactedSqlError}. The
+     * caller can therefore log the exception safely.
+     */
     public static <T> T redacting(Callable<T> step) throws Exception {
         try {
             return step.call();

@@ -11,7 +11,10 @@ import java.util.concurrent.Callable;
  * tenant. Thread-safe.
  */
 public interface Route {
-    /** The route that switches nothing, and uses whichever database the datasource gives the calling thread. */
+    /**
+     * The route that does not switch the calling thread to any database. It uses whichever database the datasource
+     * gives that thread.
+     */
     Route DIRECT = new Route() {};
 
     /** Runs a task while the calling thread is switched to one particular database. */
@@ -54,6 +57,9 @@ public interface Route {
         return true;
     }
 
-    /** Lets the route inspect each connection before its first statement is sent. */
+    /**
+     * Receives each connection before its first statement is sent, so that an implementation can check to which
+     * database the connection leads.
+     */
     default void arrivedAt(Connection connection) throws SQLException {}
 }

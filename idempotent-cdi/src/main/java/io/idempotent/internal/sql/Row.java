@@ -24,10 +24,11 @@ import io.idempotent.spi.Reservation;
  * A row of the reservation table, as it was read. The static methods convert between Java values and column values.
  *
  * @param fence the fencing token, which consists of the row's id and attempt number
- * @param owner the owner of the last attempt
+ * @param owner the id of the last attempt that acquired the key
  * @param fingerprint the hash of the payload, which a retry with the same key must match
  * @param secondFingerprint see {@link Reservation#secondFingerprint}
- * @param reconciles whether the attempt is in doubt when its lease expires
+ * @param reconciles whether an expired lease leaves the attempt in doubt, so that the call may not run again until
+ *     somebody has found out whether it took effect
  * @param state the value of the state column
  * @param leaseLeft milliseconds until the original lease and the renewed one have both expired; the lease is still
  *     valid at zero, and has expired if this is negative
@@ -97,8 +98,8 @@ public record Row(
 
     /**
      * Returns whether the row counts as absent, so that a new attempt may take its key over. That is the case if the
-     * row is released, is past its retention, or has an expired lease and needs no reconciliation. The row may have
-     * changed since it was read.
+     * row is released or past its retention. It is also the case if the lease has expired and the call may simply run
+     * again. The result describes the row as it was read, and it may have changed since.
      */
     public boolean canBeTakenOver() {
         return switch (state) {
@@ -114,16 +115,17 @@ public record Row(
     }
 
     /**
-     * Returns whether the lease has expired and the attempt must be reconciled before the call may run again. The row
-     * may have changed since it was read.
+     * Returns whether the attempt is in doubt because its lease has expired: the call may not run again until somebody
+     * has found out whether it took effect. The result describes the row as it was read, and it may have changed since.
      */
     boolean expiredIntoDoubt() {
         return state == State.IN_PROGRESS && leaseLeft < 0 && reconciles;
     }
 
     /**
-     * Returns the payload with which earlier attempts have used, or may have used, child keys. The attempt that takes
-     * this row over needs it, because the receiver of those keys may have seen that payload.
+     * Returns the fingerprints of the payload with which earlier attempts have sent, or may have sent, child keys. A
+     * child key is an idempotency key that an attempt derives for its own calls to another system. The attempt that
+     * takes this row over needs the fingerprints, because that system may have seen the earlier payload.
      */
     Optional<ChildKeyUse> childKeyUse() {
         if (state == State.SUCCEEDED || retentionLeft <= 0 || fingerprint.equals(Fingerprint.NONE)) {
@@ -139,13 +141,19 @@ public record Row(
         return Duration.ofMillis(Math.max(0, leaseLeft));
     }
 
-    /** Returns the remaining retention, minus the {@link RetentionMargin} that the row may have been inserted with. */
+    /**
+     * Returns the remaining retention. It subtracts the {@link RetentionMargin}, the small extra time that a dialect
+     * may have added when it inserted the row.
+     */
     Duration remainingRetention() {
         Duration left = Duration.ofMillis(retentionLeft);
         return left.minus(RetentionMargin.of(left));
     }
 
-    /** Returns the reply to another attempt with the same key. Call it only if the row is not {@link #canBeTakenOver}. */
+    /**
+     * Returns the store's reply to another attempt with this row's key. Call this method only if the row still blocks
+     * the key, which means that {@link #canBeTakenOver} is false.
+     */
     public Acquisition replyTo(Reservation reservation) {
         return matches(reservation) ? replyToDuplicate() : Acquisition.Refused.MISMATCH;
     }
@@ -155,7 +163,10 @@ public record Row(
         return reservation.matches(fingerprint, secondFingerprint);
     }
 
-    /** Returns the reply to another attempt whose fingerprint matches this row: in doubt, succeeded or in progress. */
+    /**
+     * Returns the store's reply to a duplicate, whose fingerprint matches this row. The reply says that the first call
+     * has succeeded, is in progress, or is in doubt (nobody knows whether it took effect).
+     */
     Acquisition replyToDuplicate() {
         if (state == State.IN_DOUBT || expiredIntoDoubt()) {
             return Acquisition.Refused.IN_DOUBT;
@@ -175,9 +186,10 @@ public record Row(
     /**
      * Runs a statement that updates or deletes one reservation, and returns whether it affected the row.
      *
-     * <p>If the attempt has a renewed lease, this first locks the reservation and then deletes the expired lease, which
-     * waits for a renewal that is under way. Every transaction must lock in that order to avoid deadlocks. Without a
-     * renewed lease both steps are skipped, because a DELETE that finds nothing can lock an index gap.
+     * <p>A renewed lease has its own row in the lease table. If the attempt has such a row, this method first locks the
+     * reservation, and then deletes the lease row if it has expired. The deletion waits for a renewal that is under
+     * way. Every transaction must lock in that order to avoid deadlocks. Without a renewed lease both steps are
+     * skipped, because a DELETE that finds nothing can lock an index gap.
      */
     public static boolean change(Session session, SqlStatement statement, Parameters row, boolean isRenewed)
             throws SQLException {
@@ -190,7 +202,10 @@ public record Row(
         return session.update(statement, row) == 1;
     }
 
-    /** Returns the id, attempt and owner as parameters, which match this row only while they are unchanged. */
+    /**
+     * Returns the row's id, attempt number and owner as statement parameters. A statement that requires all three
+     * affects the row only if no other attempt has taken it over since it was read.
+     */
     public Parameters asRead() {
         return fence.parameters().and("owner", owner);
     }
@@ -249,8 +264,8 @@ public record Row(
     }
 
     /**
-     * Returns the value of the tenant column. Every tenant name gets a prefix, so that no name can equal the marker for
-     * "no tenant".
+     * Returns the value of the tenant column. Every tenant name gets a prefix, so that no name can equal the value that
+     * stands for "no tenant".
      */
     public static Text tenant(Optional<String> tenant) {
         return text(tenant.map(name -> TENANT + name).orElse(NO_TENANT), TENANT_LENGTH);
@@ -317,16 +332,18 @@ public record Row(
     }
 
     /**
-     * Returns the code for the {@code recovery} column. Each row stores its own recovery mode, so that another version
-     * of the application does not rerun a call that this version wanted reconciled.
+     * Returns the code for the {@code recovery} column, which says whether a call may simply run again after its lease
+     * has expired. Each row stores that choice, so that another version of the application does not rerun a call whose
+     * effect this version wanted to have checked first.
      */
     private static String recovery(Recovery recovery) {
         return recovery == Recovery.RECONCILE ? "D" : "A";
     }
 
     /**
-     * Returns whether the code in the {@code recovery} column means that an attempt is in doubt once its lease has
-     * expired. Throws for an unknown code, which a later version may have written, instead of guessing.
+     * Returns whether the code in the {@code recovery} column means that an expired lease leaves the attempt in doubt,
+     * so that the call must not simply run again. For an unknown code, which a later version may have written, this
+     * method throws instead of guessing.
      */
     public static boolean reconciles(String recovery) {
         return switch (recovery) {
@@ -369,8 +386,8 @@ public record Row(
         /** The key was released by an attempt that had no effect. */
         RELEASED("R"),
         /**
-         * The attempt has committed, but the call may run again. The row counts as completed for its owner, and as
-         * absent for all other attempts.
+         * The attempt has committed without retaining an outcome, so the call may run again. The attempt itself sees
+         * the row as completed, and all other attempts treat the key as free.
          */
         RELEASED_BY_COMMIT("C"),
         /** It is not known whether the row's attempt had its effect. */
@@ -401,7 +418,9 @@ public record Row(
             throw new IllegalStateException("Unknown state of a reservation: " + code);
         }
 
-        /** Returns whether the row's owner has completed the call, whether or not its outcome is retained. */
+        /**
+         * Returns whether the attempt that owns the row has completed the call, whether or not its outcome is retained.
+         */
         boolean committed() {
             return this == SUCCEEDED || this == RELEASED_BY_COMMIT;
         }
@@ -412,9 +431,9 @@ public record Row(
     }
 
     /**
-     * A number that grows with each attempt on a key. The upper bits are the row's id, and the lower bits count the
-     * attempts on that row. Ids grow and are never reused, so the tokens of a new row are greater than those of all
-     * earlier rows, even after those rows are purged. The token also identifies the row.
+     * A fencing token, which is a number that grows with each attempt on a key. The upper bits are the row's id, and
+     * the lower bits count the attempts on that row. Ids grow and are never reused, so the tokens of a new row are
+     * greater than those of all earlier rows, even after those rows are purged. The token also identifies the row.
      *
      * @param row the id of the row, at least 1
      * @param attempt the number of the attempt on this row, from 1

@@ -76,7 +76,10 @@ public final class Session implements AutoCloseable {
         new JtaTransaction(database.registry(), database.registry().getTransactionKey()).onEnd(end -> action.run());
     }
 
-    /** Logs why a step is rejected, at most once a minute, and returns the exception to throw. */
+    /**
+     * Logs the problem for which the library rejects some work, and returns the exception to throw. Each kind of
+     * problem is logged at most once a minute.
+     */
     public IllegalStateException rejection(Problem problem) {
         return database.failures().rejection(problem);
     }

@@ -21,7 +21,10 @@ public interface Sql {
          * a dialect may set the timeouts within the statement, by an appended condition or a prefix.
          */
         ONE,
-        /** The statement can wait for any other locks. The timeouts are set before the statement is sent. */
+        /**
+         * The statement can wait for locks in any other way than {@link #ONE} describes, for example for those of
+         * several rows. The timeouts are set separately, before the statement is sent.
+         */
         SEVERAL
     }
 

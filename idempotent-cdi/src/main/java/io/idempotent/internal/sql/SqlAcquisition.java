@@ -34,8 +34,9 @@ final class SqlAcquisition {
     private static final int ROUNDS = 5;
 
     /**
-     * The time for which a row is retained after its key has expired. This is longer than a statement can wait between
-     * checking the key's expiry and writing the row.
+     * The time for which a row is retained after its key has expired, if the key has an expiry time of its own, as a
+     * one-time token does. A statement can be delayed between checking that expiry and writing the row. This margin is
+     * longer than any such delay, so the key's earlier row cannot be purged in between.
      */
     private static final Duration EXPIRY_MARGIN = Duration.ofHours(1);
 
@@ -58,8 +59,8 @@ final class SqlAcquisition {
     }
 
     /**
-     * Tries to reserve the key and returns the reply. It tries a second time after a lock timeout that no call with
-     * this key has caused.
+     * Tries to reserve the key and returns the reply. After a lock timeout it tries once more, unless the lock belongs
+     * to a call with the same key.
      *
      * @param readsFirst whether a read outside any transaction precedes the insert
      */
@@ -88,10 +89,11 @@ final class SqlAcquisition {
             }
         }
         if (unexplained.size() >= ROUNDS) {
-            // A purge cannot remove the row in every round, so another unique constraint rejects the insert.
+            // Every insert was rejected although the key had no row. A purge cannot have removed the row each time, so
+            // the inserts violate another unique constraint.
             throw unexplained.get(0);
         }
-        // Other calls have changed the row in every round, so ask the caller to retry.
+        // Other calls have changed the key's row during each of the tries, so ask the caller to retry.
         return new Acquisition.InProgress(Duration.ZERO);
     }
 
@@ -117,8 +119,9 @@ final class SqlAcquisition {
     }
 
     /**
-     * Returns the rejection for a key that is past its expiry time, or empty if the key is not. It applies only if the
-     * key has no record to replay: an expired key that was used in time is still replayed.
+     * Returns the reply {@code EXPIRED} if the key is past its own expiry time, as an old one-time token is, and empty
+     * otherwise. This check applies only if the key has no record to replay: an expired key that was used in time is
+     * still replayed.
      */
     private Optional<Acquisition> expired() {
         return isExpired.get() ? Optional.of(Acquisition.Refused.EXPIRED) : Optional.empty();
@@ -207,8 +210,9 @@ final class SqlAcquisition {
     }
 
     /**
-     * Marks a row whose lease has expired as in doubt, and replies "in doubt" only once that change has committed.
-     * Until then the row's owner may still commit, and counts as in progress while it locks the row.
+     * Marks a row whose lease has expired as in doubt, which means that nobody knows whether its call took effect. The
+     * reply is "in doubt" only once that change has committed. Until then the attempt that owns the row may still
+     * commit, and it counts as in progress while it locks the row.
      */
     private Optional<Acquisition> markInDoubt(Row row) throws Exception {
         if (!row.matches(reservation)) {
@@ -229,8 +233,8 @@ final class SqlAcquisition {
         wrote.compareAndSet(false, won);
         Optional<ChildKeyUse> use = row.childKeyUse();
         if (won && use.isPresent()) {
-            // The takeover has cleared the note about child keys. Write it again, so that it survives a crash of this
-            // attempt.
+            // The row recorded that an earlier attempt may have sent keys derived from this one to another system.
+            // Taking the row over has cleared that fact. Write it again, so that it survives a crash of this attempt.
             session.update(
                     SqlStatement.NOTE_CHILD_KEY_USE,
                     parameters()
@@ -249,8 +253,8 @@ final class SqlAcquisition {
     }
 
     /**
-     * Returns the reply after a failed try. Returns empty if the failure was a lock timeout and no call holds the key,
-     * so that another try may succeed.
+     * Returns the reply after a try to reserve the key has thrown an exception. Returns empty if another try may
+     * succeed, because the failure was a lock timeout and no call holds the key.
      */
     private Optional<Acquisition> afterFailure(Exception failure) {
         if (wrote.getAndSet(false)) {
@@ -273,8 +277,9 @@ final class SqlAcquisition {
     }
 
     /**
-     * Asks the dialect whether a call with this key holds the lock. The probe's transaction is never committed, because
-     * a timeout of the probe may already have rolled it back.
+     * Asks the dialect whether the lock that caused a timeout belongs to a call with this key. The check runs in a
+     * transaction that is never committed, because another timeout during the check may already have rolled that
+     * transaction back.
      */
     private boolean isLockedByCall() throws Exception {
         return DryRun.rolledBack(database, session -> database.dialect().isLockedByCall(session, reservation.digest()));

@@ -99,7 +99,8 @@ public final class SqlDatabase {
      *     databases cut this to whole seconds, at least one
      * @param statementTimeout how long a statement may run before it is cancelled
      * @param maxNested how many threads may ask for a second connection inside a transaction at once, at least one
-     * @param nestedWait how long a thread waits for its turn once {@code maxNested} is reached
+     * @param nestedWait how long a thread waits for permission to ask for a second connection, once {@code maxNested}
+     *     threads are doing so
      * @param reservesInAutoCommit whether the application prefers an auto-commit reservation to {@code REQUIRES_NEW}
      * @param defersBatchCompletion whether the items of a batch are completed together if the dialect can do that
      */
@@ -145,9 +146,8 @@ public final class SqlDatabase {
         }
 
         /**
-         * Returns the statement timeout in seconds, the unit of JDBC. It is always longer than the lock wait, so that
-         * the lock timeout comes first: a lock timeout shows that another call is running, and a statement timeout does
-         * not.
+         * Returns the statement timeout in seconds, the unit of JDBC. It is always longer than the wait for a lock, so
+         * that a blocked statement ends with a lock timeout. Only a lock timeout shows that another call is running.
          */
         public int statementSeconds() {
             long seconds = Math.max(statementTimeout.toSeconds(), lockWait.toSeconds() + 2);
@@ -163,8 +163,9 @@ public final class SqlDatabase {
         }
 
         /**
-         * Returns how long a connection waits for a reply. This is longer than the statement timeout, which should come
-         * first because it keeps the connection usable if the server is reachable.
+         * Returns how long a connection waits for a reply from the database. This is longer than the statement timeout,
+         * so that the statement timeout fires first. Unlike a network timeout, a statement timeout leaves the
+         * connection usable if the server is reachable.
          */
         Duration networkTimeout() {
             return Duration.ofSeconds(statementSeconds() + 2L);
@@ -241,8 +242,8 @@ public final class SqlDatabase {
         List<T> result = new ArrayList<>();
         long begin = System.nanoTime();
         try {
-            // Suspend even if there is no transaction. Otherwise some servers hold the connection until the request
-            // ends.
+            // Call suspending() even if the thread has no transaction. Otherwise some servers hold the connection until
+            // the request ends.
             retrying(() -> withPermit(() -> transactions.suspending(
                     () -> onConnection(session -> session.isAutoCommit() && result.add(work.apply(session))))));
         } catch (SQLException failure) {
@@ -316,8 +317,8 @@ public final class SqlDatabase {
     }
 
     /**
-     * Runs a step and returns its result. Returns false if the step ends in a lock timeout because another transaction,
-     * for example an operator's, holds the row.
+     * Runs database work and returns its result. Returns false if the work ends in a lock timeout because another
+     * transaction, for example an operator's, holds the row.
      */
     public boolean unlessLocked(Callable<Boolean> step) throws Exception {
         try {
@@ -341,10 +342,10 @@ public final class SqlDatabase {
     }
 
     /**
-     * Runs a check in the calling thread's transaction, like {@code inCallersTransaction}. A connection outside the
-     * transaction is not logged as a mistake, because the application has not asked for the check, and some pools
-     * enlist nothing during a commit. Returns false without running the check if the caller may have switched the
-     * thread to another database.
+     * Runs one of the library's checks in the calling thread's transaction, possibly during its commit. Some pools then
+     * hand out a connection outside the transaction. Unlike {@code inCallersTransaction}, this method does not log that
+     * as a mistake, because the application has not asked for the check. It returns false without running the check if
+     * the application may have switched the thread to another database.
      */
     boolean checkAtCommit(SqlFunction<Session, Boolean> check) throws SQLException {
         return route.isFixed() && route.follow(() -> onConnectionOfCallers(check, IllegalStateException::new));
@@ -390,15 +391,16 @@ public final class SqlDatabase {
                 if (!fallsBack(failure)) {
                     throw failure;
                 }
-                // Retry without the missing columns. This fails again if the error has aborted the transaction.
+                // The statement named a column of a migration that has not run. Retry without such columns. This fails
+                // again if the error has aborted the transaction.
                 return work.apply(session);
             }
         }
     }
 
     /**
-     * Logs a mistake of the application and returns the exception to throw. The log entry is needed because an HTTP
-     * client is only asked to retry, which does not help.
+     * Logs a mistake of the application and returns the exception to throw. Without the log entry the mistake would go
+     * unnoticed: an HTTP client only gets a response that asks it to retry, and a retry does not help.
      */
     static IllegalStateException loggedException(String mistake) {
         Warnings.log(new Problem(Message.UNUSABLE_TRANSACTION, "idempotent.datasource", mistake));
@@ -482,8 +484,8 @@ public final class SqlDatabase {
 
     /**
      * Makes work in the caller's transaction fail from now on if its connection is in auto-commit mode. Startup calls
-     * this if the pool's enlisted connections never report auto-commit, so that a connection which does must be outside
-     * the transaction.
+     * this method if it has found that the pool's enlisted connections never report auto-commit. With such a pool, a
+     * connection in auto-commit mode must be outside the transaction.
      */
     public void rejectAutoCommit() {
         rejectsAutoCommit = true;
@@ -493,7 +495,8 @@ public final class SqlDatabase {
         try {
             return source.getConnection();
         } catch (SQLException rejected) {
-            // Pass the status on, because a transaction that has timed out cannot enlist a connection either.
+            // The transaction's status is needed to explain the error: a transaction that has timed out cannot enlist a
+            // connection, which must not be mistaken for a datasource that lacks XA.
             int status = registry.getTransactionStatus();
             throw failures.noConnection(
                     rejected, status == Status.STATUS_ACTIVE || status == Status.STATUS_MARKED_ROLLBACK);
@@ -523,7 +526,7 @@ public final class SqlDatabase {
     }
 
     /**
-     * Makes all statements use only the columns of the given migrations from now on, and leave out those of the others.
+     * Declares which migrations have run. From now on, statements leave out the columns that all other migrations add.
      */
     public synchronized void useOnly(Set<Migration> migrations) {
         statements = statements.usingOnly(migrations);
@@ -538,14 +541,17 @@ public final class SqlDatabase {
         return statements.tables();
     }
 
-    /** Makes all work obtain its connections through the given route from now on. */
+    /**
+     * Sets the {@link Route} that switches a thread to this database, for example a tenant's, before it obtains a
+     * connection. All later work uses that route.
+     */
     public void routeBy(Route toThisDatabase) {
         route = toThisDatabase;
     }
 
     /**
      * Sets which operations are annotated methods. Their records are marked in the column {@code of_method} from now
-     * on.
+     * on, which helps a later startup to detect that such an operation was renamed.
      */
     public void markAsMethods(Set<String> operations) {
         methods = Set.copyOf(operations);
@@ -594,8 +600,9 @@ public final class SqlDatabase {
     }
 
     /**
-     * Stops using the columns of all migrations if a statement has failed because one of them is missing. That can
-     * happen behind a routing datasource without {@code TenantDatabases}, where startup sees only one of the databases.
+     * Makes all statements leave out the columns that migrations add, if a statement has failed because one of those
+     * columns is missing. That can happen if the datasource routes to several databases and there is no
+     * {@code TenantDatabases} bean, because startup then checks only one of the databases.
      *
      * @return whether a missing column caused the failure, so that the work can be retried
      */

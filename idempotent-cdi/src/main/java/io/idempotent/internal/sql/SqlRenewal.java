@@ -15,16 +15,18 @@ import io.idempotent.spi.Renewal;
 /**
  * Renews leases in batches, with one transaction per batch.
  *
- * <p>A renewal writes only the lease table, never the reservation. The method's transaction may have locked the
- * reservation to complete it, or may have read it at REPEATABLE READ and could then never complete it after a write.
- * The first renewal of an attempt inserts its lease row, so short attempts need none. A lease row that another
- * transaction has locked is skipped, and the result of its renewal is unknown.
+ * <p>A renewal writes only the lease table, never the reservation. One reason is that the method's transaction may have
+ * locked the reservation to complete it. Another is that, at REPEATABLE READ, that transaction could not update a
+ * reservation that was changed after it had read it. The first renewal of an attempt inserts its lease row, so short
+ * attempts need none. A lease row that another transaction has locked is skipped, and the result of its renewal is
+ * unknown.
  *
- * <p>A takeover and a renewal cannot both succeed. A takeover requires that the original and the renewed lease have
- * expired, by a database time that is not later than the data its statement sees. So a renewal that the takeover does
- * not see commits after the lease has expired, and the caller treats such a late confirmation as a lost lease. If the
- * lease row exists already, the takeover locks it too, and so sees a renewal that is under way. A late first renewal
- * may leave a lease row behind, but that row names the former owner and is ignored.
+ * <p>A renewal of a lease and a takeover of its key by another attempt cannot both succeed. A takeover requires that
+ * the original and the renewed lease have expired, by a database time that is not later than the data its statement
+ * sees. So a renewal that the takeover does not see commits after the lease has expired, and the caller treats such a
+ * late confirmation as a lost lease. If the lease row exists already, the takeover locks it too, and so sees a renewal
+ * that is under way. A late first renewal may leave a lease row behind, but that row names the former owner and is
+ * ignored.
  */
 final class SqlRenewal {
     /**
@@ -56,8 +58,8 @@ final class SqlRenewal {
                         .flatMap(one -> batch(database, List.of(one)).stream())
                         .toList();
             }
-            // A duplicate is not reported as a database failure: a first renewal has only lost the race to insert its
-            // lease row.
+            // A duplicate-key error is not reported as a database failure. It only means that another transaction was
+            // first to insert the lease row.
             RedactedSqlError.log(
                     System.Logger.Level.DEBUG,
                     "Leases could not be renewed",

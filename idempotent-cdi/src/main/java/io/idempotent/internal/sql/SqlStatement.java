@@ -7,8 +7,8 @@ import java.util.Map;
 
 /**
  * The statements that idempotent calls run, which all databases share. A {@link Dialect} may replace the text of any of
- * them. <code>:owner</code> is always the owner that a row must have, and <code>:new_owner</code> is the owner that it
- * gets.
+ * them. A row's owner is the id of the attempt that holds its key. <code>:owner</code> is always the owner that a row
+ * must have, and <code>:new_owner</code> is the owner that it gets.
  *
  * <p>A row is <code>{absent}</code> if a new attempt may take it over. A lease is still valid during the millisecond in
  * which it expires, because times are cut to milliseconds and an owner must never lose its key early.
@@ -56,16 +56,17 @@ public enum SqlStatement implements Sql {
             WHERE r.digest = :digest"""),
 
     /**
-     * Locks an expired reservation before its lease row is deleted. It is an UPDATE that really changes a value,
-     * because not every database has SELECT … FOR UPDATE, or counts a row whose values stay the same.
+     * Locks an expired reservation before its lease row is deleted. The lock is taken by an UPDATE, because not every
+     * database has SELECT … FOR UPDATE. The UPDATE really changes a value, because some databases do not count a row
+     * whose values stay the same.
      */
     LOCK_EXPIRED(Locks.SEVERAL, """
             UPDATE {reservation} SET lease_until = lease_until - 1
             WHERE id = :id AND owner = :owner AND attempt = :attempt AND ({absent} OR {lease_expired})"""),
 
     /**
-     * Deletes a lease row that has expired or belongs to a former owner. It waits for a renewal that is under way, so
-     * the next statement sees that renewal. A valid lease is not deleted.
+     * Deletes the row of a renewed lease if that lease has expired or belongs to an earlier attempt. The deletion waits
+     * for a renewal that is under way, so the next statement sees that renewal. A valid lease is not deleted.
      */
     DROP_EXPIRED_LEASE(Locks.SEVERAL, """
             DELETE FROM {lease} WHERE reservation_id = :id AND (owner <> :owner OR lease_until < {now})"""),
@@ -84,10 +85,11 @@ public enum SqlStatement implements Sql {
             DELETE FROM {reservation} WHERE id = :id AND owner = :owner AND attempt = :attempt AND {absent}"""),
 
     /**
-     * Writes the outcome into a reserved row, at most once per attempt. A success is retained at least as long as was
-     * reserved, because a one-time token may still be valid. The row is found by its id so that the index entry of its
-     * digest stays unlocked. Otherwise duplicates would wait, and through gap locks so would calls with neighbouring
-     * keys.
+     * Writes the outcome into a reserved row, at most once per attempt. A success never expires earlier than the
+     * reservation would have, because the key may be a one-time token that is still valid.
+     *
+     * <p>The row is found by its id, so that the index entry of its digest stays unlocked. A lock on that entry would
+     * make duplicates wait, and also calls whose keys are adjacent in the index.
      */
     COMPLETE(Locks.ONE, """
             UPDATE {reservation} SET {completed} WHERE id = :id AND owner = :owner AND {unfinished}"""),
@@ -97,8 +99,9 @@ public enum SqlStatement implements Sql {
             UPDATE {reservation} SET {completed} WHERE digest = :digest AND owner = :owner"""),
 
     /**
-     * Replaces the result of a call that is already recorded as a success. It avoids <code>state = 'S'</code> for the
-     * reason given at {@link #UNFINISHED}.
+     * Replaces the result of a call that is already recorded as a success. The condition excludes the other states
+     * instead of testing <code>state = 'S'</code>, so that the query planner does not choose the slower index on the
+     * state; see {@link #UNFINISHED}.
      */
     AMEND(Locks.ONE, """
             UPDATE {reservation} SET result = :result
@@ -109,20 +112,21 @@ public enum SqlStatement implements Sql {
             WHERE id = :id AND owner = :owner AND {unfinished}"""),
 
     /**
-     * Stores a {@link io.idempotent.internal.store.ChildKeyUse} in the result column, where the next attempt finds it.
+     * Records in the result column that an attempt may have sent child keys, which are idempotency keys that it derives
+     * for its calls to other systems. The next attempt reads this {@link io.idempotent.internal.store.ChildKeyUse}.
      */
     NOTE_CHILD_KEY_USE(Locks.ONE, """
             UPDATE {reservation} SET result = :result, expires_at = {reserved_expiry}
             WHERE id = :id AND owner = :owner AND state NOT IN ('S', 'D')"""),
 
-    /** Releases a row that this owner has already completed, so that the call can run again. */
+    /** Releases a row that the same attempt has already completed, so that the call can run again. */
     REVOKE(Locks.ONE, """
             UPDATE {reservation} SET state = 'R', result = NULL, {released}
             WHERE id = :id AND owner = :owner AND state NOT IN ('P', 'C', 'R', 'D')"""),
 
     /**
      * Releases the completed row of a periodic job that ran late, so that its next run is not blocked. It finds the row
-     * by digest, because the run may have been a claim, whose attempt does not know the row's id.
+     * by digest, because a run that has claimed its key does not know the row's id.
      */
     END_PERIOD(Locks.ONE, """
             UPDATE {reservation} SET state = 'C', result = NULL, {released}
@@ -156,8 +160,9 @@ public enum SqlStatement implements Sql {
             WHERE id = :id AND owner = :owner AND attempt = :attempt AND recovery = 'D' AND {lease_expired}"""),
 
     /**
-     * Returns the given reservations that are still in progress, each with the owner of its lease row. It takes no lock
-     * on purpose, because a method's transaction may have locked the rows to complete them.
+     * Returns those of the given reservations that are still in progress. If a reservation has a row in the lease
+     * table, the query also returns which attempt owns that row. It takes no lock on purpose, because a method's
+     * transaction may have locked the reservations to complete them.
      */
     LEASES(Locks.NONE, """
             SELECT r.id, r.owner, l.owner AS lease_owner
@@ -203,8 +208,8 @@ public enum SqlStatement implements Sql {
     public static final String UNFINISHED = "state NOT IN ('S', 'C', 'R', 'D')";
 
     /**
-     * The condition for a row that a new attempt may take over. Such a row is released, or is past its retention, or
-     * has expired leases and may run again without reconciliation.
+     * The condition for a row that a new attempt may take over. Such a row is released or past its retention. Or its
+     * original and renewed leases have expired, and its call may run again without a check of whether it took effect.
      */
     static final String ABSENT = """
             (state IN ('R', 'C')

@@ -46,8 +46,9 @@ public final class SqlStore
     private final LongAdder acquiredKeys = new LongAdder();
 
     /**
-     * Holds the {@link ChildKeyUse} that a takeover has read, by new owner, until {@link #takeEarlierUse} fetches it.
-     * The public {@link Acquisition} has no field for it.
+     * Holds what earlier attempts have recorded about the keys that they sent to other systems ({@link ChildKeyUse}).
+     * An entry is added for each attempt that takes over such a row, and stays until {@link #takeEarlierUse} fetches
+     * it. The map is needed because the public {@link Acquisition} has no field for this value.
      */
     private final Map<Owner, ChildKeyUse> earlierUses = LruMaps.create(10_000);
 
@@ -189,7 +190,7 @@ public final class SqlStore
             return inSnapshot.isPresent() ? inSnapshot : database.read(read);
         } catch (Exception noSecondConnection) {
             RedactedSqlError.log(System.Logger.Level.DEBUG, "A completed key could not be read", noSecondConnection);
-            return Optional.empty(); // the caller goes on to claim the key, which gives the reply
+            return Optional.empty(); // the key is then claimed as usual, which yields the reply
         }
     }
 
@@ -199,11 +200,11 @@ public final class SqlStore
     }
 
     /**
-     * Records the completion in the caller's transaction, as its last statement.
+     * Writes the call's outcome in the caller's transaction, as the last statement of that transaction.
      *
-     * <p>A reservation that this owner has already completed is rejected with {@code NOT_OWNER}. No client retries a
-     * statement within a transaction, so an earlier transaction of the same attempt must have committed that
-     * completion, and the current one would repeat the effect.
+     * <p>If the same attempt has already completed its reservation, the reply is {@code NOT_OWNER}. Statements are
+     * never retried within a transaction, so an earlier transaction of the attempt must have committed that outcome.
+     * Committing the current transaction would repeat the call's effect.
      */
     @Override
     public Transition complete(Hold hold, Completion completion) {
@@ -255,8 +256,9 @@ public final class SqlStore
     }
 
     /**
-     * Writes a completion into the attempt's row, and returns whether the row was still this owner's. A hold without a
-     * fencing token is a claim, whose row the current transaction has inserted.
+     * Writes the call's outcome into the attempt's row, and returns whether the row still belonged to that attempt. If
+     * the {@link Hold} has no fencing token, the key was claimed and not reserved, so the current transaction has
+     * inserted the row.
      */
     private boolean record(Session session, Hold hold, Completion completion) throws SQLException {
         boolean retains = completion.outcome().isPresent();
@@ -334,7 +336,10 @@ public final class SqlStore
                         : Transition.NOT_OWNER));
     }
 
-    /** Marks the attempt as in doubt. Like {@link #release}, it waits for a transaction that still locks the row. */
+    /**
+     * Marks the attempt as in doubt, which means that nobody knows whether it took effect. Like {@link #release}, this
+     * method waits for a transaction that still locks the row.
+     */
     @Override
     public Transition doubt(Hold hold, Doubt reason, Duration askAfter) {
         Parameters values = Row.parameters(hold).and("reason", reason).and("delay", askAfter);

@@ -25,7 +25,8 @@ import io.idempotent.spi.Transition;
  */
 record SqlTransactionGuard(SqlDatabase database) implements TransactionGuard {
     /**
-     * The retention of a marker row. It is longer than any batch runs, so that no purge waits for the marker's lock.
+     * The retention of a marker row, which a transaction inserts temporarily to detect that it was rolled back. The
+     * retention is longer than any batch runs, so that no purge tries to delete the row and waits for its lock.
      */
     private static final Duration MARKER_RETENTION = Duration.ofDays(1);
 
@@ -54,8 +55,8 @@ record SqlTransactionGuard(SqlDatabase database) implements TransactionGuard {
         Optional<AbortWatch> watch =
                 ask(database::checkAtCommit, Session::watchForAbort).flatMap(found -> found);
         watch.ifPresent(AbortWatch::requireNotAborted);
-        // During a commit, a pool may hand out an auto-commit connection that is not the transaction's. Its state
-        // proves nothing.
+        // During a commit, a pool may hand out an auto-commit connection that is not the transaction's. Such a
+        // connection does not show whether the transaction is aborted.
         return watch.isPresent() && !askAtCommit(Session::isAutoCommit).orElse(true);
     }
 
@@ -150,7 +151,7 @@ record SqlTransactionGuard(SqlDatabase database) implements TransactionGuard {
 
     /**
      * Returns the id of the current transaction. Some databases hide the id of a transaction without writes, so this
-     * first inserts a marker row and deletes it again.
+     * method first inserts a dummy row and deletes it again.
      */
     private Optional<String> idAfterWrite(Session session) throws SQLException {
         Hold marker = TransactionGuard.newMarker();
@@ -172,7 +173,7 @@ record SqlTransactionGuard(SqlDatabase database) implements TransactionGuard {
      *
      * <p>Returns empty if the pool gives no such connection. Nothing is sent in that case, so the commit still gets any
      * error that the database has pending. Every other failure is thrown, because Galera reports an aborted transaction
-     * only once.
+     * only once, and the commit would not get that error again.
      */
     private <T> Optional<T> ask(
             SqlFunction<SqlFunction<Session, Boolean>, Boolean> inTransaction, SqlFunction<Session, T> question) {

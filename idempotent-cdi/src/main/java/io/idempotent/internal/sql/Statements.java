@@ -38,7 +38,10 @@ public final class Statements {
         dialect.placeholders(options).forEach((name, text) -> placeholders.put(name, tables.qualify(text)));
     }
 
-    /** Returns a copy whose statements use only the columns of the given migrations. */
+    /**
+     * Returns a copy for a database on which only the given migrations have run. Its statements leave out the columns
+     * that all other migrations add.
+     */
     Statements usingOnly(Set<Migration> others) {
         return new Statements(dialect, options, others, tables);
     }
