@@ -14,9 +14,9 @@ import io.idempotent.internal.types.JsonTree;
 import io.idempotent.internal.types.UnusableValueException;
 
 /**
- * Writes the part of an error message that tells the user how to fix a wrong key or payload expression. It proposes an
- * expression only if that is valid, and is either what the user evidently meant or the only possible one. Otherwise it
- * lists the candidates. It never proposes a payload that the key already covers.
+ * Writes the part of an error message that tells the user how to fix a wrong key or payload expression. The advice
+ * proposes a valid expression if the user evidently meant it, or if no other expression is possible. Otherwise the
+ * advice lists the candidates. It never proposes a payload whose values are all in the key already.
  */
 record Advice(Suggestions suggestions) {
 
@@ -42,8 +42,9 @@ record Advice(Suggestions suggestions) {
     }
 
     /**
-     * Returns the advice for fixing a wrong payload template. {@code key} has the property paths that the key already
-     * reads.
+     * Returns the advice for fixing a wrong payload expression.
+     *
+     * @param key the property paths that the key already reads, which would add nothing to the payload
      */
     String forPayload(String text, Collection<String> key) {
         Predicate<String> addsToKey = path -> addsTo(key, path);

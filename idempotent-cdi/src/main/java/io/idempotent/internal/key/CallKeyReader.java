@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 final class CallKeyReader {
     /**
      * Matches the names of key parts for which 0 is a normal value, such as the partition and offset of a Kafka record.
+     * For other parts, a 0 may be a field that was never set, and can cause a warning.
      */
     private static final Pattern ZERO_BASED = Pattern.compile("(?i).*(?:partition|offset|index|shard)\\W*");
 
@@ -47,7 +48,8 @@ final class CallKeyReader {
     }
 
     /**
-     * The value of a key part that was read from an argument, before the {@code text} option converts it to a string.
+     * One value that was read from an argument for the key. It is the value before the key expression's
+     * {@code text(...)} option converts it to a string.
      */
     private record Value(Argument source, Type type, CanonicalValue form) {
         boolean isAbsent() {
@@ -108,9 +110,9 @@ final class CallKeyReader {
     }
 
     /**
-     * Notes the class of a key value if other classes could take its place, so that the class name becomes part of the
-     * fingerprint. For example, {@code Paid("7")} and {@code Refunded("7")} have the same digest, so their fingerprints
-     * must differ.
+     * Records the class name of a key value if an instance of another class could be passed in its place. The name then
+     * becomes part of the fingerprint. For example, {@code Paid("7")} and {@code Refunded("7")} have the same digest,
+     * so only their fingerprints can tell them apart.
      */
     private void recordVariant(ValueObjects.Typed part) {
         Class<?> actual = Objects.requireNonNull(part.value()).getClass();
@@ -160,8 +162,8 @@ final class CallKeyReader {
     }
 
     /**
-     * Handles a missing key part: rejects the call, or only notes the part if the whole key is optional. In that case
-     * the remaining parts are still read and validated.
+     * Rejects the call because a part of its key is missing. If the whole key is optional, the part is only recorded as
+     * missing, and the remaining parts are still read and validated.
      */
     private void missing(Argument part, String why) {
         if (type != KeyType.OPTIONAL_PARAM) {
@@ -209,8 +211,8 @@ final class CallKeyReader {
         try {
             Object value = part.path().read(argument);
             if (value != null && part.path().isUnset(argument)) {
-                // An unset protobuf field that is itself a message counts as null. That changes no stored fingerprint,
-                // because earlier releases did not accept whole messages.
+                // If the unset protobuf field is a nested protobuf message, treat it as null. No stored fingerprint
+                // changes as a result, because earlier releases rejected a whole message as a payload.
                 if (DataFormats.hasSchema(value.getClass())) {
                     return PayloadForms.of(null, part.label(), risks);
                 }
@@ -243,8 +245,9 @@ final class CallKeyReader {
     }
 
     /**
-     * Adds a {@link CollisionRisk} for each number in the key that is 0 and may be an unset primitive field. Among
-     * numbers without a declared type only the last one is checked, because an earlier one may be a partition number.
+     * Adds a {@link CollisionRisk} for each number in the key that is 0 and may be a primitive field that was never
+     * set. If a number's declared type is only {@code Object}, it is checked only if it is the key's last number. An
+     * earlier number may be a partition number, for which 0 is normal.
      */
     private void recordZeros() {
         List<Value> numbers =

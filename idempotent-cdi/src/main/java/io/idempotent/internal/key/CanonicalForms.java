@@ -59,7 +59,10 @@ final class CanonicalForms {
     private static final int MAX_BITS = (int) (MAX_DIGITS * 3.33);
     private static final int DOUBLE_DIGITS = 17;
 
-    /** The tags of the types whose {@code toString()} is their canonical text. */
+    /**
+     * Maps each type whose {@code toString()} can be hashed as it is to the character that identifies its kind of
+     * value, for example 'N' for a number.
+     */
     private static final Map<Class<?>, Character> TAGS = Map.ofEntries(
             Map.entry(String.class, 'T'),
             Map.entry(Character.class, 'T'),
@@ -85,7 +88,10 @@ final class CanonicalForms {
             Map.entry(OffsetTime.class, 'h'),
             Map.entry(URI.class, 'R'));
 
-    /** The supported types whose canonical form needs a conversion other than a lookup in {@code TAGS}. */
+    /**
+     * The supported types whose values must be converted before they are hashed. For the types in {@code TAGS}, by
+     * contrast, {@code toString()} is enough.
+     */
     private static final List<Class<?>> COMPUTED = List.of(
             BigInteger.class,
             BigDecimal.class,
@@ -142,8 +148,8 @@ final class CanonicalForms {
     }
 
     /**
-     * Returns whether the class is a JSON node of a library that release 1.0 did not recognize. That release compared
-     * such nodes like ordinary objects.
+     * Returns whether the class is a node of a JSON library that release 1.0 did not support. That release computed the
+     * fingerprint of such a node from its fields, as for an ordinary object.
      */
     static boolean isJsonNodeUnknownToFirstRelease(Class<?> type) {
         return JsonTree.of(type).filter(tree -> tree != JsonTree.JACKSON_2).isPresent();

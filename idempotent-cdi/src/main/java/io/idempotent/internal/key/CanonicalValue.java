@@ -22,10 +22,13 @@ import org.jspecify.annotations.Nullable;
  * <p>Instances are immutable, and are equal if their tag and content are. {@code toString()} does not reveal the value.
  */
 public final class CanonicalValue {
-    /** Represents null in a payload, and an optional key part that is absent. */
+    /** The value that stands for null in a payload, and for an optional key part that is absent. */
     static final CanonicalValue ABSENT = new CanonicalValue('0', "");
 
-    /** The maximum length of an ordinary id, in characters. A longer value counts as a message body. */
+    /**
+     * The maximum length of an ordinary id, in characters. A longer value is taken for a whole message body, which a
+     * key may contain only with the option {@code anyLength}.
+     */
     static final int MAX_LENGTH = 255;
 
     static final String NO_TEXT = "is binary, and cannot be compared as text: remove that option";
@@ -143,8 +146,8 @@ public final class CanonicalValue {
     }
 
     /**
-     * Returns the text that represents this value in a record's stored key text. A long value, such as a message body,
-     * is replaced by its hash, so that no payload is stored there.
+     * Returns the text that stands for this value in the human-readable key that is stored with a record. A long value,
+     * such as a message body, is replaced by its hash, so that the readable key never contains a payload.
      */
     String shown() {
         return isBody()

@@ -5,11 +5,14 @@ package io.idempotent.internal.key;
 import java.lang.reflect.Field;
 
 /**
- * Describes a property of a call's arguments that could make a different call count as its duplicate.
- * {@link CollisionWarnings} decides when to warn about it.
+ * A reason, found in a call's arguments, why a different call could be mistaken for a duplicate of this call.
+ * {@link CollisionWarnings} decides when to warn about such a risk.
  */
 public sealed interface CollisionRisk {
-    /** Every value in the key is the default of a primitive type. */
+    /**
+     * The risk that the key was never filled in: each of its values is the default of a primitive type, such as 0 or
+     * false.
+     */
     record OnlyDefaults() implements CollisionRisk {}
 
     /** A number in the key is 0 and may be a field that was never set, because a primitive type cannot be null. */
@@ -25,15 +28,18 @@ public sealed interface CollisionRisk {
     record OmittedField(Field field) implements CollisionRisk {}
 
     /**
-     * The key or payload reads an unset protobuf field. It counts as its default value, because existing records were
-     * stored that way.
+     * The key or payload reads a protobuf field that is not set. The library cannot tell that field from one that is
+     * set to its default value. This must stay so, because the digests and fingerprints of existing records were
+     * computed that way.
      */
     record UnsetField(String part) implements CollisionRisk {}
 
     /**
-     * The canonical form of a value omits its class, so equal values of two classes cannot be distinguished.
+     * The class of a value is left out when the value is hashed. Instances of two different classes with equal contents
+     * therefore count as the same value.
      *
-     * @param layout a hash of the value's structure, which is the same for classes whose values can have the same form
+     * @param layout a hash of the value's structure, such as its field names; only classes with the same hash can be
+     *     confused
      */
     record OmittedType(String position, long layout, String type) implements CollisionRisk {
         static OmittedType of(String position, Enum<?> constant) {

@@ -71,9 +71,9 @@ public final class CollisionWarnings {
     }
 
     /**
-     * Searches a payload type for two records that implement the same sealed type and have the same components, and
-     * returns their names. It searches only where the fingerprint omits class names, so that the two records would
-     * count as equal.
+     * Searches a payload type for two Java records that implement the same sealed type and have the same components,
+     * and returns their names. The fingerprint could not tell such records apart. Parts of the payload in which the
+     * fingerprint includes class names are not searched.
      */
     private static Optional<String> lookAlikes(Type declared, Set<Type> visited) {
         Class<?> type = DeclaredTypes.raw(declared);
@@ -112,8 +112,8 @@ public final class CollisionWarnings {
     }
 
     /**
-     * Warns about the {@link CollisionRisk}s of one call. Some risks cause a warning only if an earlier call on this
-     * node makes a collision likely.
+     * Warns about the {@link CollisionRisk}s in one call's key and payload. Some risks cause a warning only together
+     * with an earlier call on this node, for example if the two calls passed different classes with the same structure.
      */
     public void check(String operation, CallKey key, BiConsumer<Message, String> warnings) {
         for (CollisionRisk risk : key.risks()) {
@@ -122,7 +122,7 @@ public final class CollisionWarnings {
                         Message.PLACEHOLDER_KEY,
                         "a key consists only of the default value of a primitive type" + CHECK_MAPPING);
             } else if (risk instanceof CollisionRisk.Zero zero) {
-                // Sequences may start at 0, so warn only if the same key arrives a second time.
+                // A 0 may be the valid first number of a sequence, so warn only if the same key arrives a second time.
                 if (remember(List.of(operation, zero, DigestEncoder.fingerprint(key.parts())), "") != null) {
                     warnings.accept(
                             Message.PLACEHOLDER_KEY,
@@ -172,7 +172,10 @@ public final class CollisionWarnings {
                         + " field instead of inheriting them. Retries of earlier calls then get KeyReusedException");
     }
 
-    /** Stores the value unless the key already has one. Returns the earlier value, or null if there was none. */
+    /**
+     * Remembers a value in {@code seen}, so that later calls can be compared with it. If the map already has a value
+     * for the key, that value stays and is returned. Otherwise the result is null.
+     */
     private @Nullable String remember(List<Object> key, String value) {
         String earlier = seen.get(key);
         if (earlier != null) {

@@ -43,7 +43,7 @@ final class DataFormats {
     private DataFormats() {}
 
     /**
-     * Describes which of the supported library types a class implements.
+     * Describes which supported Avro, protobuf or JavaMoney type a class implements.
      *
      * @param name the name of that library type, or an empty string if the class implements none
      * @param methods the methods of that library type, by name and number of parameters
@@ -97,8 +97,9 @@ final class DataFormats {
     }
 
     /**
-     * Returns whether an Avro record or protobuf message of this class may have the named field. A generated class is
-     * checked against its schema. Any other such class passes, because its schema is known only at run time.
+     * Returns whether an Avro record or protobuf message of this class may have the named field. For a generated class,
+     * the field is looked up in the class's schema. For a generic container the result is always true, because its
+     * schema is known only at run time.
      */
     static boolean mayHaveField(Class<?> type, String name) {
         if (!hasSchema(type)) {
@@ -166,9 +167,9 @@ final class DataFormats {
     }
 
     /**
-     * Maps each property of a protobuf class to its {@code hasX()} method. The additional getters that protobuf
-     * generates, such as {@code getXValue()} and {@code getXBytes()}, map to the method of their field. The map is
-     * empty for other classes.
+     * Maps each property of a protobuf class to the {@code hasX()} method that reports whether the property is set.
+     * Protobuf generates additional getters for a field x, such as {@code getXValue()} and {@code getXBytes()}, and
+     * their properties map to {@code hasX()} too. The map is empty for other classes.
      */
     private static Map<String, Method> presence(Class<?> type) {
         if (DeclaredTypes.hierarchy(type).stream()

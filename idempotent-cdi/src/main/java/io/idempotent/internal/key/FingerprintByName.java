@@ -15,9 +15,9 @@ import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Fingerprint;
 
 /**
- * Computes the second fingerprint of a payload, which sorts the components of each record by name and omits those that
- * are null. This fingerprint stays the same if a new version of the application reorders components or adds an optional
- * one. Nulls in lists and maps are data, and are included.
+ * Computes a second fingerprint of a payload, which survives small changes to the payload's classes. It sorts the
+ * components of each Java record by name, and omits the null ones. So it stays the same if a new version of the
+ * application reorders components or adds an optional one. Nulls in lists and maps are data, and are included.
  *
  * <p>The fingerprint is computed from the canonical form, so that the payload is read only once. The encoding is a
  * stored format; see {@code docs/internals/digest.md}.
@@ -28,7 +28,7 @@ final class FingerprintByName {
     private FingerprintByName() {}
 
     /**
-     * Computes the second fingerprint of a payload.
+     * Computes the fingerprint of a payload that ignores the order of record components and those that are null.
      *
      * @param parts the parts of the payload by their names
      * @return the fingerprint, or {@link Fingerprint#NONE} if there are no parts

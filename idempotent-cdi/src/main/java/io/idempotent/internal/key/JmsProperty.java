@@ -10,9 +10,10 @@ import io.idempotent.internal.types.PerClass;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A step of a {@link PropertyPath} that reads a property of a JMS message. The step is chosen at deployment from the
- * declared type, so that a getter of the provider's message class, such as {@code getType()}, is never read instead of
- * the property. It uses reflection, because JMS is optional.
+ * Reads a property of a JMS message for a key expression such as {@code message['eventId']}. Deployment decides from
+ * the declared type that this element of a {@link PropertyPath} means a message property. So a getter of the JMS
+ * provider's own message class, such as {@code getType()}, is never called by mistake. Reflection is used because JMS
+ * is optional.
  */
 record JmsProperty(String name) {
     private static final PerClass<Optional<Method>> GETTER =

@@ -43,15 +43,19 @@ public final class KeyCompiler {
     private static final Pattern QUOTED = Pattern.compile("'([^']+)'|\"([^\"]+)\"");
 
     /**
-     * Matches the plain text that a template may contain. Any other character, or a colon that begins a word as in
-     * JPQL, suggests an expression in another language.
+     * Matches the plain text that a key template may contain outside its expressions. Any other character suggests that
+     * the user wrote an expression in another language's syntax. So does a colon before a word, as in the JPQL
+     * parameter {@code :id}.
      */
     private static final Pattern PLAIN =
             Pattern.compile("(?:[\\p{L}\\p{M}\\p{N} _./|,;=-]|(?<=[\\p{L}\\p{M}\\p{N}}]):|:(?![\\p{L}_]))*");
 
     private static final Pattern TIMER = Pattern.compile("jakarta\\.ejb\\.Timeout|.*\\.Schedule[sd]?");
 
-    /** The key of a periodic job that declares none. It is part of stored digests, so it must never change. */
+    /**
+     * The default key of a periodic job whose annotation declares no key. It is part of stored digests, so it must
+     * never change.
+     */
     private static final String JOB = "job";
 
     private static final List<String> JOB_KEY = List.of("#{'" + JOB + "'}");
@@ -64,8 +68,8 @@ public final class KeyCompiler {
     private final Advice advice;
 
     /**
-     * The property paths that the key reads, or would read once its errors are fixed. Advice for the payload leaves
-     * these paths out.
+     * The property paths that the key reads, or would read once the user has fixed its errors. An error message about
+     * the payload does not propose these paths, because the key already covers them.
      */
     private final Set<String> keyPaths = new HashSet<>();
 
@@ -131,16 +135,17 @@ public final class KeyCompiler {
     }
 
     /**
-     * Returns the key parts with which an operator's search looks up a record. An empty key is replaced by the default
-     * key of a periodic job.
+     * Returns the key parts to look up when an operator searches for a record. If the operator gives no key, the result
+     * is the default key of a periodic job.
      */
     public static @Nullable Object[] searched(@Nullable Object[] key) {
         return key.length == 0 ? new Object[] {JOB} : key;
     }
 
     /**
-     * Compiles the templates like {@link #compile}, for a method that has a period. Such a method needs no key, unless
-     * it has parameters that could distinguish one job from another.
+     * Compiles the key and payload like {@link #compile}, for a periodic job, which is a method that sets
+     * {@code period}. Such a method need not declare a key, unless it has parameters that could distinguish one job
+     * from another.
      */
     public KeyTemplate compileForPeriod(List<String> key, List<String> payload) {
         boolean isOneJob = key.isEmpty()
@@ -151,8 +156,9 @@ public final class KeyCompiler {
     }
 
     /**
-     * Returns whether a constant key is probably a mistake, because the method has parameters or a scheduler calls it
-     * repeatedly. Schedulers are recognized by the names of their annotations and types, because each has its own.
+     * Returns whether the method's calls probably differ from each other, so that one constant key for all of them
+     * would be a mistake. That is so if the method has parameters, or if a scheduler calls it repeatedly. Schedulers
+     * share no API, so they are recognized by the names of their annotations and types.
      */
     private boolean hasDistinctCalls() {
         return !parameters.isEmpty() || isScheduled();
@@ -190,8 +196,9 @@ public final class KeyCompiler {
     }
 
     /**
-     * Returns the advice for fixing a wrong template. A proposed key expression retains the given options, because it
-     * would produce a different key without them.
+     * Returns the advice that an error message gives for fixing a wrong key or payload expression. A proposed key
+     * expression retains the user's options, such as {@code text(...)}, because it would produce a different key
+     * without them.
      */
     private String remedy(String text, boolean isKey, PartOptions options) {
         if (parameters.isEmpty()) {
@@ -345,8 +352,8 @@ public final class KeyCompiler {
             }
             return argument;
         } catch (UnusableValueException wrong) {
-            // If the advice covers only one expression of a longer template, name that expression, so that the user
-            // does not replace the whole template.
+            // The proposed fix may replace only one expression of a longer template. The message then names that
+            // expression, so that the user does not replace the whole template.
             String remedy = hasOptions
                     ? (text.equals(expression.group()) ? "" : "in place of " + expression.group() + ", ")
                             + remedy(declared.path(), isKey, declared.options())
@@ -402,8 +409,9 @@ public final class KeyCompiler {
     }
 
     /**
-     * Returns whether a word in plain text was probably meant as a reference to a parameter. Next to an expression, a
-     * parameter's name may be just a label, as in <code>order-#{order.number}</code>.
+     * Returns whether the user probably meant a word in a template's plain text as a reference to a parameter. If the
+     * template also has an expression, a parameter's name may be just a label, like the first word of
+     * <code>order-#{order.number}</code>.
      */
     private boolean mayMean(String word, boolean isAlone, List<String> read) {
         return Suggestions.same(suggestions.parameters().keySet(), word)

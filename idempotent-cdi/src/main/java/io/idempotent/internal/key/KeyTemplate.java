@@ -68,8 +68,9 @@ public final class KeyTemplate {
         }
 
         /**
-         * Returns the name of this part in a {@link FingerprintByName}: its expression, or else its position. Stored
-         * fingerprints depend on this name.
+         * Returns the name under which {@link FingerprintByName} hashes this part of the payload. That is the text of
+         * the part's expression, or its position if it has no expression. The name must not change, because stored
+         * fingerprints depend on it.
          */
         String name() {
             return label.startsWith("#{")

@@ -17,7 +17,7 @@ record PartOptions(boolean isText, boolean isOptional, boolean isAnyLength) {
 
     private static final Pattern OPTION = Pattern.compile("(text|optional|anyLength)\\s*\\((.*)\\)");
 
-    /** An expression, split into its options and the path inside them. */
+    /** A key expression such as {@code optional(order.id)}, split into its options and its property path. */
     record Declared(PartOptions options, String path) {}
 
     /**

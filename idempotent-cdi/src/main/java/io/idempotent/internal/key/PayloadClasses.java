@@ -54,8 +54,8 @@ final class PayloadClasses {
     }
 
     /**
-     * Returns the names of the transient {@link #fields} of a class. Release 1.0 included them in the fingerprint, and
-     * the current rules omit them.
+     * Returns the names of the transient {@link #fields} of a class. Release 1.0 included these fields in a payload's
+     * fingerprint, whereas this release omits them.
      */
     static Set<String> transients(Class<?> type) {
         return TRANSIENTS.get(type);
@@ -83,8 +83,8 @@ final class PayloadClasses {
     }
 
     /**
-     * Finds a field that a subclass adds to a JDK map or collection. A class that implements {@code size()} itself is
-     * skipped, because its fields hold the elements.
+     * Finds a field that the class adds to the JDK map or collection that it extends. A class that implements
+     * {@code size()} itself is skipped, because its fields probably hold the elements and no additional data.
      */
     private static Optional<Field> findBesideElements(Class<?> type) {
         if (!Map.class.isAssignableFrom(type) && !Collection.class.isAssignableFrom(type)) {
@@ -152,9 +152,9 @@ final class PayloadClasses {
     }
 
     /**
-     * Calls a property's getter before its field is read, because the getter may load the field lazily. A failure is
-     * ignored, since a getter may throw for an unset field. It is rethrown only if JPA has enhanced the class, because
-     * the value may then have failed to load.
+     * Calls a property's getter before its field is read, because the getter may load the field lazily. An exception
+     * from the getter is normally ignored, since a getter may throw for an unset field. If a JPA provider has enhanced
+     * the class, the exception is rethrown, because it may mean that lazy loading has failed.
      */
     private static void load(Object owner, String name, Properties properties) {
         try {

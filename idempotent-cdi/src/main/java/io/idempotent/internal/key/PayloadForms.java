@@ -18,7 +18,10 @@ import java.util.stream.Stream;
 import io.idempotent.internal.types.UnusableValueException;
 import org.jspecify.annotations.Nullable;
 
-/** Computes the canonical forms of one call's payload. They are a stored format; see {@code docs/internals/digest.md}. */
+/**
+ * Converts one call's payload into the {@link CanonicalValue}s from which its fingerprints are hashed. Stored
+ * fingerprints depend on this encoding, which {@code docs/internals/digest.md} specifies.
+ */
 final class PayloadForms {
     private static final int MAX_DEPTH = 32;
 
@@ -29,8 +32,8 @@ final class PayloadForms {
     private static final int MAX_OBJECTS_IN_GRAPH = 100_000;
 
     /**
-     * The name of the synthetic component that holds an object's class name. It is empty, so that it cannot clash with
-     * a field.
+     * The name of the extra field under which an object's class name is encoded. The name is empty, so that it cannot
+     * clash with a real field.
      */
     private static final String TYPE = "";
 
@@ -51,19 +54,19 @@ final class PayloadForms {
 
     private enum Rules {
         /**
-         * The rules of release 1.0. They include transient fields that have an accessor, and encode monetary amounts
-         * and most JSON trees by their internal fields.
+         * Encodes a payload as release 1.0 did. That release included transient fields that have an accessor, and
+         * encoded monetary amounts and most JSON trees by their internal fields.
          */
         RELEASE_1_0,
         CURRENT
     }
 
     /**
-     * The canonical forms of one payload value for its two fingerprints. A call matches a record if either fingerprint
-     * matches.
+     * The two encodings of one payload value, one for each of the call's two fingerprints. A call matches a stored
+     * record if either fingerprint matches.
      *
-     * @param first the form under the rules of release 1.0, so that records and nodes of that release still match; the
-     *     current form if that release rejected the value
+     * @param first the encoding that release 1.0 used, so that the fingerprints that it computes still match; the
+     *     current encoding if that release rejected the value
      */
     record Forms(CanonicalValue first, CanonicalValue byName) {}
 
@@ -71,9 +74,9 @@ final class PayloadForms {
      * The position of a value inside a payload.
      *
      * @param name the property path from the payload part to the value; a map key appears as its hash
-     * @param namesRecords whether the form of a Java record includes its class name if other classes could take its
-     *     place. That would change stored fingerprints, so it is true only inside structures that no earlier release
-     *     accepted
+     * @param namesRecords whether a Java record is encoded with its class name if another class could take its place.
+     *     Adding the name would change stored fingerprints, so this is true only inside structures that earlier
+     *     releases rejected, such as sets
      */
     private record Position(String name, int depth, boolean namesRecords) {
         Position inside(String inner) {
@@ -94,8 +97,8 @@ final class PayloadForms {
     }
 
     /**
-     * Computes both canonical forms of a payload value. For each detail that the forms omit, it adds a
-     * {@link CollisionRisk} to {@code risks}.
+     * Encodes a payload value for both of the call's fingerprints. If the encoding omits a detail that could tell two
+     * payloads apart, such as a class name, a {@link CollisionRisk} is added to {@code risks}.
      */
     static Forms of(@Nullable Object value, String part, List<CollisionRisk> risks) {
         Position root = new Position(part, 0, false);
@@ -203,8 +206,8 @@ final class PayloadForms {
 
     private CanonicalValue components(Class<?> type, Map<String, @Nullable Object> components, Position position) {
         DigestEncoder encoder = new DigestEncoder().number(components.size());
-        // The layout is a hash of the object's structure. Like FingerprintByName, it ignores the order of components
-        // and null components.
+        // Hash the object's structure into "layout", so that a warning can name two classes whose instances could be
+        // confused. Like FingerprintByName, the hash ignores the order of components, and null components.
         long layout = Objects.hashCode(components.get(TYPE));
         for (Map.Entry<String, @Nullable Object> component : components.entrySet()) {
             String name = component.getKey();
@@ -257,8 +260,8 @@ final class PayloadForms {
     }
 
     /**
-     * Returns the number of encoded elements, followed by the elements sorted by their bytes. The result does not
-     * depend on iteration order.
+     * Encodes an unordered collection as its size, followed by its encoded elements sorted by their bytes. The sorting
+     * makes the result independent of the iteration order.
      */
     static byte[] sorted(List<byte[]> elements) {
         DigestEncoder encoder = new DigestEncoder().number(elements.size());

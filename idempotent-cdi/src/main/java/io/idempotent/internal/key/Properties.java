@@ -37,8 +37,8 @@ final class Properties {
     private final List<String> components;
 
     /**
-     * The names of the properties that are annotated with {@code @GeneratedValue}. They have the same value in all
-     * entities that are not persisted yet.
+     * The names of the properties that are annotated with {@code @GeneratedValue}. Such a property has the same value
+     * in all entities that are not persisted yet, so it cannot tell those entities apart.
      */
     private final Set<String> generated = new HashSet<>();
 
@@ -131,8 +131,8 @@ final class Properties {
     }
 
     /**
-     * Returns whether an interface method may be a property accessor, as in a sealed interface that records implement.
-     * The argument's class at run time decides whether it really is one.
+     * Returns whether an interface method may be a property accessor, such as {@code id()} in a sealed interface that
+     * Java records implement. Only the argument's class at run time shows whether the method really is an accessor.
      */
     private static boolean isInterfaceAccessor(Method method) {
         return isOpen(method)

@@ -85,8 +85,9 @@ record PropertyPath(List<Object> steps) {
     }
 
     /**
-     * Returns whether a step calls a getter of a JSON node, as in {@code id.asString}. Such paths must keep working,
-     * because stored keys were read with them. Any other step names a member of the JSON object.
+     * Returns whether an element of the path calls a getter of a JSON node, like {@code asString} in
+     * {@code id.asString}. Such paths must keep working, because applications have stored keys that were read with
+     * them. Any other element names a member of the JSON object.
      */
     private static boolean isTreeGetter(Class<?> type, Object step) {
         return CanonicalForms.isJsonNodeUnknownToFirstRelease(type)
@@ -114,9 +115,9 @@ record PropertyPath(List<Object> steps) {
     }
 
     /**
-     * Returns this path with its last step replaced by a {@link JmsProperty}, if that step is in brackets and follows a
-     * JMS message, as in {@code message['eventId']}. A name after a dot is not replaced: if it is unknown, it is more
-     * likely a typo or a field of the body, and fails deployment.
+     * Returns a path that reads a JMS message property if this path ends in brackets on a JMS message, as in
+     * {@code message['eventId']}. The last element then becomes a {@link JmsProperty}. Otherwise this path is returned.
+     * An unknown name after a dot is more likely a typo or a field of the message body, so it fails deployment instead.
      */
     PropertyPath withJmsProperty(Type start, String text) {
         if (steps.isEmpty() || !text.endsWith("]") || !(steps.get(steps.size() - 1) instanceof String name)) {

@@ -26,9 +26,10 @@ import io.idempotent.internal.key.KeyTemplate.Part;
 import io.idempotent.internal.types.DeclaredTypes;
 
 /**
- * Describes as text the <em>shape</em> of a method's key and payload: the structure that its digest and fingerprint
- * depend on. Types with the same canonical form have the same shape. Applications commit this text to version control
- * for the test kit to compare, so its format must not change.
+ * Describes as text the <em>shape</em> of a method's key and payload, which is the structure of the types that its
+ * digest and fingerprint depend on. Types whose values are hashed alike, such as {@code int} and {@code Long}, have the
+ * same shape. Applications commit this text to version control, and the test kit compares it to detect changes. So the
+ * text's format must not change.
  */
 public final class Shapes {
     private static final Map<String, List<Class<?>>> FAMILIES = Map.of(
@@ -54,14 +55,14 @@ public final class Shapes {
 
     private Shapes() {}
 
-    /** Returns the shape of each part of the key, in order. */
+    /** Returns a description of each key part's expression and type structure, in the order of the parts. */
     public static List<String> ofKey(KeyTemplate template) {
         return template.keyParts().stream().map(Shapes::of).toList();
     }
 
     /**
-     * Returns the shape of each part of the key, without the details that do not affect digests: the text of
-     * expressions, and the list of an enum's constants.
+     * Returns a description of each key part's type structure. It leaves out the details that do not affect digests:
+     * the text of expressions, and the list of an enum's constants.
      */
     public static List<String> ofDigest(KeyTemplate template) {
         return template.keyParts().stream().map(Shapes::inDigest).toList();
@@ -76,7 +77,7 @@ public final class Shapes {
                 : ofType(ValueObjects.unwrapType(argument.type())).replaceAll("enum\\([^)]*\\)", "enum");
     }
 
-    /** Returns the shape of each part of the payload, in order. */
+    /** Returns a description of each payload part's expression and type structure, in the order of the parts. */
     public static List<String> ofPayload(KeyTemplate template) {
         return template.payloadParts().stream().map(Shapes::of).toList();
     }
@@ -86,8 +87,8 @@ public final class Shapes {
     }
 
     /**
-     * Returns the shape of one part, preceded by its expression. The expression reveals if two parts of the same type
-     * have swapped places.
+     * Describes one part of a key or payload by its expression and its type structure. The expression is included so
+     * that the description changes if two parts of the same type swap places.
      */
     private static String of(Part part) {
         if (!(part instanceof Argument argument)) {

@@ -23,10 +23,10 @@ import io.idempotent.internal.types.JdkClasses;
 import io.idempotent.internal.types.UnusableValueException;
 
 /**
- * Guesses what a wrong key template was meant to be, so that an error message can show the correct form. It looks up
- * the template's words among the parameters and their properties, and ignores the characters between the words. It only
- * corrects spelling and syntax, and never picks a value that the template does not name: a key with too few parts would
- * drop distinct events as duplicates.
+ * Guesses what the user meant by a wrong key template, so that an error message can show the correct form. It looks up
+ * the template's words among the parameters and their properties, and ignores the characters between the words. It
+ * corrects only spelling and syntax, and never picks a value that the template does not name. A guessed key could have
+ * too few parts, and distinct events would then be dropped as duplicates.
  *
  * @param parameters the method's parameters in their order; empty if their names are unknown
  */
@@ -82,8 +82,8 @@ record Suggestions(Map<String, Type> parameters) {
     }
 
     /**
-     * Returns whether a word is syntax instead of the name of a value: a keyword, a class name, a number, a single
-     * letter or a conversion method.
+     * Returns whether a word of a wrong key template can be ignored because it names no value. That applies to a
+     * keyword, a class name, a number, a single letter, and a conversion method such as {@code toString}.
      */
     private static boolean isSyntax(String word, String text) {
         return SYNTAX.matcher(word).matches()
@@ -103,8 +103,8 @@ record Suggestions(Map<String, Type> parameters) {
     }
 
     /**
-     * Extends a path by the following words, for as long as they name properties, map keys or indexes of its value.
-     * Those words are removed from the queue.
+     * Appends the next words of a wrong key template to a property path, for as long as each word names a property, map
+     * key or index. The appended words are removed from the queue.
      */
     private String extended(String path, Deque<String> words) {
         Type type = typeAt(path);

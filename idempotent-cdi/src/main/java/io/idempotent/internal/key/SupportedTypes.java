@@ -24,15 +24,15 @@ final class SupportedTypes {
     private static final int MAX_DEPTH = 32;
 
     /**
-     * Matches the types that cannot be payloads because servers and client libraries implement them. Their instances
-     * hold connections and delivery counters.
+     * Matches the server-provided types that cannot be payloads, such as a JMS message or a servlet request. Their
+     * instances hold state that differs in a retry, such as connections and delivery counters.
      */
     private static final Pattern OF_CONTAINER = Pattern.compile(
             "jakarta\\.(?:jms\\.\\w*Message|servlet\\..*Request|ejb\\.Timer|ws\\.rs\\.core\\.(?:UriInfo|HttpHeaders))");
 
     /**
-     * Matches the types of standard APIs. No application implements such an interface with an enum or a string, so it
-     * cannot be a key.
+     * Matches the types of standard APIs, such as Jakarta EE. An interface works as a key only if an enum or a string
+     * implements it, which is never the case for these interfaces.
      */
     private static final Pattern STANDARD =
             Pattern.compile("(?:java\\.(?:nio|sql|util\\.stream)|jakarta|org\\.eclipse\\.microprofile|org\\.w3c)\\..+");
@@ -77,8 +77,8 @@ final class SupportedTypes {
     }
 
     /**
-     * Returns whether the type is a non-sealed interface that works as a key only if the argument happens to be a
-     * single value, such as an enum constant.
+     * Returns whether the type is a non-sealed interface for which deployment cannot tell if it works as a key. It
+     * works only if the argument at run time is a single value, such as an enum constant.
      */
     static boolean isOpenInterface(Type declared) {
         Class<?> type = DeclaredTypes.raw(ValueObjects.unwrapType(declared));
@@ -127,8 +127,8 @@ final class SupportedTypes {
     }
 
     /**
-     * Returns a class inside a payload type that has no canonical form, if there is one. Such a class causes only a
-     * warning, because calls may never pass an instance of it.
+     * Returns a class inside a payload type whose instances cannot be fingerprinted, if there is one. Such a class
+     * causes only a warning, because calls may never pass an instance of it.
      */
     static Optional<Class<?>> doubtful(Type declared) {
         return classesIn(declared).stream()
@@ -160,7 +160,10 @@ final class SupportedTypes {
                 .toList();
     }
 
-    /** Returns the declared type and all types that can be reached from it by applying {@code inside} repeatedly. */
+    /**
+     * Returns the declared type and all types that are nested in it at any depth. The function {@code inside} returns
+     * the types that are directly nested in one type.
+     */
     private static Set<Type> reachable(Type declared, Function<Type, Stream<Type>> inside) {
         Set<Type> found = new LinkedHashSet<>();
         collect(declared, inside, found);

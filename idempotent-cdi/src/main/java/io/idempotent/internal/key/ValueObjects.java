@@ -62,10 +62,10 @@ final class ValueObjects {
     }
 
     /**
-     * Returns whether instances of a class may be unwrapped into key parts, which omit the class name. The class must
-     * be the declared type or, if that is {@code Object}, have no sealed supertype and no superclass of the
-     * application. A non-sealed interface is allowed, because it may be just a marker; in case it is not, the
-     * fingerprint includes the class name.
+     * Returns whether an object of this class may be replaced in a key by the values of its fields. That loses the
+     * class name, so it is allowed only if the class is the declared type. If {@code Object} is declared, the class
+     * must instead have no sealed supertype, and no superclass outside the JDK. It may implement a non-sealed
+     * interface, which is often just a marker interface. The fingerprint then includes the class name, as a precaution.
      */
     private static boolean isKey(Class<?> type, Class<?> declared) {
         return declared == Object.class
