@@ -24,7 +24,10 @@ final class Accessors {
     private static final Pattern COMMAND = Pattern.compile("get(?:And|Or|Next)(?:\\p{Lu}.*)?");
     private static final Pattern CONVERSION = Pattern.compile(
             "value|id|get|text|raw|format(?:ted)?|(?:as|to)(?:\\w*String|Text|Int|Long)|(?:int|long|string)Value");
-    /** Matches the JDK methods that only normalize or check a value, and so hide no part of it. */
+    /**
+     * Matches the JDK methods that only normalize or check a value, such as {@code trim}. An accessor that calls only
+     * these methods still reveals the whole value of its field to callers.
+     */
     private static final Pattern NORMALIZATION = Pattern.compile(
             "java\\..*#(?:trim|strip\\w*|to(?:Lower|Upper)Case|ROOT|requireNonNull\\w*|unmodifiable\\w+)");
 
@@ -49,8 +52,9 @@ final class Accessors {
     }
 
     /**
-     * Returns whether a method without parameters may be called to read a field. A method that sets fields may be
-     * called only if it is this field's getter, which may load the value lazily.
+     * Returns whether the library may safely call this parameterless method in order to read the field. A method that
+     * assigns fields has side effects, and so is not called. The exception is the field's own getter, which may load
+     * the value lazily.
      */
     static boolean isAccessor(Method method, Field field) {
         if (isNamedLike(method, field)) {
@@ -64,8 +68,8 @@ final class Accessors {
     }
 
     /**
-     * Returns whether a method returns the whole value of a field, and not a masked one, for example. It reads the
-     * method's bytecode, because the method must not be called.
+     * Returns whether a method returns the whole value of a field, as opposed to a masked value, for example. This is
+     * decided from the method's bytecode, because calling the method could have side effects.
      */
     static boolean returnsField(Method method, Field field) {
         boolean isOnlyField = DeclaredTypes.fields(field.getDeclaringClass()).stream()
@@ -84,8 +88,8 @@ final class Accessors {
     }
 
     /**
-     * Returns whether callers can read a field, directly or through a public method. A field that only caches the
-     * result of a method does not count.
+     * Returns whether callers can read a field, directly or through a public method. The result is false for a field
+     * that only caches what a method computes.
      */
     static boolean isExposed(Field field, Class<?> owner) {
         return Modifier.isPublic(field.getModifiers())

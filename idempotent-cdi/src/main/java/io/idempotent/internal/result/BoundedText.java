@@ -15,8 +15,8 @@ final class BoundedText extends Writer {
     private final int limit;
 
     /**
-     * Creates a text with a limit in bytes. Characters are counted instead of bytes, since each takes at least one
-     * byte.
+     * Creates an empty buffer with a size limit in bytes. The buffer counts characters instead of bytes. That never
+     * rejects a text that would fit, since each character takes at least one byte.
      */
     BoundedText(int limit) {
         this.limit = limit;
@@ -46,12 +46,12 @@ final class BoundedText extends Writer {
 
     @Override
     public void flush() {
-        // Nothing is buffered.
+        // There is nothing to flush, because all text goes straight into the StringBuilder.
     }
 
     @Override
     public void close() {
-        // Nothing is open.
+        // There is nothing to close, because this writer holds no resource.
     }
 
     @Override

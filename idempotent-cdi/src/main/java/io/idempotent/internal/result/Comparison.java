@@ -99,20 +99,24 @@ final class Comparison {
         }
     }
 
-    /** Returns whether a value in the result was null. */
+    /** Returns whether the comparison has found a null anywhere in the result. */
     boolean metNull() {
         return metNull;
     }
 
     /**
-     * Returns a difference between the result and its copy that prevents a replay. Such a difference does not fail the
-     * call, since earlier releases accepted it.
+     * Returns a description of a minor difference between the result and its deserialized copy, such as a null that
+     * came back as an empty list. Such a copy must not be replayed. The difference does not fail the call, because
+     * earlier releases accepted the result.
      */
     Optional<String> deviation() {
         return deviations.stream().findFirst();
     }
 
-    /** Returns whether the result has a field that its class sets itself; see {@link InitializedFields}. */
+    /**
+     * Returns whether the result has a field that its class sets itself, for example from the clock. Such a field can
+     * be equal in the deserialized copy by coincidence; see {@link InitializedFields}.
+     */
     boolean metInitializedField() {
         return metInitializedField;
     }
@@ -123,7 +127,7 @@ final class Comparison {
     }
 
     /**
-     * Describes the first difference between a result and its copy.
+     * Describes the first difference between a result and the copy that was deserialized from it.
      *
      * @param first the result
      * @param again the copy that was read back
@@ -140,8 +144,9 @@ final class Comparison {
     }
 
     /**
-     * Completes the message about a difference by putting the place, such as a field's name, in front. Only a message
-     * that begins with a space lacks its place; any other already names a place deeper in the result.
+     * Puts the place of a difference, such as a field's name, in front of the message that describes the difference. By
+     * convention, a message that still needs its place begins with a space. Any other message already names a more
+     * exact place, and is returned unchanged.
      */
     private static @Nullable String at(String place, @Nullable String difference) {
         return difference != null && difference.startsWith(" ") ? place + difference : difference;
@@ -187,7 +192,10 @@ final class Comparison {
                 && (first.getClass() != again.getClass() || !first.equals(again));
     }
 
-    /** Returns whether the value is empty, as a getter may return for a null field. */
+    /**
+     * Returns whether the value is an empty collection, map or {@code Optional}. A getter may return such a value for a
+     * field that is null.
+     */
     static boolean isEmpty(@Nullable Object again) {
         return (again instanceof Collection<?> some && some.isEmpty())
                 || (again instanceof Map<?, ?> map && map.isEmpty())
@@ -201,7 +209,7 @@ final class Comparison {
      * Compares two single values. Dates, calendars and time zones are compared by their time and rules instead of
      * {@code equals}, because their subclasses vary, for example if a JDBC driver creates them.
      */
-    @SuppressWarnings("JavaUtilDate") // Results can contain java.util.Date.
+    @SuppressWarnings("JavaUtilDate") // The application's results can contain java.util.Date.
     private static boolean isSame(Object first, Object again) {
         if (first instanceof Date date && again instanceof Date other) {
             return date.compareTo(other) == 0;
@@ -264,9 +272,9 @@ final class Comparison {
     }
 
     /**
-     * Finds the copy of a set's element among the copies that are left, and removes it from them. The copy is an equal
-     * element, or else one whose fields are equal. If there is neither, any element is taken, so that the message can
-     * show a difference.
+     * Finds the element of a deserialized set that corresponds to an element of the original set, and removes it from
+     * the unmatched elements in {@code left}. It looks for an equal element first, and then for one with equal fields.
+     * If there is neither, it takes any element, so that the comparison reports a difference.
      */
     private static @Nullable Object partner(@Nullable Object element, Map<Object, Object> left) {
         Object found = left.containsKey(element)
@@ -289,7 +297,7 @@ final class Comparison {
         return difference == null ? ownFields(first, again) : difference;
     }
 
-    /** Compares the fields that a collection class of the application may have beside its elements. */
+    /** Compares the fields that an application's own collection or map class declares in addition to its elements. */
     private @Nullable String ownFields(Object first, Object again) {
         return JdkClasses.contains(again.getClass()) ? null : fields(first, again);
     }
@@ -340,7 +348,8 @@ final class Comparison {
         }
         Object value = value(field, first);
         Object copy = value(field, again);
-        // Callers cannot see a null that the getter replaces with an empty value.
+        // The field is null in the original and empty in the copy. That is no difference to callers if the getter
+        // returns an empty value for null anyway.
         if (value == null
                 && isEmpty(copy)
                 && !(first instanceof Record)
@@ -368,7 +377,8 @@ final class Comparison {
     }
 
     /**
-     * Returns the transient {@code int} fields that callers can read. {@link #isState} skips them as cached hash codes.
+     * Returns the transient {@code int} fields that callers can read. They need a separate comparison, because
+     * {@link #isState} takes every transient {@code int} for a cached hash code and skips it.
      */
     private static List<Field> visibleTransients(Class<?> type) {
         return DeclaredTypes.superclasses(type).stream()
@@ -384,8 +394,9 @@ final class Comparison {
     }
 
     /**
-     * Returns whether a subclass hides an inherited field that has a value. JSON-B would still write that field, since
-     * it looks only at the declaring class.
+     * Returns whether an inherited field has a value although the object's class excludes it from JSON with
+     * {@code @JsonIgnoreProperties}. JSON-B would still write that field, since it looks only at the class that
+     * declares the field.
      */
     private static boolean isIgnored(Field field, Object owner) {
         return field.getDeclaringClass() != owner.getClass()
@@ -402,8 +413,8 @@ final class Comparison {
     }
 
     /**
-     * Returns whether a class inherits from a JDK class, whose fields cannot be read. Records, collections and maps do
-     * not count, since their components and elements are compared.
+     * Returns whether a class inherits fields from a JDK class, which reflection cannot read and so cannot compare. The
+     * result is false for records, collections and maps, since their components and elements are compared instead.
      */
     private static boolean extendsForeignState(Class<?> type) {
         return DeclaredTypes.superclasses(type).stream()
@@ -445,7 +456,8 @@ final class Comparison {
     }
 
     /**
-     * Returns false for static and synthetic fields, for fields that JPA providers weave in, and for cached hash codes.
+     * Returns whether a field is part of an object's state, and so must be compared. Static and synthetic fields are
+     * not, nor are cached hash codes and the fields that JPA providers weave in.
      */
     private static boolean isState(Field field) {
         int modifiers = field.getModifiers();
@@ -455,7 +467,10 @@ final class Comparison {
                 && !field.getName().startsWith("$");
     }
 
-    /** Recognizes the annotations of JPA by their names, since JPA is optional. */
+    /**
+     * Returns whether the class is a JPA entity, mapped superclass or embeddable. The annotations are compared by name,
+     * since JPA is optional.
+     */
     private static boolean isEntity(Class<?> type) {
         return DeclaredTypes.superclasses(type).stream()
                 .flatMap(each -> Arrays.stream(each.getAnnotations()))

@@ -30,7 +30,7 @@ public final class EntityRelations {
 
     private EntityRelations() {}
 
-    /** Returns a warning if the type reaches a lazy or two-way relation. */
+    /** Returns a warning if the result type contains a lazy or two-way JPA relation at any depth. */
     public static Optional<String> warning(Type result) {
         try {
             return find(result, new HashSet<>())

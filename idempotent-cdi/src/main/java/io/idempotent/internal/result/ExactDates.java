@@ -17,17 +17,18 @@ import jakarta.json.JsonArray;
 import io.idempotent.internal.types.UnusableValueException;
 
 /**
- * Writes and reads, for {@link TypedJson}, the dates that JSON-B would alter: calendars, and JDBC's subclasses if {@code Date} or
- * {@code Object} is declared. This is a stored format. A release that does not know it reports the result as gone.
+ * Writes and reads, for {@link TypedJson}, the dates that JSON-B would alter. These are calendars, and JDBC dates such
+ * as {@code Timestamp} whose declared type is {@code Date} or {@code Object}. The JSON below is stored in records. An
+ * older release that cannot read it rejects duplicates with {@code ANSWER_GONE}.
  *
  * <pre>
  *   {"Timestamp": [seconds, nanos]}   {"Date": [millis]}   {"Time": [millis]}
  *   {"GregorianCalendar": [millis, Gregorian change, first day of week, minimal days in first week, lenient, "zone"]}
  * </pre>
  */
-@SuppressWarnings("JavaUtilDate") // Results can contain java.util.Date.
+@SuppressWarnings("JavaUtilDate") // The application's results can contain java.util.Date.
 final class ExactDates {
-    /** The classes of JDBC are loaded by name, since that module is optional. */
+    /** The package prefix of JDBC's date classes. They are loaded by name, since the JDBC module is optional. */
     private static final String JDBC = "java.sql.";
 
     private ExactDates() {}

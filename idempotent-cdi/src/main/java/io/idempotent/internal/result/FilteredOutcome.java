@@ -11,11 +11,13 @@ import java.util.Optional;
 import io.idempotent.spi.Bytes;
 
 /**
- * The outcome of a request whose retry must get the response as it was sent. The commit stores the outcome without a
- * response, and one more statement adds the response. Meanwhile the response is <em>awaited</em>, and duplicates treat
- * the request as in progress.
+ * The outcome of an HTTP request whose retry must get the response exactly as it was sent, after all response filters.
+ * It is stored in two steps. The method's transaction stores the method's result or exception, and a later statement
+ * adds the sent response. In between, the response is <em>awaited</em>, and duplicates treat the request as in
+ * progress.
  *
- * <p>This is the content of {@link OutcomeKind#FILTERED}, {@link OutcomeKind#EXACT} and their kinds for rejections:
+ * <p>The bytes below are stored for {@link OutcomeKind#FILTERED}, {@link OutcomeKind#EXACT} and the two corresponding
+ * kinds for exceptions:
  *
  * <pre>
  *   byte   only in the exact kinds: 0 for {@link Rule#EXACT}, 1 for {@link Rule#EXACT_RESTRICTED}
@@ -27,28 +29,33 @@ import io.idempotent.spi.Bytes;
  */
 public record FilteredOutcome(Rule rule, long awaitedAt, Bytes unfiltered, Bytes response) {
     /**
-     * The time for which a record waits for its response under {@link Rule#TIMED}, and for which a duplicate blocks
-     * until that response is stored.
+     * How long duplicates wait, after the method has ended, for the first request's response to be stored. Under
+     * {@link Rule#TIMED}, the response counts as never sent after this time.
      */
     public static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(5);
 
     private static final int HEAD = Long.BYTES + Integer.BYTES;
 
     /**
-     * Describes how long a record waits for the sent response, and how the method's outcome may be used if no response
-     * is stored.
+     * Decides how long duplicates wait for the first request's response to be stored, and whether they may get the
+     * method's own outcome if no response is ever stored.
      */
     public enum Rule {
-        /** A response that takes longer than {@link #RESPONSE_TIMEOUT} counts as never sent, until it is stored. */
+        /**
+         * Duplicates wait for at most {@link #RESPONSE_TIMEOUT}. If the response is not stored by then, they act as if
+         * it had never been sent. A response that is stored later is still replayed from then on.
+         */
         TIMED,
         /**
-         * The node that sends the response renews the record's wait until it has stored the response. If that node
-         * dies, the method's outcome is replayed.
+         * Duplicates wait for as long as the node that sends the response is alive. That node keeps updating the
+         * record's timestamp until it has stored the response. If the node dies first, duplicates get the method's own
+         * outcome.
          */
         EXACT,
         /**
-         * The node renews the record's wait as under {@link #EXACT}. But the method's outcome is only used to rebuild a
-         * response that is compared with the sent one.
+         * Duplicates wait for the response as under {@link #EXACT}, but never get the method's own outcome directly,
+         * because it may contain data that a response filter hides. The outcome is only used to rebuild a response,
+         * which is then compared with the one that was sent.
          */
         EXACT_RESTRICTED
     }
@@ -74,21 +81,25 @@ public record FilteredOutcome(Rule rule, long awaitedAt, Bytes unfiltered, Bytes
                 .filter(read -> !isFiltered(read.unfiltered) && !isFiltered(read.response));
     }
 
-    /** Returns whether an envelope, which may be encrypted, holds a {@code FilteredOutcome}. */
+    /** Returns whether the stored bytes of an outcome, which may be encrypted, hold a {@code FilteredOutcome}. */
     public static boolean isFiltered(Bytes envelope) {
         OutcomeKind kind = OutcomeKind.of(envelope);
         return kind == OutcomeKind.FILTERED || kind == OutcomeKind.FILTERED_REJECTION || isExact(envelope);
     }
 
-    /** Returns whether an envelope, which may be encrypted, holds a {@code FilteredOutcome} with one of the exact rules. */
+    /**
+     * Returns whether the stored bytes of an outcome, which may be encrypted, hold a {@code FilteredOutcome} with
+     * {@link Rule#EXACT} or {@link Rule#EXACT_RESTRICTED}.
+     */
     public static boolean isExact(Bytes envelope) {
         OutcomeKind kind = OutcomeKind.of(envelope);
         return kind == OutcomeKind.EXACT || kind == OutcomeKind.EXACT_REJECTION;
     }
 
     /**
-     * Returns the outcome to store if its request has ended without a response. Under exact replay, no response is ever
-     * rebuilt from that outcome, since a filter may have thrown in order to hold the response back.
+     * Returns the outcome to store if the HTTP request has ended without sending a response. Unless the rule is
+     * {@link Rule#TIMED}, the outcome is marked so that no response is ever rebuilt from it. A response filter may have
+     * thrown precisely to keep the response from the client.
      */
     public static Bytes unsent(Bytes envelope) {
         return read(envelope).map(FilteredOutcome::unsent).orElse(envelope);
@@ -109,28 +120,33 @@ public record FilteredOutcome(Rule rule, long awaitedAt, Bytes unfiltered, Bytes
     }
 
     /**
-     * Returns how long a record waits for its response under exact replay, unless the wait is renewed. After that time,
-     * the node that was sending the response counts as dead.
+     * Returns how long duplicates wait for the response after the record's timestamp was last updated, under the two
+     * {@code EXACT} rules. After that time, the node that was sending the response counts as dead.
      */
     public static Duration exactTimeout(Duration lease) {
         return lease.compareTo(RESPONSE_TIMEOUT) > 0 ? lease : RESPONSE_TIMEOUT;
     }
 
     /**
-     * Returns whether the response may still be stored. A timestamp in the future counts, too, because the clock of the
-     * sending node can be ahead.
+     * Returns whether duplicates should still wait for the first request's response to be stored. The record's
+     * timestamp may lie slightly in the future, because the clock of the node that sends the response can be ahead.
      */
     public boolean isAwaited(Instant now, Duration lease) {
         Duration timeout = rule == Rule.TIMED ? RESPONSE_TIMEOUT : exactTimeout(lease);
         return Duration.between(Instant.ofEpochMilli(awaitedAt), now).abs().compareTo(timeout) < 0;
     }
 
-    /** Returns whether the unfiltered outcome was left out of the record. */
+    /**
+     * Returns whether the method's own result or exception was left out of the record, so that only the sent response
+     * can be replayed.
+     */
     boolean isWithheld() {
         return OutcomeKind.of(unfiltered) == OutcomeKind.GONE;
     }
 
-    /** Returns whether a duplicate can be served from the unfiltered outcome if no response is ever stored. */
+    /**
+     * Returns whether a duplicate may get the method's own result or exception if the sent response is never stored.
+     */
     public boolean isReplayableWithoutResponse() {
         return !isWithheld() && rule != Rule.EXACT_RESTRICTED;
     }

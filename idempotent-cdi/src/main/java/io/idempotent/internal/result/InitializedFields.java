@@ -19,8 +19,9 @@ import jakarta.json.bind.annotation.JsonbProperty;
 import io.idempotent.internal.types.PerClass;
 
 /**
- * Finds the fields that a class sets itself, for example from the clock. {@link RoundTripCheck} makes its copy of a
- * result in the same instant, so such a field can be equal in the copy although deserialization does not restore it.
+ * Finds the fields that a class sets itself, for example from the clock. Such a field can mislead
+ * {@link RoundTripCheck}, which deserializes a copy of a result right after the result was created. The copy may set
+ * the same value again by coincidence, although a later replay would get a different one.
  */
 final class InitializedFields {
     private static final PerClass<List<Field>> OF = new PerClass<>(InitializedFields::find);
@@ -28,8 +29,8 @@ final class InitializedFields {
     private InitializedFields() {}
 
     /**
-     * Returns whether the object has a value in a field that plain JSON may not restore. Empty collections do not
-     * count, since the copy has them, too.
+     * Returns whether the object has a value in a final or date field that JSON-B may not restore. Empty collections
+     * are ignored, since a deserialized copy has the same empty collections.
      */
     static boolean areIn(Object owner) {
         return OF.get(owner.getClass()).stream()
@@ -38,8 +39,8 @@ final class InitializedFields {
     }
 
     /**
-     * Returns a field that the constructor of this new object has set to a time, and that neither plain nor typed JSON
-     * restores. A replay would show a new time there.
+     * Finds a field that the constructor of this new object has set to a date or time, and that neither JSON-B nor
+     * {@link TypedJson} restores. In a replayed result, the constructor would set that field to a different time.
      */
     static Optional<Field> lostTime(Object created) {
         Class<?> type = created.getClass();

@@ -45,9 +45,9 @@ import org.jspecify.annotations.Nullable;
  * Stores results as JSON in UTF-8, with JSON-B. The type to build comes from the method alone, so stored data names no
  * class. A string, a number or another single value is stored without a wrapper.
  *
- * <p>The codec writes the values that an object shows to its callers, and also sets fields that have no setter. After
- * reading a result, it writes it again and compares that with the stored JSON, because JSON-B drops members that a type
- * no longer has, and truncates numbers that no longer fit.
+ * <p>The codec writes only the values that callers can read from an object. When reading, it also sets fields that have
+ * no setter. It then serializes the result again and compares that with the stored JSON. This detects a changed class,
+ * for which JSON-B would silently drop members or truncate numbers.
  *
  * <p>A result that plain JSON cannot replay is stored as {@link TypedJson}. Thread-safe; one instance serves every
  * call.
@@ -78,7 +78,10 @@ public final class JsonbResultCodec implements ResultCodec {
         }
     };
 
-    /** JSON-B cannot read {@code Instant.MAX}, which applications use for "never expires". */
+    /**
+     * Reads instants in JSON-B's place, because JSON-B cannot read {@code Instant.MAX}, which applications use for
+     * "never expires".
+     */
     private static final JsonbAdapter<Instant, String> INSTANT = new JsonbAdapter<>() {
         @Override
         public @Nullable String adaptToJson(@Nullable Instant instant) {
@@ -103,7 +106,10 @@ public final class JsonbResultCodec implements ResultCodec {
         }
     };
 
-    /** SOAP clients use this type. Without the adapter, JSON-B would add a time and a zone to a plain day. */
+    /**
+     * Stores an {@code XMLGregorianCalendar}, which SOAP clients use, in its XML format. Without this adapter, JSON-B
+     * would add a time and a zone to a date that has neither.
+     */
     private static final JsonbAdapter<XMLGregorianCalendar, String> XML_DATE = new JsonbAdapter<>() {
         @Override
         public @Nullable String adaptToJson(@Nullable XMLGregorianCalendar date) {
@@ -124,7 +130,8 @@ public final class JsonbResultCodec implements ResultCodec {
     private volatile @Nullable Jsonb lenientReader;
 
     /**
-     * Retains null entries, writes bytes as one string, and adds adapters for the types that JSON-B cannot read back.
+     * Returns the JSON-B configuration that writing and reading share. It retains null values, writes a byte array as
+     * one Base64 string, and adds adapters for the types that JSON-B cannot read back.
      */
     private static JsonbConfig standard() {
         return new JsonbConfig()
@@ -134,16 +141,16 @@ public final class JsonbResultCodec implements ResultCodec {
     }
 
     /**
-     * Returns the configuration for reading. Only this one has the adapter for {@code Instant}, because with that
-     * adapter JSON-B cannot write a map whose keys are instants.
+     * Returns the JSON-B configuration for reading. It adds the adapter for {@code Instant}. The configuration for
+     * writing must not have that adapter, because JSON-B could then not write a map whose keys are instants.
      */
     private static JsonbConfig reading() {
         return standard().withPropertyVisibilityStrategy(Visibility.ALL).withAdapters(INSTANT);
     }
 
     /**
-     * Writes a result on behalf of an application's codec that wraps this codec. It returns {@link TypedJson} only if
-     * that format can be replayed and plain JSON cannot.
+     * Serializes a result when an application's own codec delegates to this codec. The result is written as plain JSON,
+     * unless only the {@link TypedJson} format can restore it correctly.
      */
     @Override
     public byte[] write(Object result, Type type) {
@@ -170,8 +177,8 @@ public final class JsonbResultCodec implements ResultCodec {
     }
 
     /**
-     * Streams a value, so that writing stops at the size limit. A single value is written at once, because providers
-     * differ in how they stream it.
+     * Writes a value as JSON to {@code out} piece by piece, so that writing stops at the size limit. A single value,
+     * such as a number, is converted in one piece, because JSON-B providers differ in how they stream it.
      */
     void writeTo(BoundedText out, Object value, Type type) {
         if (Comparison.isValue(value)) {
@@ -190,7 +197,8 @@ public final class JsonbResultCodec implements ResultCodec {
     }
 
     /**
-     * Writes a polymorphic result by its own class. By the declared type, JSON-B would omit the subclass's properties.
+     * Returns the JSON of a result. If the declared type has {@code @JsonbTypeInfo}, the result is written as its
+     * runtime class, because JSON-B would otherwise omit the subclass's properties.
      */
     private String text(Object result, Type type) {
         return rawType(type).isAnnotationPresent(JsonbTypeInfo.class)
@@ -203,7 +211,10 @@ public final class JsonbResultCodec implements ResultCodec {
         return raw instanceof Class<?> simple ? simple : Object.class;
     }
 
-    /** Encodes JSON, and escapes each lone surrogate, as in a truncated string, because UTF-8 has no bytes for it. */
+    /**
+     * Encodes JSON as UTF-8. An unpaired surrogate, which a truncated string can contain, is written as a JSON escape
+     * sequence, because UTF-8 cannot represent it.
+     */
     private static byte[] utf8(String json) {
         for (int i = 0; i < json.length(); i++) {
             if (Character.isSurrogate(json.charAt(i))) {
@@ -248,8 +259,8 @@ public final class JsonbResultCodec implements ResultCodec {
     }
 
     /**
-     * Reads stored JSON with the reader that rejects missing components. Returns null if a record class has gained
-     * components, or if the JSON cannot be read at all.
+     * Deserializes stored JSON, and requires a value for each component of a Java record. Returns null if a record
+     * class has gained components since the JSON was stored, or if the JSON cannot be read at all.
      */
     private @Nullable Object whole(String stored, Type type) {
         try {
@@ -259,7 +270,10 @@ public final class JsonbResultCodec implements ResultCodec {
         }
     }
 
-    /** Returns the reader that accepts missing components. It is created lazily, since only changed records need it. */
+    /**
+     * Returns the JSON-B instance that accepts JSON in which components of a Java record are missing. It is created
+     * lazily, since it is needed only after a record class has gained components.
+     */
     private Jsonb lenientReader() {
         Jsonb known = lenientReader;
         Jsonb reader = known != null ? known : JsonbBuilder.create(reading());
@@ -324,9 +338,9 @@ public final class JsonbResultCodec implements ResultCodec {
         }
 
         /**
-         * Rejects a result that has lost a part of the stored JSON. A computed getter may return another value by now.
-         * So a changed value counts only if it is a truncated number, or if JSON-B has read a value that is no boolean
-         * as false.
+         * Throws if deserialization has lost a part of the stored JSON. Most changed values are tolerated, because a
+         * computed getter may return another value by now. Two changes count as a loss: a number was truncated, or
+         * JSON-B has read a non-boolean value as false.
          *
          * @param now the members of the result after it was read and written again
          * @param mayShowMore whether the class may have gained getters; otherwise each new member must be null

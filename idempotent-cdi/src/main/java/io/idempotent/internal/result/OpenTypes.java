@@ -28,8 +28,9 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 
 /**
- * Lists the JDK types that a result may hold where it declares {@code Object}, as in {@code Map<String, Object>}.
- * Stored data chooses among these types, and can name no other class. Their simple names are a stored format.
+ * Lists the JDK types that a result may contain in a place that is declared as {@code Object}, as in
+ * {@code Map<String, Object>}. Stored data can only choose among these types, so it cannot make the library instantiate
+ * any other class. The types' simple names are stored in records, and must not change.
  */
 final class OpenTypes {
     private static final List<Class<?>> OPEN =
@@ -76,8 +77,8 @@ final class OpenTypes {
     }
 
     /**
-     * Returns the types that a value may have if it is declared with an open type such as {@code Object}, by their
-     * simple names.
+     * Returns the JDK types that are allowed for a value whose declared type is as general as {@code Object} or
+     * {@code Number}. The map's keys are the types' simple names.
      */
     static Map<String, Type> within(Class<?> declared) {
         return WITHIN.getOrDefault(declared, Map.of());

@@ -19,7 +19,8 @@ import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Digest;
 
 /**
- * Encrypts the outcomes of one operation with AES-256-GCM. It is thread-safe. The result is version 3 of the envelope:
+ * Encrypts the stored outcomes of one operation with AES-256-GCM. This class is thread-safe. An encrypted outcome has
+ * format version 3, with this layout:
  *
  * <pre>
  *   byte 0     3
@@ -31,8 +32,9 @@ import io.idempotent.spi.Digest;
  * </pre>
  *
  * <p>Each record has its own AES key, HMAC-SHA-256(secret, "idempotent key" + digest), so an outcome cannot be moved to
- * another record. The nonce is the start of HMAC-SHA-256(secret, "idempotent nonce" + digest + envelope). It differs
- * for each outcome of a record, while an unchanged outcome stays equal and is not written again.
+ * another record. The nonce is the start of HMAC-SHA-256(secret, "idempotent nonce" + digest + plaintext). Different
+ * outcomes of a record thus get different nonces. An unchanged outcome encrypts to the same bytes, and so need not be
+ * written again.
  */
 public final class OutcomeCipher {
     private static final int ID_OFFSET = 3;
@@ -54,7 +56,8 @@ public final class OutcomeCipher {
     }
 
     /**
-     * Returns the bytes to store. An outcome without data of the application is not encrypted, and needs no key later.
+     * Encrypts an outcome for storage, if an encryption key is configured. An outcome that contains no application data
+     * stays unencrypted, so that it can be read without an encryption key.
      */
     public Bytes encrypt(Digest record, Bytes outcome) {
         if (keys.primary().isEmpty() || !OutcomeKind.hasData(outcome)) {
@@ -79,8 +82,8 @@ public final class OutcomeCipher {
     }
 
     /**
-     * Returns the outcome in clear text. An unreadable outcome is logged and becomes {@link OutcomeKind#GONE}, which
-     * still proves that its call is done.
+     * Decrypts a stored outcome. If that fails, a warning is logged and the result is {@link OutcomeKind#GONE}: the
+     * call still counts as done, but nothing can be replayed.
      */
     public Bytes decrypt(Digest record, Bytes stored) {
         return tryDecrypt(record, stored).orElseGet(() -> {
@@ -89,7 +92,10 @@ public final class OutcomeCipher {
         });
     }
 
-    /** Returns the outcome in clear text, or nothing if its key is missing or it was altered. It logs nothing. */
+    /**
+     * Decrypts a stored outcome without logging anything. Returns empty if this node lacks the encryption key, or if
+     * the stored bytes were altered.
+     */
     public Optional<Bytes> tryDecrypt(Digest record, Bytes stored) {
         if (OutcomeKind.isEncrypted(stored)) {
             return authenticated(record, stored);
@@ -113,7 +119,10 @@ public final class OutcomeCipher {
         });
     }
 
-    /** Returns the id of the key that encrypted an outcome, but only if it is well-formed, since it may be logged. */
+    /**
+     * Returns the id of the encryption key from the header of a stored outcome. Returns empty if the id is malformed,
+     * because the id may be written to the log.
+     */
     private static Optional<String> keyId(Bytes stored) {
         int length = stored.length() < ID_OFFSET ? 0 : Byte.toUnsignedInt(stored.byteAt(ID_OFFSET - 1));
         if (stored.length() < ID_OFFSET + length + NONCE + TAG) {

@@ -114,8 +114,8 @@ public final class OutcomeFormat {
     }
 
     /**
-     * Returns a format for an operation whose duplicates never get an outcome. It stores only how a call ended, and
-     * neither its result nor its exception.
+     * Returns a copy of this format for an operation that never replays outcomes to duplicates. The copy stores only
+     * how a call ended, and neither its result nor its exception.
      *
      * @return the format
      */
@@ -124,8 +124,8 @@ public final class OutcomeFormat {
     }
 
     /**
-     * Returns a format for an operation whose duplicates get HTTP responses. A response that is too large is not
-     * stored, and its duplicates get {@code ANSWER_GONE}.
+     * Returns a copy of this format for an operation that replays HTTP responses to duplicates. A response that is too
+     * large is not stored, and duplicates are then rejected with {@code ANSWER_GONE}.
      *
      * @param format serializes the responses
      * @param statuses the error statuses that are replayed
@@ -137,7 +137,7 @@ public final class OutcomeFormat {
     }
 
     /**
-     * Returns a format that stores the trace of each call with its outcome.
+     * Returns a copy of this format that stores the ids of each call's distributed trace together with its outcome.
      *
      * @param present returns the ids of the current trace and span, 16 and 8 bytes, or zero bytes if there is no trace
      * @return the format
@@ -151,12 +151,18 @@ public final class OutcomeFormat {
         return new OutcomeFormat(this, isReplayed, responses, replayStatuses, reader, trace, warnings, request);
     }
 
-    /** Returns a format that sends a warning to this consumer if a result commits but cannot be replayed. */
+    /**
+     * Returns a copy of this format that reports its warnings to the consumer, for example if a call commits but its
+     * result cannot be replayed.
+     */
     public OutcomeFormat warningTo(BiConsumer<Message, String> consumer) {
         return new OutcomeFormat(this, isReplayed, responses, replayStatuses, statusReader, trace, consumer, request);
     }
 
-    /** Returns a format for a call that serves an HTTP request, but whose attempt ends before the response is sent. */
+    /**
+     * Returns a copy of this format for a call that serves the given HTTP request. It is for calls whose attempt ends
+     * before the response is sent.
+     */
     public OutcomeFormat serving(ServedRequest served) {
         return new OutcomeFormat(
                 this,
@@ -170,13 +176,17 @@ public final class OutcomeFormat {
     }
 
     /**
-     * Returns the format of the HTTP response that is built from the outcome, or empty if no response is built from it.
+     * Returns the {@link AnswerFormat} that serializes the call's HTTP response, or empty if the call's outcome does
+     * not become an HTTP response.
      */
     public Optional<AnswerFormat> http() {
         return request.map(ServedRequest::format).or(() -> responses);
     }
 
-    /** Returns the request that the call serves, if this format comes from {@link #serving}. */
+    /**
+     * Returns the HTTP request that was passed to {@link #serving}, or empty if this format was not created by that
+     * method.
+     */
     public Optional<ServedRequest> request() {
         return request;
     }
@@ -199,7 +209,8 @@ public final class OutcomeFormat {
         }
         boolean isAwaited = http.get().awaitsResponse(outcome);
         Bytes serialized = unfiltered.get();
-        // Choose the rule only now, because serializing the result may have shown that only its response can be stored.
+        // Decide only after serializing whether duplicates must wait for the sent HTTP response. Serializing may show
+        // that the result cannot be stored, so that only the response can be replayed.
         Rule rule;
         if (http.get().awaitsExactResponse()) {
             rule = http.get().restrictsOutcome() ? Rule.EXACT_RESTRICTED : Rule.EXACT;
@@ -213,8 +224,8 @@ public final class OutcomeFormat {
     }
 
     /**
-     * Returns the outcome to store once the response has been sent. The method's result or exception is retained beside
-     * the response if other callers may need it.
+     * Returns the outcome to store once the HTTP response has been sent. It contains that response. It also retains the
+     * method's result or exception from {@code before}, if a duplicate from another caller may need it.
      */
     public Bytes sent(Bytes before, Bytes response) {
         if (response.length() == 0 && FilteredOutcome.isExact(before)) {
@@ -258,8 +269,9 @@ public final class OutcomeFormat {
     }
 
     /**
-     * Lets the request store its response in place of a result that cannot be replayed, and returns whether it does. A result
-     * that is too large, or that cannot even be written, still rolls the call back.
+     * Handles a result that cannot be replayed by asking the HTTP request to store the sent response instead. Returns
+     * whether the request will do so. Returns false for a result that is too large or cannot be serialized at all,
+     * because such a result must still roll the call back.
      */
     private boolean fallBackToResponse(Object result, String reason) {
         boolean isReplaced = request.isPresent()
@@ -304,9 +316,9 @@ public final class OutcomeFormat {
     }
 
     /**
-     * Serializes a result that a reconciler or an operator supplies afterwards. Its type is checked here, since the
-     * compiler could not do that. Null is rejected unless the method is void, because it may only mean that the result
-     * is unknown.
+     * Serializes a result that the method did not return itself: a reconciler or an operator supplies it for a call
+     * whose outcome was unknown. The result's type is checked here, since the compiler could not check it. Null is
+     * rejected unless the method is void, because null might just mean that the result is still unknown.
      */
     public Bytes found(@Nullable Object result) {
         if (isReplayed && (result == null ? !returnsNothing() : !isOfDeclaredType(result))) {
@@ -338,7 +350,10 @@ public final class OutcomeFormat {
         return (type instanceof ParameterizedType generic ? generic.getRawType() : type) == Optional.class;
     }
 
-    /** Returns the result of a skipped call: an empty {@code Optional}, or null. */
+    /**
+     * Returns the value that a duplicate gets if it is skipped instead of run: an empty {@code Optional} if the method
+     * returns an {@code Optional}, and otherwise null.
+     */
     public @Nullable Object skipped() {
         return isOptional(type) ? Optional.empty() : null;
     }
@@ -350,7 +365,8 @@ public final class OutcomeFormat {
     }
 
     /**
-     * Stores the result if that is possible. A failure does no harm, because the sent response will replace the result.
+     * Serializes a result that the sent HTTP response will replace in the record later. Because of that replacement, a
+     * result that cannot be stored does not fail the call, and is recorded as {@link OutcomeKind#GONE}.
      */
     private Bytes replaceable(Object result) {
         try {
@@ -361,8 +377,9 @@ public final class OutcomeFormat {
     }
 
     /**
-     * Serializes a response. If the codec cannot write it, the outcome is {@link OutcomeKind#GONE}, because the call
-     * has had its effect anyway.
+     * Serializes an HTTP response as an outcome. If the codec cannot write the response, the outcome is
+     * {@link OutcomeKind#GONE}, a success with nothing to replay. No exception is thrown, because the call has already
+     * taken effect.
      */
     public Bytes answered(Bytes content) {
         try {
@@ -375,8 +392,8 @@ public final class OutcomeFormat {
     }
 
     /**
-     * Puts content into an envelope. An application's own codec writes the content first, so that it can encrypt
-     * everything that is stored of an outcome.
+     * Adds the outcome header to a serialized response or exception. If the application has its own codec, the content
+     * passes through that codec first, so that the codec can encrypt these outcomes as well as results.
      */
     private Bytes coded(OutcomeKind plain, OutcomeKind coded, byte[] content) {
         return codec instanceof JsonbResultCodec
@@ -385,8 +402,8 @@ public final class OutcomeFormat {
     }
 
     /**
-     * Classifies a result by its HTTP status, which decides whether the key is completed or released. A result without
-     * a status is a success.
+     * Classifies a result by its HTTP status. The classification decides whether the call is recorded as done, or its
+     * key is released for a retry. A result without a status is a success.
      */
     public PendingAnswer.Kind kind(@Nullable Object result) {
         if (result == null) {
@@ -395,8 +412,8 @@ public final class OutcomeFormat {
         if (isResponse()) {
             return responses.orElseThrow().kind(result, replayStatuses);
         }
-        // If an operation stores no responses, a status alone does not release its key. So a status that would release
-        // the key counts as a server error.
+        // This operation does not store HTTP responses, so an HTTP status alone must not release its key for a retry. A
+        // status that normally does so, such as 401 or 503, is classified as a server error instead.
         PendingAnswer.Kind kind =
                 statusReader.map(reader -> reader.kind(result, replayStatuses)).orElse(PendingAnswer.Kind.SUCCESS);
         return kind == PendingAnswer.Kind.NOT_DONE || kind == PendingAnswer.Kind.UNAVAILABLE
@@ -410,14 +427,17 @@ public final class OutcomeFormat {
     }
 
     /**
-     * Classifies an exception, to decide whether the key is completed or released. A call that was not done can be
-     * retried, even if its transaction commits.
+     * Classifies an exception, to decide whether the call is recorded as done or its key is released for a retry. If
+     * the exception shows that nothing was done, the call can be retried even if its transaction commits.
      */
     public PendingAnswer.Kind kindOfFailure(Throwable failure) {
         return isRejection(failure) ? PendingAnswer.Kind.LISTED : kind(failure);
     }
 
-    /** Returns whether the stored outcome is still to be replaced or completed by the response that is sent. */
+    /**
+     * Returns whether the stored outcome is provisional, because the HTTP response will replace it or be added to it
+     * once that response has been sent.
+     */
     public boolean awaitsResponse(Completion completion) {
         return isReplayed
                 && responses.isPresent()
@@ -473,7 +493,10 @@ public final class OutcomeFormat {
         return content;
     }
 
-    /** Serializes an exception that has committed, or that {@code replayOn} lists. */
+    /**
+     * Serializes the outcome of a call that threw an exception. This is needed if the transaction committed despite the
+     * exception, or if {@code replayOn} lists the exception.
+     */
     public Bytes thrown(Throwable failure) {
         if (!isRejection(failure)) {
             return envelope(OutcomeKind.FAILURE, EMPTY);
@@ -491,7 +514,10 @@ public final class OutcomeFormat {
         return envelope(OutcomeKind.REJECTION, EMPTY);
     }
 
-    /** Returns the {@link Outcome} that the event reports for a call that was recorded with this completion. */
+    /**
+     * Returns the {@link Outcome} that the {@code IdempotencyEvent} reports for a call, given the data that was stored
+     * when the call ended.
+     */
     public Outcome ending(Completion completion) {
         return completion.outcome().isPresent()
                 ? OutcomeKind.of(completion.outcome().get()).event()
@@ -503,7 +529,10 @@ public final class OutcomeFormat {
         return envelope(OutcomeKind.GONE, EMPTY);
     }
 
-    /** Returns whether {@code replayStatuses} can turn the response to a failed call into a result that is replayed. */
+    /**
+     * Returns whether {@code replayStatuses} applies to this operation. The error response of a failed call is then
+     * stored and replayed if its HTTP status is listed.
+     */
     public boolean mayListResponses() {
         return responses.isPresent() && !replayStatuses.isEmpty();
     }
@@ -537,7 +566,8 @@ public final class OutcomeFormat {
                         OutcomeKind.of(outcome) == OutcomeKind.NOTHING
                                 ? Beginning.ended(() -> withoutRequest(outcome))
                                 : beginning(outcome));
-        // If the result is withheld, the request's filter sends the stored response in place of this value.
+        // The result is null if only the HTTP response was stored. Return the type's default value as a placeholder;
+        // the library's JAX-RS filter sends the stored response instead of it.
         return result == null && type instanceof Class<?> declared && !returnsNothing()
                 ? Array.get(Array.newInstance(declared, 1), 0)
                 : result;
@@ -635,7 +665,8 @@ public final class OutcomeFormat {
     }
 
     /**
-     * Replays a null. It is rejected if the method was void and now has a result, or if its result is now primitive.
+     * Replays a stored null result. The duplicate is rejected instead if the method's return type has changed since:
+     * the method was void and now returns a value, or it now returns a primitive.
      */
     private @Nullable Object nothing(boolean hadNoResult) {
         boolean isPrimitive = type instanceof Class<?> simple && simple.isPrimitive();
@@ -658,8 +689,8 @@ public final class OutcomeFormat {
     }
 
     /**
-     * Copies a codec's failure and its causes without their messages, which can quote the result. The copy retains
-     * their types and stack traces, and the JVM's message for a missing class.
+     * Copies a codec's exception and its causes without their messages, because a message could reveal the result's
+     * data. The copy retains the class names and stack traces. It also retains the JVM's message about a missing class.
      */
     private static Throwable redacted(Throwable failure, int most) {
         Throwable cause = failure.getCause();
@@ -679,7 +710,10 @@ public final class OutcomeFormat {
                 + (cause == null ? "" : " (" + cause.getMessage() + ")");
     }
 
-    /** Returns the note that operators see for a failure: the name of its class. */
+    /**
+     * Returns the text that is stored in the record of a failed call for operators to read: the name of the exception's
+     * class.
+     */
     public static Optional<String> note(Throwable failure) {
         return Optional.of(failure.getClass().getName());
     }

@@ -6,7 +6,8 @@ import io.idempotent.IdempotencyEvent.Outcome;
 import io.idempotent.spi.Bytes;
 
 /**
- * The kinds of outcomes, and the envelope that each is stored in.
+ * The kinds of outcomes that a record can store. Each outcome is stored in an <em>envelope</em>, a byte array with this
+ * layout:
  *
  * <pre>
  *   byte 0   format version: 1, or 2 if the trace of the call is at the end
@@ -15,8 +16,9 @@ import io.idempotent.spi.Bytes;
  *   last     version 2: the ids of the trace (16 bytes) and of the span (8 bytes) in which the call ran
  * </pre>
  *
- * Version 3 is written by {@link OutcomeCipher}, and shows only its kind. An envelope of another version, or one that
- * cannot be read, is {@link #GONE}: it proves that the operation is done, so it is never run again.
+ * {@link OutcomeCipher} writes version 3, in which only the kind is readable without decryption. An envelope that has
+ * an unknown version or is unreadable counts as {@link #GONE}. It still proves that the call is done, so the call never
+ * runs again.
  */
 public enum OutcomeKind {
     /** The result was null. For a void method, the content is one zero byte. */
@@ -31,17 +33,33 @@ public enum OutcomeKind {
     GONE(4, Outcome.EXECUTED),
     /** An HTTP response, as the HTTP module wrote it. */
     RESPONSE(5, Outcome.EXECUTED),
-    /** An HTTP response that has also passed the application's codec. */
+    /**
+     * An HTTP response that the HTTP module serialized and the application's own codec then encoded, for example to
+     * encrypt it.
+     */
     CODED_RESPONSE(6, Outcome.EXECUTED),
     /** An exception that {@code replayOn} lists, written by the application's codec. */
     CODED_REJECTION(7, Outcome.REJECTED),
-    /** A {@link FilteredOutcome} of a method that returned. Release 1.0.0 reads it as {@link #GONE}. */
+    /**
+     * The method's result together with the HTTP response that was sent for it; see {@link FilteredOutcome}. Release
+     * 1.0.0 does not know this kind, and reads it as {@link #GONE}.
+     */
     FILTERED(8, Outcome.EXECUTED),
-    /** A {@link FilteredOutcome} of an exception that {@code replayOn} lists. */
+    /**
+     * An exception that {@code replayOn} lists, together with the HTTP response that was sent for it; see
+     * {@link FilteredOutcome}.
+     */
     FILTERED_REJECTION(9, Outcome.REJECTED),
-    /** A {@link FilteredOutcome} of a method that returned under exact replay. Release 1.1.0 reads it as {@link #GONE}. */
+    /**
+     * The method's result together with the HTTP response that was sent for it, stored with the setting
+     * {@code idempotent.http.exact-replay}; see {@link FilteredOutcome}. Release 1.1.0 does not know this kind, and
+     * reads it as {@link #GONE}.
+     */
     EXACT(10, Outcome.EXECUTED),
-    /** A {@link FilteredOutcome} of an exception that {@code replayOn} lists, under exact replay. */
+    /**
+     * An exception that {@code replayOn} lists, together with the HTTP response that was sent for it, stored with the
+     * setting {@code idempotent.http.exact-replay}; see {@link FilteredOutcome}.
+     */
     EXACT_REJECTION(11, Outcome.REJECTED);
 
     static final byte ENCRYPTED = 3;
@@ -51,7 +69,10 @@ public enum OutcomeKind {
     private static final int TRACE = 24;
     private static final int HEADER = 2;
 
-    /** This array is cached, because each call looks its kind up several times. */
+    /**
+     * Caches {@code values()}, which copies its array each time, because each call looks up its kind of outcome several
+     * times.
+     */
     private static final OutcomeKind[] ALL = values();
 
     private final byte code;
@@ -68,7 +89,8 @@ public enum OutcomeKind {
     }
 
     /**
-     * Puts content of this kind into its envelope.
+     * Returns the bytes to store for an outcome of this kind: the header, the content and, for a traced call, the trace
+     * ids.
      *
      * @param trace the ids of trace and span; of another length if the call is not traced
      */
@@ -80,7 +102,10 @@ public enum OutcomeKind {
                 : Bytes.joined(new byte[] {VERSION, code}, content);
     }
 
-    /** Returns an envelope that records only how a call ended. */
+    /**
+     * Returns the bytes to store for an outcome of this kind that has no content, and so records only how the call
+     * ended.
+     */
     public Bytes withoutContent() {
         return envelope(new byte[0], Bytes.empty());
     }
@@ -102,8 +127,8 @@ public enum OutcomeKind {
     }
 
     /**
-     * Returns whether the first release could have stored this outcome for an HTTP request. The responses of that
-     * release begin with version 1.
+     * Returns whether the library's first release could have stored this outcome for an HTTP request. A response that
+     * was stored by that release has the response format version 1 in its first byte.
      */
     public static boolean mayBeFormat1(Bytes envelope) {
         boolean hasContent = envelope.length() > HEADER;
@@ -117,7 +142,10 @@ public enum OutcomeKind {
                 };
     }
 
-    /** Returns whether an unencrypted envelope holds a result, a response or the message of an exception. */
+    /**
+     * Returns whether an unencrypted outcome contains application data: a result, a response or the message of an
+     * exception.
+     */
     static boolean hasData(Bytes envelope) {
         OutcomeKind kind = of(envelope);
         return kind != NOTHING

@@ -17,8 +17,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores an exception that {@code replayOn} lists, as the name of the listed type and the message. Only a type of that
- * list is ever built, so a stored name is compared, and never loaded.
+ * Serializes and rebuilds the exceptions that {@code replayOn} lists. It stores the name of the listed type and the
+ * exception's message. The stored name is only looked up in that list, so stored data can never make the library load
+ * another class.
  */
 final class RejectionFormat {
     private final List<Class<? extends Exception>> listed;
@@ -28,8 +29,9 @@ final class RejectionFormat {
     }
 
     /**
-     * Serializes a listed exception. If a rebuilt exception would lack a field, such as an error code, the type's name
-     * is left out, so that duplicates get {@code ANSWER_GONE}.
+     * Serializes an exception that {@code replayOn} lists. Only its type and message are stored, so a replayed
+     * exception could lack a field such as an error code. In that case the type's name is left out, and duplicates are
+     * rejected with {@code ANSWER_GONE} instead of getting an incomplete exception.
      */
     byte[] write(Throwable failure) {
         Class<? extends Exception> type = mostSpecific(failure).orElseThrow();

@@ -15,16 +15,17 @@ import io.idempotent.spi.ResultCodec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores the HTTP response that a method returns to a Java caller instead of the JAX-RS runtime. Nothing will report
- * how that response was sent. So it is stored when the method returns, and the call fails if that is impossible.
+ * Serializes an HTTP response that a method returns to a Java caller, and not to the JAX-RS runtime. The library cannot
+ * observe such a response being sent. So it stores the response as soon as the method returns, and fails the call if
+ * that is impossible.
  *
  * @param limit the size of the largest response that is stored, in bytes
  */
 public record ResponseResults(AnswerFormat format, int limit) implements AnswerFormat {
 
     /**
-     * Returns whether the application's codec can store responses. The codec then keeps writing them, so that earlier
-     * releases can read the records.
+     * Returns whether the application's own codec can write and read HTTP responses. If it can, the library lets that
+     * codec store them, as earlier releases did, so that those releases can still read the records.
      */
     public static boolean areStoredBy(ResultCodec codec, AnswerFormat format, Type type) {
         try {

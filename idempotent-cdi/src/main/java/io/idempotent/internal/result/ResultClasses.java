@@ -100,8 +100,9 @@ final class ResultClasses {
     }
 
     /**
-     * Returns the fields that callers can see, with their values. A value that no accessor returns, or that is hidden
-     * from JSON, may be a secret. It is left out, and the round-trip check fails if the copy then differs.
+     * Returns the fields of a result that callers can read, with their values. A field that no accessor returns, or
+     * that an annotation excludes from JSON, may hold a secret and is left out. {@link RoundTripCheck} then rejects the
+     * result if its deserialized copy differs because of that.
      */
     static Map<Field, @Nullable Object> shown(Object result) {
         Map<Field, @Nullable Object> shown = new LinkedHashMap<>();
@@ -131,8 +132,8 @@ final class ResultClasses {
     }
 
     /**
-     * Returns whether the accessor returns the field's value. It is called before the field is read, because the
-     * accessor of a lazy relation fills the field.
+     * Returns whether the accessor returns the field's value. The accessor is called before the field is read, because
+     * the accessor of a lazy JPA relation fills the field.
      */
     private static boolean returns(Method accessor, Field field, Object owner) {
         if (!Accessors.isAccessor(accessor, field)) {
@@ -151,8 +152,9 @@ final class ResultClasses {
     }
 
     /**
-     * Finds the accessors of each field that is not hidden: the methods with its name, or else methods of its type that
-     * are named after no field.
+     * Finds the possible accessors of each field, except transient fields and those that an annotation excludes from
+     * JSON. They are the methods that are named after the field. If there are none, they are the methods that return
+     * the field's type and are not named after another field.
      */
     private static Map<Field, List<Method>> accessors(Class<?> type) {
         List<Field> fields = List.of(Comparison.stateOf(type));
@@ -204,7 +206,8 @@ final class ResultClasses {
     }
 
     /**
-     * Builds an object through one of its constructors, and sets the fields that the constructor has not.
+     * Rebuilds an object from the stored values of its fields. It calls one of the class's constructors, and then sets
+     * the fields that the constructor has not set to those values.
      *
      * @param values the stored values; any other field keeps the value that the constructor gives it
      * @throws UnusableValueException if no constructor accepts the values
@@ -219,14 +222,18 @@ final class ResultClasses {
                 }
                 return built;
             } catch (ReflectiveOperationException rejected) {
-                // The next constructor may accept the values. The failure is not reported, since it can quote a value.
+                // Try the next constructor. The exception is not reported, because its message could reveal a value of
+                // the result.
             }
         }
         throw new UnusableValueException(
                 "no constructor of " + type.getTypeName() + " accepts the values of its fields");
     }
 
-    /** Returns the constructors in the same order on every node: first the one without parameters, then the longest. */
+    /**
+     * Returns the constructors in the order in which they are tried, which is the same on every node. The one without
+     * parameters comes first, followed by the others with the most parameters first.
+     */
     private static List<Constructor<?>> constructors(Class<?> type) {
         return type.isRecord()
                 ? List.of(RoundTripCheck.canonical(type))
@@ -240,8 +247,8 @@ final class ResultClasses {
     }
 
     /**
-     * Matches the parameters with the fields: by name if the class has parameter names, or else by type in the fields'
-     * order.
+     * Chooses the constructor's arguments from the stored field values. A parameter is matched to a field by name if
+     * the class was compiled with parameter names. Otherwise it gets the first unused field of a suitable type.
      */
     private static @Nullable Object[] arguments(Constructor<?> constructor, Map<Field, @Nullable Object> values) {
         List<Field> unused = new ArrayList<>(List.of(Comparison.stateOf(constructor.getDeclaringClass())));
@@ -261,8 +268,8 @@ final class ResultClasses {
 
     private static void set(Object built, Map<Field, @Nullable Object> values) throws IllegalAccessException {
         for (Map.Entry<Field, @Nullable Object> value : values.entrySet()) {
-            // A field that is already equal is not set, so an unmodifiable copy that the constructor has made is
-            // retained.
+            // Leave a field alone if the constructor has already given it an equal value. That value may be an
+            // unmodifiable copy, which should not be replaced.
             if (!new Comparison().isEqual(value.getValue(), Comparison.value(value.getKey(), built))) {
                 clearMisplaced(built, value.getValue(), values);
                 value.getKey().set(built, value.getValue());
@@ -271,8 +278,9 @@ final class ResultClasses {
     }
 
     /**
-     * Clears each field that was not stored and has this value. The constructor has then taken its arguments in another
-     * order than the fields have.
+     * Sets a field to null if the constructor has put the given value into it although nothing was stored for that
+     * field. This happens if the constructor's parameters are in a different order than the fields, so that an argument
+     * was matched to the wrong parameter.
      */
     private static void clearMisplaced(Object built, @Nullable Object value, Map<Field, @Nullable Object> stored)
             throws IllegalAccessException {

@@ -53,8 +53,9 @@ import io.idempotent.spi.ResultCodec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds at deployment which declared result types cannot be replayed: builds a sample with a value in every field,
- * and runs the {@link RoundTripCheck} on it. If no sample can be built, the first call is checked instead.
+ * Checks at deployment whether results of a declared type can be replayed. It builds a sample result with a value in
+ * every field, and lets {@link RoundTripCheck} serialize and deserialize it. If no sample can be built, the result of
+ * the first call is checked instead.
  */
 public final class ResultTypes {
     private static final List<Class<?>> ASYNCHRONOUS =
@@ -90,8 +91,8 @@ public final class ResultTypes {
                     + "|javax\\.xml\\.datatype\\.XML\\w+");
 
     /**
-     * The number of objects at which a sample stops growing. In a model whose classes all refer to each other, a full
-     * sample would have millions of objects.
+     * The maximum number of objects in a sample result that is built for the deployment check. If the application's
+     * classes all refer to each other, a complete sample would have millions of objects.
      */
     private static final int MAX_OBJECTS = 100;
 
@@ -115,7 +116,7 @@ public final class ResultTypes {
 
     /** Describes how the results of an operation are stored. */
     public enum Use {
-        /** No result is stored, because no duplicate gets one. */
+        /** No result is stored, because the operation does not replay results to duplicates. */
         NONE,
         /** The results are HTTP responses, which are stored as the runtime writes them. */
         RESPONSE,
@@ -126,7 +127,7 @@ public final class ResultTypes {
     }
 
     /**
-     * Returns why a declared type cannot be a result.
+     * Returns the reason why results of a declared type cannot be stored and replayed, if there is one.
      *
      * @param declared a method's generic return type
      * @param use how its values are stored
@@ -142,7 +143,8 @@ public final class ResultTypes {
         if (problem.isPresent() && check.objects <= MAX_OBJECTS) {
             return problem;
         }
-        // A sample that was cut off at MAX_OBJECTS proves nothing, so its problem only causes a warning.
+        // If the sample result was cut off at MAX_OBJECTS, its problem may not occur in real results. So only warn, and
+        // do not fail the deployment.
         problem.or(() -> check.doubts.stream().findFirst())
                 .ifPresent(doubt -> warning.accept("the result type may not be storable: " + doubt));
         return Optional.empty();
@@ -173,8 +175,8 @@ public final class ResultTypes {
     }
 
     /**
-     * Returns whether the sample has exceeded {@link #MAX_OBJECTS} and a warning has been found. The check then stops,
-     * because JSON-B would take seconds to find a second warning.
+     * Returns whether the check can stop early, because the sample result has exceeded {@link #MAX_OBJECTS} and there
+     * is already a warning to report. JSON-B would take seconds to check the rest of such a large sample.
      */
     private boolean isSettled() {
         return objects > MAX_OBJECTS && !doubts.isEmpty();
@@ -185,8 +187,8 @@ public final class ResultTypes {
     }
 
     /**
-     * Reports only the failures of JSON-B itself. If a class of the application throws, the sample's values may be the
-     * cause.
+     * Returns the deployment error for a failure to serialize a sample result, if JSON-B itself has failed. Returns
+     * empty if the application's code has thrown, because the made-up sample values may be the cause.
      */
     private static Optional<String> reportedByJsonb(Type declared, Throwable failure) {
         Throwable root = Problem.rootCause(failure);
@@ -320,14 +322,15 @@ public final class ResultTypes {
     }
 
     /**
-     * Checks a generic or annotated class. Its sample may be unlike its real values, so a problem only causes a
-     * warning.
+     * Checks whether a generic class, or a class with JSON annotations, can be stored. A made-up sample of such a class
+     * may be unlike real results, so a problem only causes a warning.
      */
     private void probe(Class<?> type) {
         if (!ResultClasses.isMappedByJsonb(type)) {
             doubting(() -> verify(bean(type), type));
         } else if (!ResultClasses.hasAdapter(type)) {
-            // A JSON-B format annotation may round the values of a sample, so only the types of the fields are checked.
+            // A JSON-B format annotation may round the made-up values of a sample, which would look like data loss. So
+            // check only the types of the fields.
             doubting(() -> {
                 Arrays.stream(Comparison.stateOf(type)).forEach(this::of);
                 Arrays.stream(type.getConstructors())
@@ -425,7 +428,8 @@ public final class ResultTypes {
         Map<Field, @Nullable Object> values = new LinkedHashMap<>();
         for (Field field : Comparison.stateOf(type)) {
             Object value = Modifier.isTransient(field.getModifiers()) ? null : of(field);
-            // A field that callers cannot see gets no sample value, because the constructor may derive it.
+            // Give no sample value to a field that callers can neither read nor pass to a constructor. The constructor
+            // may compute that field from the others.
             if (value != null && (ResultClasses.isShown(field, type) || isParameter(field, type))) {
                 values.put(field, value);
             }
@@ -443,7 +447,10 @@ public final class ResultTypes {
                 .anyMatch(parameter -> parameter.getName().equals(field.getName()));
     }
 
-    /** Checks a sample apart from the object that holds it, because a field of this type may be null in all results. */
+    /**
+     * Checks that the sample value of one field or sealed subtype survives serialization. It is checked separately from
+     * the object that contains it, because real results may always have null in its place.
+     */
     private void verify(@Nullable Object sample, Class<?> declared) {
         if (sample == null || isSettled()) {
             return;
@@ -488,7 +495,8 @@ public final class ResultTypes {
      */
     private @Nullable Object of(Field field) {
         return member(field.getDeclaringClass(), field.getName(), () -> {
-            // A JSON tree has no sample, so the round-trip check would not notice its missing accessor.
+            // No sample value is built for a JSON tree, so serializing the sample would not reveal that the field lacks
+            // an accessor. Check for the accessor here.
             if (JsonTree.of(field.getType()).isPresent() && !ResultClasses.hasAccessorOfItsType(field)) {
                 doubts.add(notReplayable(field.getDeclaringClass(), "no accessor returns '" + field.getName() + "'"));
             }
@@ -502,8 +510,8 @@ public final class ResultTypes {
     }
 
     /**
-     * Builds a sample for a member. It drops the warnings about that member if the class has an adapter or hides the
-     * member.
+     * Builds the sample value for one field or record component. Warnings about that member's type are dropped if its
+     * class has a JSON-B adapter, or excludes the member from JSON.
      */
     private @Nullable Object member(Class<?> owner, String name, Supplier<@Nullable Object> sampling) {
         int knownDoubts = doubts.size();

@@ -41,9 +41,12 @@ import io.idempotent.spi.ResultCodec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the results of one type, and checks that each can be replayed: it reads the bytes back, and compares the objects. The check is
- * skipped for strings, plain numbers and constants. It is also skipped for a JSON record of ordinary single values that its constructor
- * and accessors leave unchanged, once one without a null has passed. Thread-safe.
+ * Serializes the results of one type, and checks that each can be replayed: it deserializes the bytes again and
+ * compares the copy with the original. This class is thread-safe.
+ *
+ * <p>To save time, the check is skipped for strings, plain numbers and enum constants. It is also skipped for a Java
+ * record that is stored as JSON, once an instance without nulls has passed. The record must contain only simple values
+ * that JSON is known to preserve, and its constructor and accessors must leave them unchanged.
  */
 final class RoundTripCheck {
     static final String REMEDY =
@@ -116,9 +119,10 @@ final class RoundTripCheck {
     /**
      * A serialized result.
      *
-     * @param deviation how a replay would differ, if the call may commit nevertheless
+     * @param deviation a description of how a replay would differ from the result, if the difference is too small to
+     *     fail the call; empty if there is no difference
      */
-    @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
+    @SuppressWarnings("ArrayRecordComponent") // This record's equals and hashCode are never used.
     record Written(byte[] content, Optional<String> deviation) {}
 
     /** Writes and checks a result like {@link #check}, but returns only the bytes, even if a replay would differ. */
@@ -149,8 +153,8 @@ final class RoundTripCheck {
     }
 
     /**
-     * Reads the content back, and compares it with the result. Content above the limit is not read, since the caller
-     * rejects it.
+     * Deserializes the serialized result, and compares the copy with the original. Content above the size limit is not
+     * checked, because it will be rejected as too large anyway.
      */
     private Written verified(Object result, byte[] content, Supplier<Optional<Written>> exact) {
         boolean isAccepted = hasPassed && isUnchangedByConstructor(result);
@@ -168,7 +172,8 @@ final class RoundTripCheck {
             if (!isAccepted) {
                 throw failure;
             }
-            // Earlier releases committed such a result without a check, so the failure does not fail the call.
+            // Once one result of this type had passed, earlier releases committed later results without a check. So
+            // this failure must not fail the call.
             String why = failure instanceof UnusableValueException
                     ? String.valueOf(failure.getMessage())
                     : "it cannot be read back";
@@ -198,7 +203,10 @@ final class RoundTripCheck {
         }
     }
 
-    /** Returns whether JSON is known to preserve this value, whose type has no subclasses. */
+    /**
+     * Returns whether JSON is known to preserve this value, so that it need not be deserialized and compared. The
+     * value's declared type must be one that has no subclasses.
+     */
     private static boolean isOrdinary(@Nullable Object value) {
         if (value instanceof Record) {
             return hasOrdinaryComponents(value);
@@ -241,8 +249,8 @@ final class RoundTripCheck {
     }
 
     /**
-     * Writes the typed format after plain JSON has failed. Plain JSON comes first, so that earlier releases can read
-     * every result that they could store.
+     * Serializes the result as {@link TypedJson} after plain JSON has failed to preserve it. Plain JSON is always tried
+     * first, so that earlier releases can still read every result that they could have stored themselves.
      */
     private Written typed(Object result, JsonbResultCodec json, RuntimeException plainFailure) {
         try {
@@ -255,8 +263,10 @@ final class RoundTripCheck {
     }
 
     /**
-     * Returns whether plain JSON may have failed at something that the typed format can store, such as a date in a map. Its
-     * message would then blame the wrong value. No format stores a result of an undeclared subclass.
+     * Decides which failure to report if both plain JSON and {@link TypedJson} have failed. Returns true, for the
+     * failure of {@code TypedJson}, if plain JSON may have failed at a value that {@code TypedJson} can store, such as
+     * a date in a map. The message from plain JSON would then blame the wrong value. Neither format can store a result
+     * whose class is a subclass of the declared class.
      */
     private boolean isOvercomeByTypedFormat(RuntimeException plainFailure, Object result) {
         boolean isSubclass = Shape.of(type) instanceof Shape.Fields declared && declared.type() != result.getClass();
@@ -342,8 +352,8 @@ final class RoundTripCheck {
     }
 
     /**
-     * Returns whether the element has a JSON annotation of any library. Such an annotation may set a format, which can
-     * preserve one value and alter the next.
+     * Returns whether the element has a JSON annotation of any library. Such an annotation may set a format that
+     * preserves some values and alters others, so one successful check says nothing about later results.
      */
     static boolean hasJsonAnnotation(AnnotatedElement element) {
         return Arrays.stream(element.getAnnotations())

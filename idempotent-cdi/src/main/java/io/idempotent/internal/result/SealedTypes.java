@@ -14,7 +14,10 @@ import java.util.stream.Stream;
 import io.idempotent.internal.types.DeclaredTypes;
 import io.idempotent.internal.types.JdkClasses;
 
-/** Finds the variants of a sealed type. The declared type lists them, so stored data only chooses among them. */
+/**
+ * Finds the <em>variants</em> of a sealed type, which are the concrete classes that it permits. Stored data can only
+ * choose among these classes, and cannot name any other.
+ */
 final class SealedTypes {
     private SealedTypes() {}
 
@@ -27,8 +30,9 @@ final class SealedTypes {
     }
 
     /**
-     * Returns the concrete types that a value can have, subclasses first. Each is stored by its simple name, so that it
-     * can move to another package. Two types with the same simple name are stored by their full names.
+     * Returns the concrete types that a value of the sealed type can have, subclasses first. The map's keys are the
+     * names under which the types are stored. That is normally the simple name, so that a class can move to another
+     * package. Two types with the same simple name are stored under their full names.
      */
     static Map<String, Type> variants(Type sealed) {
         List<Class<?>> classes = concrete(Shape.raw(sealed)).distinct().toList();
@@ -53,8 +57,8 @@ final class SealedTypes {
     }
 
     /**
-     * Returns the variant with the type arguments of the sealed type. For a {@code Result<Order>}, the variant {@code
-     * Ok<T> implements Result<T>} is an {@code Ok<Order>}.
+     * Applies the type arguments of a sealed type to one of its permitted subclasses. For example, for a
+     * {@code Result<Order>}, the subclass {@code Ok<T> implements Result<T>} becomes {@code Ok<Order>}.
      */
     private static Type withArguments(Class<?> variant, Type sealed) {
         List<Type> variables = List.of(variant.getTypeParameters());

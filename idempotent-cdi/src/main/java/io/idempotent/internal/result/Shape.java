@@ -21,8 +21,8 @@ import io.idempotent.internal.types.JsonTree;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Describes how {@link TypedJson} stores the values of a declared type. It follows from that type, never from stored
- * data.
+ * Describes how {@link TypedJson} stores the values of a declared type, for example as a map or field by field. The
+ * shape is derived from the declared type alone, never from stored data.
  */
 sealed interface Shape {
 
@@ -30,13 +30,13 @@ sealed interface Shape {
     record Leaf(Type type) implements Shape {}
 
     /**
-     * A value that has one of several named types: a variant of a sealed type, or a type that is allowed for an open
-     * type such as {@code Object}.
+     * A value that can have one of several types, and is stored with the name of its type. The types are the subclasses
+     * of a sealed type, or the JDK types that {@link OpenTypes} allows in place of {@code Object}.
      */
     record Choice(Map<String, Type> types) implements Shape {
         /**
-         * Returns the name of the first type that the value is an instance of. A subclass fails the round-trip check
-         * later.
+         * Returns the name of the first listed type that the value is an instance of. If the value's class is only a
+         * subclass of that type, {@link RoundTripCheck} rejects the value later.
          */
         Optional<String> nameOf(Object value) {
             return types.entrySet().stream()
@@ -46,7 +46,7 @@ sealed interface Shape {
         }
     }
 
-    /** An {@code Optional}. */
+    /** An {@code Optional}, which is stored as a JSON array with no element or one element. */
     record Maybe(Type content) implements Shape {}
 
     record Array(Type element) implements Shape {}
@@ -57,13 +57,16 @@ sealed interface Shape {
     /** A map. Its entries are read into the new map that {@code empty} creates. */
     record Entries(Type key, Type value, Supplier<Map<@Nullable Object, @Nullable Object>> empty) implements Shape {}
 
-    /** A node of Jackson or Gson. */
+    /** A node of a Jackson or Gson JSON tree. */
     record Tree(JsonTree library, Class<?> type) implements Shape {}
 
     /** A record or class of the application, which is stored field by field. */
     record Fields(Class<?> type) implements Shape {}
 
-    /** Returns the shape of a declared type, which is a {@link Choice} if the type is open or sealed. */
+    /**
+     * Returns how the values of a declared type are stored. The result is a {@link Choice} if the type is sealed, or is
+     * as general as {@code Object}.
+     */
     static Shape of(Type type) {
         Class<?> raw = raw(type);
         if (OpenTypes.isOpen(raw)) {
@@ -111,7 +114,10 @@ sealed interface Shape {
                 : DeclaredTypes.resolved(generic.getTypeParameters()[index], type);
     }
 
-    /** Returns the class of a type. Unlike {@link DeclaredTypes#raw}, it does not look into an {@code Optional}. */
+    /**
+     * Returns the raw class of a type. For {@code Optional<T>} that is {@code Optional}, whereas
+     * {@link DeclaredTypes#raw} returns the class of {@code T}.
+     */
     static Class<?> raw(Type type) {
         Type outer = type instanceof ParameterizedType generic ? generic.getRawType() : type;
         return outer instanceof Class<?> known ? known : DeclaredTypes.raw(type);

@@ -25,8 +25,8 @@ import io.idempotent.internal.types.UnusableValueException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The second format of results, for those that plain JSON cannot replay. It is a stored format: {@link #MARK}, then JSON that
- * follows the {@link Shape} of the declared type.
+ * Serializes the results that plain JSON cannot restore, for example instances of a sealed type. The stored text is the
+ * prefix {@link #MARK}, followed by JSON whose structure depends on the {@link Shape} of the declared type:
  *
  * <pre>
  *   choice            {"Paid": value}
@@ -41,8 +41,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class TypedJson {
     /**
-     * The prefix of this format. No JSON begins like this, so a release that knows only plain JSON reports the result
-     * as gone, and never misreads it.
+     * The prefix that identifies a result in this format. No valid JSON begins like this. So an older release that
+     * knows only plain JSON rejects duplicates with {@code ANSWER_GONE}, and never misreads the result.
      */
     static final String MARK = "@1";
 
@@ -55,8 +55,9 @@ final class TypedJson {
     }
 
     /**
-     * Returns whether this format may store results of the declared type. It may not for an open type such as
-     * {@code Object}, because such a method would deploy, and then fail for every class of the application.
+     * Returns whether this format may store results of the declared type. The result is false if that type is as
+     * general as {@code Object}. Such a method would otherwise pass the deployment check, and then fail whenever it
+     * returns an instance of an application class.
      */
     static boolean isFor(Type declared) {
         return !OpenTypes.isOpen(Shape.raw(declared));
@@ -93,7 +94,8 @@ final class TypedJson {
         } else if (shape instanceof Shape.Entries entries) {
             writeAll(((Map<?, ?>) value).entrySet(), out, entry -> {
                 at(() -> "a key of a map", () -> write(entry.getKey(), entries.key(), out.add("["), depth));
-                // The keys of a map can be data, so the message names only the class of the value.
+                // A map's key may be sensitive data, so an error message does not say which entry has failed. It names
+                // only the class of the value.
                 at(() -> "an entry of a map", () -> write(entry.getValue(), entries.value(), out.add(","), depth));
                 out.add("]");
             });
@@ -143,8 +145,8 @@ final class TypedJson {
     }
 
     /**
-     * Writes a part of the result, and adds that part's place to the message of a failure. Only a message that begins
-     * with a space still lacks its place.
+     * Writes a part of the result. If that fails, the part's place, such as a field's name, is put in front of the
+     * error message. By convention, only a message that begins with a space still needs its place.
      */
     private static void at(Supplier<String> place, Runnable writing) {
         try {

@@ -27,9 +27,9 @@ import io.idempotent.internal.types.JdkClasses;
 enum Visibility implements PropertyVisibilityStrategy {
 
     /**
-     * Selects the members to write: public fields, and the values of public methods such as {@code getTotal} or
-     * {@code total}. It skips computed properties, which can fail, and members that an annotation of any library hides
-     * from JSON.
+     * Selects the members to write: public fields, and the values of public accessors such as {@code getTotal()} or
+     * {@code total()}. It skips computed properties, because their getters can throw. It also skips members that an
+     * annotation of any library, such as {@code @JsonIgnore}, excludes from JSON.
      */
     SHOWN {
         @Override
@@ -65,7 +65,10 @@ enum Visibility implements PropertyVisibilityStrategy {
     private static final Pattern PREFIX = Pattern.compile("^(get|set|is)(?=\\p{Lu})");
     private static final Pattern TWO_CAPITALS = Pattern.compile("get\\p{Lu}{2}");
 
-    /** These annotations hide a member. They are matched by name, so that their libraries stay optional. */
+    /**
+     * The simple names of the annotations that exclude a member from JSON. They are matched by name, so that their
+     * libraries stay optional.
+     */
     private static final Set<String> HIDING = Set.of("JsonbTransient", "JsonIgnore", "JsonIgnoreType", XML);
 
     private static boolean isOfApplication(Field field) {
@@ -84,7 +87,10 @@ enum Visibility implements PropertyVisibilityStrategy {
                         || (TWO_CAPITALS.matcher(name).lookingAt() && name.equalsIgnoreCase("get" + field.getName())));
     }
 
-    /** Returns whether a getter's property has a field or a setter, or its class declares its own JSON mapping. */
+    /**
+     * Returns whether a getter's value can be restored from JSON, and so is not merely computed. That is assumed if the
+     * property has a field or a setter, or if its class declares its own JSON mapping.
+     */
     private static boolean canBeSet(Method method) {
         String property = property(method);
         Class<?> type = method.getDeclaringClass();
@@ -159,8 +165,9 @@ enum Visibility implements PropertyVisibilityStrategy {
     }
 
     /**
-     * Recognizes a getter with {@code @JsonProperty}. Panache generates one for each public field of an entity, and
-     * hides that field only from XML.
+     * Returns whether the member is a getter with {@code @JsonProperty}. Such a property belongs in JSON even if it has
+     * {@code @XmlTransient}. Panache generates such a getter for each public field of an entity, and adds
+     * {@code @XmlTransient} to the field only to keep it out of XML.
      */
     private static boolean isGetterForJson(AnnotatedElement member) {
         return member instanceof Method method

@@ -4,8 +4,8 @@
 /**
  * Turns the outcome of a call into the bytes that a store holds, and back.
  *
- * <p>Each operation has an {@link OutcomeFormat}. It puts a result, an exception ({@link RejectionFormat}) or an HTTP
- * response into the envelope of its {@link OutcomeKind}, which {@link OutcomeCipher} may then encrypt. A
+ * <p>Each operation has an {@link OutcomeFormat}. It serializes a result, an exception ({@link RejectionFormat}) or an
+ * HTTP response, and adds a header with the {@link OutcomeKind}. {@link OutcomeCipher} may then encrypt these bytes. A
  * {@link FilteredOutcome} holds an outcome together with the response that was sent for it.
  *
  * <p>Before a result is stored, {@link RoundTripCheck} reads it back, and {@link Comparison} compares the copy with the
