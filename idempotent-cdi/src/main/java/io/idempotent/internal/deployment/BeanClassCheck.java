@@ -59,8 +59,8 @@ public final class BeanClassCheck {
     }
 
     /**
-     * Reports a class-level {@code @Idempotent} that takes its key from the HTTP request if the class has no JAX-RS
-     * resource method. Such an annotation applies only to resource methods, so it would have no effect.
+     * Reports a class whose class-level {@code @Idempotent} takes its key from the HTTP request, but which has no
+     * JAX-RS resource method. Such an annotation applies only to resource methods, so it would have no effect.
      */
     private static List<Problem> withoutRequests(String className) {
         List<BeanMethod> idempotent = idempotentMethods(className);
@@ -120,7 +120,8 @@ public final class BeanClassCheck {
 
     private static Problem onInterface(Class<?> type, String place) {
         if (InterceptionCheck.isRepository(type)) {
-            return InterceptionCheck.onInterface(type); // The server generates the repository's implementation.
+            // The server generates a repository's implementation, so the user has no class to move the annotation to.
+            return InterceptionCheck.onInterface(type);
         }
         return new Problem(
                 Message.ANNOTATED_INTERFACE,
@@ -129,9 +130,9 @@ public final class BeanClassCheck {
     }
 
     /**
-     * Returns whether the {@code @Idempotent} annotation that was found is meant for this method. An annotation on the
-     * method always is. An annotation on the class is meant for the business methods that other beans call, and not for
-     * callbacks or for the protected methods that subclasses call or override.
+     * Returns whether the {@code @Idempotent} annotation that was found applies to this method. An annotation on the
+     * method itself always does. An annotation on the class applies only to the business methods that other beans call.
+     * It does not apply to lifecycle callbacks, or to protected methods, which are there for subclasses.
      */
     private static boolean isMeant(Method method, Binding found) {
         boolean interceptable = (method.getModifiers() & (Modifier.PRIVATE | Modifier.PROTECTED | Modifier.STATIC)) == 0

@@ -130,9 +130,9 @@ public record BeanMethod(Method method, Class<?> beanClass) {
     }
 
     /**
-     * Returns whether both objects stand for the same method in the same bean class or in a subclass of it. A subclass
-     * counts as the same bean, because the container may have generated it, or it may replace the bean that it extends.
-     * {@link SharedOperations} reports all other subclasses.
+     * Returns whether both objects stand for the same method of the same bean. A subclass of the bean class counts as
+     * the same bean, because the container may have generated the subclass, or the subclass may replace the original
+     * bean. If a subclass is really a separate bean, {@link SharedOperations} reports it.
      */
     boolean isSame(BeanMethod other) {
         return method.equals(other.method)
@@ -205,8 +205,9 @@ public record BeanMethod(Method method, Class<?> beanClass) {
     }
 
     /**
-     * Returns whether the result type is exactly one of the response classes that the library can rebuild for a replay.
-     * A rebuilt response could not be returned as a subclass.
+     * Returns whether the result type is exactly one of the response classes, such as the JAX-RS {@code Response}, that
+     * the library can rebuild for a replay. The result is false for a subclass, because the rebuilt response would not
+     * be an instance of it.
      */
     boolean returnsPlainResponse() {
         return REBUILT_RESPONSES.contains(DeclaredTypes.raw(result()).getName());
@@ -240,9 +241,9 @@ public record BeanMethod(Method method, Class<?> beanClass) {
     }
 
     /**
-     * Returns whether the method has only a class-level {@code @Idempotent} that does not apply to it. If that
-     * annotation takes its key from the HTTP request, it applies only to the resource methods that need a key. All
-     * other methods of the class, except sub-resource locators, are exempt from it.
+     * Returns whether the class has an {@code @Idempotent} annotation that does not apply to this method. If a
+     * class-level annotation takes its key from the HTTP request, it applies only to resource methods that need a key,
+     * and to sub-resource locators. All other methods are exempt, unless they have their own annotation.
      */
     public boolean isExemptFromClassAnnotation() {
         return !needsKey()

@@ -12,9 +12,9 @@ import io.idempotent.internal.settings.Problem;
 
 /**
  * Runs all checks that concern a bean class as a whole; {@link MethodCheck} has the checks for a single method.
- * {@link DeploymentChecks} reports the problems as errors. If a server reveals a class only at startup or at its first
- * call, the problems are warnings, because such an application deployed with release 1.0.0. This class is not
- * thread-safe.
+ * {@link DeploymentChecks} reports the problems as errors. Some servers make a class known to the library only at
+ * startup or at its first call. The problems of such a class are only warnings, because release 1.0.0 let that
+ * application deploy. This class is not thread-safe.
  */
 public final class ClassChecks {
 

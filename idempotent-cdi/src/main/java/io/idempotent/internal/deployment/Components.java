@@ -24,8 +24,8 @@ import io.idempotent.internal.platform.ArchiveFiles;
  *
  * @param beans the enabled beans
  * @param intercepted the classes that the container intercepts: managed beans, session beans and message-driven beans
- * @param others other classes that the container has discovered, such as servlets; they reveal modules that have no
- *     beans
+ * @param others other classes that the container has discovered, such as servlets; they are needed to find the modules
+ *     that have no beans
  * @param interceptors the enabled interceptors
  */
 public record Components(

@@ -14,8 +14,8 @@ import io.idempotent.IdempotencyContext;
 import io.idempotent.internal.types.DeclaredTypes;
 
 /**
- * Finds the beans that receive an {@link IdempotencyContext}. Such a bean, and any code that it passes the context to,
- * can read fencing tokens.
+ * Finds the beans that inject or otherwise receive an {@link IdempotencyContext}. Such a bean, and any code that it
+ * passes the context to, can read a call's fencing token: the number that grows with each reservation of a key.
  */
 final class ContextHolders {
     private ContextHolders() {}

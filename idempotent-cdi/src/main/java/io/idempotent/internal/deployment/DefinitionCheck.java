@@ -242,8 +242,9 @@ public final class DefinitionCheck {
     }
 
     /**
-     * Checks the limits of {@code durability = CLAIMED}, which writes the record of the key inside the method's own
-     * transaction. Nothing of such a claim survives a rollback, and the call cannot wait for another transaction.
+     * Rejects the attributes that cannot be combined with {@code durability = CLAIMED}. That mode writes the key's
+     * record inside the method's own transaction. So the record does not survive a rollback, and the call cannot wait
+     * for another transaction that holds the key.
      */
     public DefinitionCheck claim(Definition definition, TransactionBoundary transaction) {
         if (definition.durability() != Durability.CLAIMED) {

@@ -62,9 +62,9 @@ public class DeploymentChecks implements BuildCompatibleExtension {
     private static final String MESSAGE_DRIVEN = "jakarta.ejb.MessageDriven";
 
     /**
-     * The priority of {@code OutsideInterceptor}, which handles duplicates. Interceptors with a higher priority value
-     * run only for first calls. Quarkus checks authorization earlier, at {@code PLATFORM_BEFORE + 150}, so duplicates
-     * must pass those checks too.
+     * The priority of {@code OutsideInterceptor}, which handles duplicates. An interceptor with a higher priority value
+     * runs only for first calls, and not for duplicates. Quarkus checks authorization at the lower value
+     * {@code PLATFORM_BEFORE + 150}, so duplicates must pass its checks too.
      */
     public static final int OUTSIDE_PRIORITY = Interceptor.Priority.PLATFORM_BEFORE + 160;
 
@@ -136,8 +136,8 @@ public class DeploymentChecks implements BuildCompatibleExtension {
      * neither to {@link #recordBeanClass}, but both need checking: a message-driven bean is intercepted, and a
      * decorator is not.
      *
-     * @param type any discovered class; the classes are not filtered by {@code withAnnotations}, because Quarkus would
-     *     warn of each listed annotation whose jar is absent
+     * @param type any discovered class. The annotation above does not filter the classes with {@code withAnnotations},
+     *     because Quarkus would log a warning for each listed annotation whose jar is absent
      */
     @Enhancement(types = Object.class, withSubtypes = true)
     public void recordOther(ClassInfo type) {
@@ -152,8 +152,8 @@ public class DeploymentChecks implements BuildCompatibleExtension {
     }
 
     /**
-     * Makes a class of {@link RetainedBeans} a bean, so that Quarkus does not remove the beans that the library looks
-     * up as unused.
+     * Turns a nested class of {@link RetainedBeans} into a bean. Quarkus removes beans that nothing injects, and the
+     * injection points of this class protect the beans that the library only looks up at run time.
      *
      * @param type a class that implements {@link RetainedBeans}; other containers do not discover these classes
      */
@@ -172,7 +172,8 @@ public class DeploymentChecks implements BuildCompatibleExtension {
      * specializing bean replaces its superclass and takes over the names of its operations.
      */
     private void recordSpecialized(ClassInfo bean) {
-        // ArC does not support specialization, and fails when asked for the name of an annotation whose jar is absent.
+        // Skip this on ArC, the CDI container of Quarkus. It does not support specialization, and it fails when asked
+        // for the name of an annotation whose jar is absent.
         if (!Quarkus.isArc(bean)
                 && bean.hasAnnotation(annotation -> annotation.name().equals(SPECIALIZES))) {
             specialized.add(bean.superClassDeclaration().name());
@@ -206,8 +207,8 @@ public class DeploymentChecks implements BuildCompatibleExtension {
     }
 
     /**
-     * Returns whether the class cannot see the library, which is the case for the server's own beans. Such a class
-     * cannot use the library, and reading its bytecode would slow down every start.
+     * Returns whether the bean's class loader cannot load this library, which is the case for the server's own beans.
+     * Such beans are not checked: they cannot use the library, and reading their bytecode would slow down every start.
      */
     private static boolean isOfServer(String beanClass) {
         return BeanClassCheck.load(beanClass).flatMap(Modules::annotationSeenBy).isEmpty();
@@ -290,8 +291,9 @@ public class DeploymentChecks implements BuildCompatibleExtension {
     }
 
     /**
-     * Returns 1 if the operation has any reconciler bean, and otherwise 0. Only the check at startup reports several
-     * reconcilers, because one of them may be an alternative that replaces the others.
+     * Returns 1 if the operation has any {@code Reconciler} bean, and otherwise 0. The real number is not returned,
+     * because one of several beans may be a CDI alternative that replaces the others. The check at startup reports an
+     * operation that really has several reconcilers.
      */
     private int reconcilers(String operation) {
         return reconciled.contains(operation) ? 1 : 0;

@@ -45,8 +45,8 @@ public record DeploymentContext(
     }
 
     /**
-     * Returns a copy that discards warnings. Use it for checks that run again at startup, so that the warnings are
-     * logged only then.
+     * Returns a copy of this context that discards warnings. It is for the checks that run both at deployment and at
+     * startup, so that their warnings are logged only once, at startup.
      */
     public DeploymentContext withoutWarnings() {
         return new DeploymentContext(
@@ -58,8 +58,9 @@ public record DeploymentContext(
     }
 
     /**
-     * Returns whether any store is configured. If none is, the checks for a suitable store are skipped: an application
-     * that is built ahead of time may configure its stores only at startup, and it does not start without one.
+     * Returns whether any store is configured. If none is, deployment does not check whether each operation has a
+     * suitable store. An application that is built ahead of time may configure its stores only at startup, and startup
+     * fails anyway if there is still no store.
      */
     boolean knowsStore() {
         return hasVolatileStore() || settings.datasource().isPresent();
@@ -89,8 +90,9 @@ public record DeploymentContext(
     }
 
     /**
-     * Chooses which of two owners is registered for an operation name. The first one stays, unless the second is the
-     * same method in a superclass. The superclass then takes over, so that its generated subclasses are accepted too.
+     * Chooses which of two operations with the same name is registered as the name's owner. Normally the first one
+     * stays. If the second is the same method in a superclass of the first bean, the second becomes the owner. All
+     * generated subclasses of that superclass are then accepted as the same operation.
      */
     private static Object holder(Object first, Object second) {
         return first instanceof BeanMethod one

@@ -17,9 +17,9 @@ import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.types.ClassFile;
 
 /**
- * Checks the key of a scheduled job. A key may contain the fire time only if all nodes compute the same value, which
- * holds only for the scheduled times of a cron or calendar trigger. A method that serves several jobs needs a different
- * key for each job.
+ * Checks the key of a scheduled job. If the key contains the timer's fire time, all nodes must compute the same time,
+ * or each node would run the job. That holds only for the scheduled times of a cron or calendar trigger. The class also
+ * checks that a method that several timers call has a key that tells their jobs apart.
  */
 final class FireTimeCheck {
 
@@ -104,8 +104,9 @@ final class FireTimeCheck {
     }
 
     /**
-     * Returns whether the method seems to serve several jobs: its class asks the scheduler's argument, such as a
-     * {@code Timer}, which job has fired, or passes that argument to another method.
+     * Returns whether several timers seem to call the method for different jobs. This is assumed if the method's class
+     * asks the scheduler's argument, such as a {@code Timer}, which job has fired. It is also assumed if the class
+     * passes that argument to another method.
      */
     private static boolean mayServeSeveralJobs(Method method) {
         return Arrays.stream(method.getParameters())

@@ -46,7 +46,8 @@ public class IdempotentClasses implements SyntheticBeanCreator<IdempotentClasses
     }
 
     /**
-     * Returns whether any bean or interceptor receives the {@code IdempotencyContext}, and so can read fencing tokens.
+     * Returns whether any bean or interceptor receives the {@code IdempotencyContext}. Such a class can read a call's
+     * fencing token, the number that grows with each reservation of a key.
      */
     public boolean injectsContext() {
         return injectsContext;

@@ -114,8 +114,9 @@ public final class InterceptionCheck {
     }
 
     /**
-     * Handles a class that uses another copy of the library, which runs its own checks on the class. This copy only
-     * warns if it can see the class too. Two WARs cannot call each other, but a WAR can call an EJB jar.
+     * Handles a class that uses another copy of this library within the same EAR. The other copy checks that class
+     * itself. This copy warns about the two copies only if it can load the class too, because only then can one module
+     * call the other. For example, a WAR can call an EJB jar, but not another WAR.
      */
     private void checkOtherCopy(Class<?> type) {
         ClassLoader library = Idempotent.class.getClassLoader();

@@ -47,7 +47,10 @@ public final class MethodCheck {
             "the work of a CompletionStage or Uni runs outside the method's transaction, so a crash leaves its outcome"
                     + " unknown. Set " + SET_RECOVERY;
 
-    /** The advice for an asynchronous EJB method, which cannot return a {@code CompletionStage}. */
+    /**
+     * The advice in the error message for an asynchronous EJB method. Other asynchronous methods are advised to return
+     * a {@code CompletionStage}, which an asynchronous EJB method cannot do.
+     */
     private static final String MOVE =
             "remove the annotation, and let an asynchronous method of another bean call this one and handle its exceptions";
 
@@ -66,8 +69,8 @@ public final class MethodCheck {
     private static final String DECORATOR = "jakarta.decorator.Decorator";
 
     /**
-     * The HTTP statuses after which a client retries until it succeeds. If such a response were replayed, the retries
-     * could never succeed.
+     * The HTTP statuses that {@code replayStatuses} must not list. A client retries after these statuses, and its
+     * retries could never succeed if the error response were replayed.
      */
     private static final Set<Integer> NEVER_REPLAYED = Set.of(401, 403, 408, 409, 425, 429);
 
@@ -241,8 +244,9 @@ public final class MethodCheck {
     }
 
     /**
-     * Rejects {@code recovery = RECONCILE} on a method that always joins an existing transaction. The record of a call
-     * in doubt must survive a rollback, but in a joined transaction the record is rolled back too.
+     * Rejects {@code recovery = RECONCILE} on a method that always joins an existing transaction. Reconciliation needs
+     * a record of each call whose outcome is unknown, even after a rollback. In a joined transaction, that record would
+     * be rolled back too.
      */
     private void joinedReconciliation() {
         boolean alwaysJoins = !method.isAsync() && !definition.isForRequests() && method.alwaysJoins();

@@ -32,8 +32,8 @@ public final class OverrideCheck {
         for (String listed : configured) {
             String name = ByteOrderMarks.without(listed);
             String className = name.split("/", -1)[0];
-            // Some servers do not report resource classes at deployment, so the class that the override names is
-            // inspected too.
+            // Some servers do not report JAX-RS resource classes at deployment, so "methods" may be incomplete.
+            // Therefore also look at the class that the configuration property names.
             Overrides.prefix(name)
                     .filter(prefix -> !read.contains(prefix)
                             && !prefixes(BeanClassCheck.idempotentMethods(className))

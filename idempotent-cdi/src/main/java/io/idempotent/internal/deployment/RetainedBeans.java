@@ -39,7 +39,7 @@ import org.redisson.api.RedissonClient;
  * match no injection point. On Quarkus, {@link DeploymentChecks} makes each nested class a bean, unless the optional
  * dependency that it needs is absent. The classes are never instantiated.
  */
-@SuppressWarnings("UnusedVariable") // The injection points only have to exist.
+@SuppressWarnings("UnusedVariable") // The parameters are never used, because they only serve as injection points.
 public interface RetainedBeans {
     /** Returns whether all types that the given nested class injects are available at run time. */
     static boolean isLoadable(Class<?> declaration) {
@@ -55,7 +55,9 @@ public interface RetainedBeans {
         }
     }
 
-    /** Retains the beans whose types are always on the class path. */
+    /**
+     * Keeps Quarkus from removing the beans that the library looks up, for the types that are always on the class path.
+     */
     class Core implements RetainedBeans {
         @Inject
         void ofLibrary(
@@ -82,31 +84,46 @@ public interface RetainedBeans {
                 @Any Instance<TenantResolver> tenants) {}
     }
 
-    /** Retains the transaction registry. This is a separate class because Jakarta Transactions is optional. */
+    /**
+     * Keeps Quarkus from removing the transaction registry as an unused bean. This is a separate class because Jakarta
+     * Transactions is optional.
+     */
     class Transactions implements RetainedBeans {
         @Inject
         void retain(@Any Instance<TransactionSynchronizationRegistry> beans) {}
     }
 
-    /** Retains the application's Redis client. This is a separate class because Redisson is optional. */
+    /**
+     * Keeps Quarkus from removing the application's Redis client as an unused bean. This is a separate class because
+     * Redisson is optional.
+     */
     class Redis implements RetainedBeans {
         @Inject
         void retain(@Any Instance<RedissonClient> beans) {}
     }
 
-    /** Retains the {@code OpenTelemetry} bean. This is a separate class because OpenTelemetry is optional. */
+    /**
+     * Keeps Quarkus from removing the {@code OpenTelemetry} bean as unused. This is a separate class because
+     * OpenTelemetry is optional.
+     */
     class Telemetry implements RetainedBeans {
         @Inject
         void retain(@Any Instance<OpenTelemetry> beans) {}
     }
 
-    /** Retains the meter registry. This is a separate class because Micrometer is optional. */
+    /**
+     * Keeps Quarkus from removing the meter registry as an unused bean. This is a separate class because Micrometer is
+     * optional.
+     */
     class Micrometer implements RetainedBeans {
         @Inject
         void retain(@Any Instance<MeterRegistry> beans) {}
     }
 
-    /** Retains the servlet request bean. This is a separate class because Jakarta Servlet is optional. */
+    /**
+     * Keeps Quarkus from removing the servlet request as an unused bean. This is a separate class because Jakarta
+     * Servlet is optional.
+     */
     class Servlets implements RetainedBeans {
         @Inject
         void retain(@Any Instance<HttpServletRequest> beans) {}

@@ -26,8 +26,9 @@ public final class RouteCheck {
     private final Map<String, BeanMethod> byRoute = new ConcurrentHashMap<>();
 
     /**
-     * Adds a method, and warns if an earlier method has the same route but other media types. Methods that take
-     * one-time tokens are skipped, because all operations share the records of used tokens.
+     * Registers a resource method, and warns if an earlier one has the same HTTP method and path but other media types.
+     * Methods with {@code type = TOKEN} are skipped: a one-time token can be used only once across all operations, so
+     * it cannot run both methods.
      */
     public void add(BeanMethod method, Definition definition, Findings findings) {
         if (!method.needsKey() || definition.type() == KeyType.TOKEN) {

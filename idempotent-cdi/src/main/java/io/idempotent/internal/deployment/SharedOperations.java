@@ -55,8 +55,9 @@ public final class SharedOperations {
     }
 
     /**
-     * Finds the shared operations, reports the warnings to {@code findings}, and returns the errors. The methods must
-     * be sorted by their bean classes with {@link #SUPERCLASSES_FIRST}.
+     * Finds the idempotent methods that several beans share under one operation name. It reports the warnings to
+     * {@code findings}, and returns the errors. The methods must be sorted by their bean classes with
+     * {@link #SUPERCLASSES_FIRST}.
      */
     public List<Problem> problems(List<BeanMethod> methods, Findings findings) {
         Map<List<Object>, List<BeanMethod>> operations = new LinkedHashMap<>();
@@ -130,8 +131,9 @@ public final class SharedOperations {
     }
 
     /**
-     * Returns the bean that the method belongs to. A producer reports its declaring class as its bean class too, so the
-     * bean with the most types that fit the class is chosen.
+     * Returns the bean that the method belongs to. Several beans can report the same bean class, because a producer
+     * reports the class that declares it. Among those, the bean whose types include the most supertypes of that class
+     * is chosen.
      */
     private Optional<Bean<?>> beanOf(BeanMethod method) {
         return components.beans().stream()
@@ -169,8 +171,8 @@ public final class SharedOperations {
     }
 
     /**
-     * Returns whether the application seems to use only one of the beans, in which case it is correct. This cannot be
-     * proven, because the application may look up the other beans at run time.
+     * Returns whether the application seems to use only one of the beans that share an operation name, so that the
+     * shared name does no harm. This cannot be proven, because the application may look up the other beans at run time.
      */
     private boolean seemsToUseOnlyOne(List<BeanMethod> active) {
         long injected = active.stream()

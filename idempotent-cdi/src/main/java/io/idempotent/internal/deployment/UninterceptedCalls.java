@@ -125,8 +125,9 @@ final class UninterceptedCalls {
     }
 
     /**
-     * Returns the code of all methods of the class, including inherited ones. Any method of a created object may run,
-     * because calls through its interfaces cannot be traced to it.
+     * Returns the bytecode of all methods of the class, including inherited ones. Once an object is created with
+     * {@code new}, all its methods are searched, because a call through an interface does not show which class it
+     * reaches.
      */
     private List<Code> allCode(String className, Class<?> user) {
         List<Code> all = withInherited.get(className);
@@ -237,9 +238,9 @@ final class UninterceptedCalls {
     }
 
     /**
-     * Returns whether the caller invokes the idempotent method on the bean instance itself. That is the case if the
-     * call is made on {@code this}, or if the caller has no other reference of the bean's type. A {@code @Singleton}
-     * has no client proxy, so every reference to it is the instance itself.
+     * Returns whether the caller invokes the idempotent method directly on its own bean instance, which bypasses the
+     * interceptors. That is the case if the call is made on {@code this}, or if the caller has no other reference of
+     * the bean's type. A {@code @Singleton} has no client proxy, so every reference to it is the instance itself.
      */
     private static boolean callsOwn(Code caller, String type, BeanMethod idempotent) {
         boolean isOfType = caller.method().owner().equals(type);
@@ -294,8 +295,8 @@ final class UninterceptedCalls {
     }
 
     /**
-     * Returns whether the signature denotes the idempotent method, as its own class or a generic superclass or
-     * interface declares it.
+     * Returns whether a method signature from the bytecode refers to the idempotent method. The signature may be the
+     * one in the method's own class, or the one in a generic superclass or interface.
      */
     private static boolean refersTo(Signature signature, BeanMethod idempotent) {
         return signature.name().equals(idempotent.method().getName())
@@ -346,8 +347,8 @@ final class UninterceptedCalls {
     }
 
     /**
-     * Returns the element's qualifiers except {@code @Any}, {@code @Default} and {@code @Named}, with which a bean
-     * still has the default qualifier.
+     * Returns the element's qualifiers, except {@code @Any}, {@code @Default} and {@code @Named}. These three are left
+     * out because a bean that has no others still has the default qualifier.
      */
     private static Set<Annotation> qualifiers(AnnotatedElement element) {
         return Arrays.stream(element.getAnnotations())
