@@ -37,8 +37,9 @@ final class CalendarFields {
     }
 
     /**
-     * Returns the shortest interval of a schedule with these fields, or empty if their syntax is not understood. A
-     * month counts as 31 days, so that any {@code period} that stands for a month fits into the interval.
+     * Returns the shortest time between two firings of a schedule with these fields, or empty if their syntax is not
+     * understood. A month counts as 31 days, so that a job's {@code period} fits into a monthly interval whether it is
+     * 28, 30 or 31 days long.
      */
     static Optional<Duration> interval(String second, String minute, String hour, String dayOfMonth, String dayOfWeek) {
         BitSet seconds = values(second, 60);

@@ -38,16 +38,17 @@ public final class EjbContainer {
                 default -> Optional.empty();
             };
         } catch (ReflectiveOperationException | RuntimeException otherVersion) {
-            // The server's internals are not the expected ones, so the transaction is treated as the caller's. If an
-            // exception then commits it, a warning is logged.
+            // This server version has other internals than expected, so assume that the caller began the transaction.
+            // If that transaction then commits despite an exception, the library logs a warning.
             return Optional.of(false);
         }
     }
 
     /**
-     * Returns whether GlassFish or Payara began the transaction, which is so if the call is {@code REQUIRED} and the
-     * caller had no transaction. The attribute is checked because a deployment descriptor can set another one, for
-     * which the container does not record the caller's transaction.
+     * Returns whether the EJB container of GlassFish or Payara began the current transaction. It did if the method's
+     * transaction attribute is {@code REQUIRED} and the caller had no transaction. A deployment descriptor can override
+     * the annotated attribute, so the attribute is checked here. For other attributes, the container does not record
+     * the caller's transaction.
      */
     private static boolean beganOnGlassFish(Class<?> container) throws ReflectiveOperationException {
         Class<?> services = container.getClassLoader().loadClass("com.sun.ejb.containers.EjbContainerUtilImpl");

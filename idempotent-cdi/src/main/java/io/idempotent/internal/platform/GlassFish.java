@@ -7,8 +7,8 @@ import java.util.concurrent.ThreadFactory;
 import io.idempotent.internal.settings.ServerLookup;
 
 /**
- * Works around the peculiarities of GlassFish, and of Payara, which derives from it. {@link PayaraPool} deals with
- * their connection pool.
+ * Works around the peculiarities of GlassFish, and of Payara, which derives from it. The workarounds for their
+ * connection pool are in {@link PayaraPool}.
  *
  * <p>Products: Payara 6.2025 and 7.2026, GlassFish 7.0. Tests: {@code ServerSuite} deploys a specializing bean and runs
  * Flyway, {@code RedeploySuite.redeploy} finds leaked threads on the other servers, {@code PayaraMicro7IT} deploys a
@@ -18,17 +18,18 @@ public final class GlassFish {
     private GlassFish() {}
 
     /**
-     * Returns whether threads that begin transactions should come from this managed thread factory. GlassFish and
-     * Payara log a warning for each transaction that a plain thread begins. Other servers do not, and WildFly and Open
-     * Liberty retain managed threads after undeployment, which keeps the application in memory.
+     * Returns whether the library's background threads that begin transactions should come from this managed thread
+     * factory. That is true on GlassFish and Payara, which log a warning for each transaction that an unmanaged thread
+     * begins. Other servers log no such warning. On WildFly and Open Liberty, managed threads would even keep the
+     * application in memory after undeployment.
      */
     public static boolean needsManagedThreads(ThreadFactory managed) {
         return managed.getClass().getName().startsWith("org.glassfish.");
     }
 
     /**
-     * Returns whether the server fires CDI's startup events in a library before the {@code @Startup} singletons and the
-     * web modules have started.
+     * Returns whether the server notifies a library's CDI startup observers too early, before the application's
+     * {@code @Startup} singletons and web modules have started.
      */
     public static boolean firesStartupEarly(ServerLookup server) {
         return isGlassFishOrPayara(server);
@@ -45,14 +46,15 @@ public final class GlassFish {
     }
 
     /**
-     * Returns the bean class to declare for a synthetic bean. The container uses that class to find the bean's archive.
-     * If it is not the class of an existing bean, Payara creates a new archive and then cannot deploy an application
-     * with {@code @Specializes}. So this method returns {@code anyBean}, except on ArC, which needs the real class.
+     * Returns the bean class to declare for one of the library's synthetic beans. The container uses that class to find
+     * the bean's archive. If no existing bean has that class, Payara creates a new archive, and then cannot deploy an
+     * application that uses {@code @Specializes}. So this method returns {@code anyBean}. Only ArC, the CDI container
+     * of Quarkus, needs and gets the real class.
      *
      * @param components the container's {@code SyntheticComponents}, by which ArC is recognized
      * @param anyBean the class of any bean in this library's archive
      */
-    @SuppressWarnings("unchecked") // The container uses the class only to find the archive.
+    @SuppressWarnings("unchecked") // The cast is safe, as the container uses the class only to find the archive.
     public static <T> Class<T> syntheticBeanClass(Object components, Class<T> type, Class<?> anyBean) {
         return Quarkus.isArc(components) ? type : (Class<T>) anyBean;
     }

@@ -12,17 +12,18 @@ import io.idempotent.internal.settings.ServerLookup;
 import io.idempotent.internal.settings.Warnings;
 
 /**
- * Lets the library wait for running requests before Helidon MP stops. Helidon fires no {@code Shutdown} event, and
- * interrupts running requests in its first observer of {@code @BeforeDestroyed}. An observer with a negative priority
- * cannot reliably run earlier, because Weld compares priorities by subtraction, which overflows if another observer has
+ * Lets the library wait for running requests before Helidon MP stops, by registering a Helidon shutdown handler. A CDI
+ * observer would come too late: Helidon fires no {@code Shutdown} event, and its own first observer of
+ * {@code @BeforeDestroyed} interrupts running requests. Even a negative priority does not reliably put an observer
+ * before that one. Weld compares priorities by subtraction, which overflows if another observer has
  * {@code Integer.MAX_VALUE}.
  *
  * <p>Products: Helidon 4.2. Test: {@code ShutdownIT.helidon}.
  */
 public final class Helidon {
     /**
-     * The weight of the library's shutdown handler. Helidon runs the handler with the highest weight first, and the
-     * handler that stops CDI has 200.
+     * The weight of the library's shutdown handler, which makes it run before CDI stops. Helidon runs the handler with
+     * the highest weight first, and the handler that stops CDI has the weight 200.
      */
     private static final double WEIGHT = 1000;
 
@@ -56,7 +57,7 @@ public final class Helidon {
         }
     }
 
-    @SuppressWarnings("ReferenceEquality") // A proxy equals only itself.
+    @SuppressWarnings("ReferenceEquality") // The handler compares with ==, because a proxy equals only itself.
     private static InvocationHandler handler(Runnable wait) {
         return (proxy, method, arguments) -> switch (method.getName()) {
             case "shutdown" -> {

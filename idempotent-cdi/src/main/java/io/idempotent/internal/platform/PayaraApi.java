@@ -22,13 +22,21 @@ public final class PayaraApi {
      */
     public final Object manager;
 
-    /** Accesses the transaction in which a component's connections are enlisted. */
+    /**
+     * Gets and sets the transaction in which the server enlists the connections of a component, such as a servlet or an
+     * EJB.
+     */
     public final Property transaction;
 
-    /** Accesses the object that decides whether a component may use {@code UserTransaction}. */
+    /**
+     * Gets and sets the server's object that decides whether a component, such as a servlet or an EJB, may use
+     * {@code UserTransaction}.
+     */
     public final Property permission;
 
-    /** Accesses the object that holds the list of a component's open connections. */
+    /**
+     * Gets and sets the server's object that lists the open connections of a component, such as a servlet or an EJB.
+     */
     final Property handler;
 
     private final Object invocations;
@@ -87,7 +95,7 @@ public final class PayaraApi {
         call(enlist, manager);
     }
 
-    @SuppressWarnings("unchecked") // The elements are never read, only moved between the server's connection lists.
+    @SuppressWarnings("unchecked") // The cast is safe, as the elements are only moved between lists, and never read.
     public List<Object> connections(Object component) {
         return (List<Object>) Objects.requireNonNull(call(connections, manager, call(instance, component), component));
     }

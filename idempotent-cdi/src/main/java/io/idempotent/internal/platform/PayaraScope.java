@@ -8,8 +8,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Temporarily associates a Payara component, such as a servlet or an EJB, with another transaction, and hides the
- * component's open connections from the server. {@link #close} undoes both.
+ * Temporarily associates a Payara component, such as a servlet or an EJB, with another transaction. During that time,
+ * the server does not see the connections that the component had already opened. {@link #close} undoes both changes.
  *
  * <p>Products: Payara 6.2025 and 7.2026, GlassFish 7.0. Test: {@code ServerGuaranteeIT}.
  */
@@ -21,8 +21,9 @@ public final class PayaraScope {
     private final List<Object> ofCaller;
 
     /**
-     * The connections that were opened inside this scope. Removal falls back to the caller's list, because code in the
-     * scope may close a connection that the caller opened.
+     * The connections that were opened inside this scope. The server removes a connection from this list when it is
+     * closed. If the connection is not in this list, it is removed from the caller's list, because the caller may have
+     * opened it before the scope began.
      */
     private final List<Object> opened = new ArrayList<>() {
         @Override

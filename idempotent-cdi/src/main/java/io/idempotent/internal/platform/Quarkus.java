@@ -11,12 +11,16 @@ import java.util.Arrays;
  * <p>Products: Quarkus 3.33. Tests: {@code LiteTest}, {@code QuarkusIT}.
  */
 public final class Quarkus {
-    /** ArC's counterpart of {@code InterceptionFactory}. */
+    /**
+     * The class name of {@code InterceptionProxy}, which ArC, the CDI container of Quarkus, offers in place of CDI's
+     * {@code InterceptionFactory}.
+     */
     public static final String INTERCEPTION_PROXY = "io.quarkus.arc.InterceptionProxy";
 
     /**
-     * The name of a class that is present only if Quarkus has its health extension. The MicroProfile Health API alone
-     * proves nothing: messaging extensions bring its annotations too, but the build supports them only with this class.
+     * The name of a class that is present only if Quarkus has its health extension. Looking for the MicroProfile Health
+     * API is not enough, because messaging extensions bring that API too, and the Quarkus build supports its
+     * annotations only with the health extension.
      */
     public static final String HEALTH_EXTENSION = "io.smallrye.health.SmallRyeHealthReporter";
 

@@ -15,8 +15,8 @@ public final class RequestThreads {
     private RequestThreads() {}
 
     /**
-     * Returns how many request threads may wait for running calls, so that at least half of the threads remain for
-     * other requests.
+     * Returns how many request threads may be blocked by duplicates that wait for a running call. The limit leaves at
+     * least half of the server's request threads for other requests.
      */
     public static int maxWaiting(ServerLookup server) {
         return GlassFish.isGlassFishItself(server)

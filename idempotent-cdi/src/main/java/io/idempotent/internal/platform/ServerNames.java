@@ -92,8 +92,9 @@ public final class ServerNames {
     }
 
     /**
-     * Returns whether the principal is an authenticated user who has no name. JAX-RS gives an unauthenticated request
-     * no principal at all, apart from the placeholder classes in {@code NOBODY}.
+     * Returns whether the principal is an authenticated user who has no name. For an unauthenticated request, JAX-RS
+     * normally has no principal at all. Some products supply a nameless placeholder instead, which {@code NOBODY}
+     * matches and for which the result is false.
      */
     public static boolean lacksName(Principal principal) {
         String name = principal.getName();

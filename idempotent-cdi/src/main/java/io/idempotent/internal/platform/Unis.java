@@ -82,8 +82,9 @@ public final class Unis {
     }
 
     /**
-     * Calls the method now, and returns a {@code Uni} that applies the {@code around} wrapper to each subscription to
-     * the method's {@code Uni}. Outer interceptors can subscribe and cancel just as they could without the wrapper.
+     * Intercepts a method that returns a {@code Uni}. It calls the method now, and returns a {@code Uni} that delegates
+     * to the method's one. The {@code around} wrapper is applied once for each subscription. Outer interceptors can
+     * subscribe and cancel just as they could without the wrapper.
      */
     public static @Nullable Object around(Around around, Callable<@Nullable Object> method) throws Exception {
         AtomicReference<@Nullable Object> returned = new AtomicReference<>();
@@ -121,7 +122,7 @@ public final class Unis {
         return run;
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // The outcome is reported through the future "run".
+    @SuppressWarnings("FutureReturnValueIgnored") // The Uni's outcome is reported through the parameter "run".
     private static void subscribe(Uni<?> uni, Context context, CompletableFuture<@Nullable Object> run) {
         Cancellable subscription = uni.subscribe().with(context, run::complete, run::completeExceptionally);
         run.whenComplete((item, failure) -> {
