@@ -26,8 +26,9 @@ import org.jspecify.annotations.Nullable;
 @Priority(ResponsePipeline.INNERMOST)
 final class ArgumentKeyFilter implements ContainerRequestFilter {
     /**
-     * These requests count as unverified, because only their payload is compared and all callers usually share the
-     * keys.
+     * The rule that decides which response statuses are stored. It is the rule for unverified requests, under which a
+     * 400 releases the key. That rule applies because all callers usually share these keys, and only the payload of a
+     * retry is compared with the first request.
      */
     private static final ResponseStatus STATUSES = ResponseStatus.OF_UNVERIFIED_REQUEST;
 
@@ -39,8 +40,8 @@ final class ArgumentKeyFilter implements ContainerRequestFilter {
     }
 
     /**
-     * Caches what the method's first request has looked up. {@code ofResults} is present if the operation stores the
-     * method's results, and {@code operation} if it stores responses.
+     * Caches the beans that were looked up for the method's first request. {@code ofResults} holds the operation if it
+     * stores the object that the method returns. {@code operation} holds it if it stores HTTP responses.
      */
     private record Beans(
             Optional<KeyedOperation> ofResults, Optional<KeyedOperation> operation, CurrentRequest present) {}

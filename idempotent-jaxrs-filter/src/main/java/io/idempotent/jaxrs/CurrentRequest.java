@@ -15,7 +15,8 @@ class CurrentRequest {
     private volatile Runnable afterCleanup = () -> {};
 
     /**
-     * Returns whether the request has begun its attempt, so that an exception comes from inside the idempotent method.
+     * Returns whether this request has begun an attempt to run its idempotent method. If it has, an exception that
+     * reaches a mapper comes from inside that method, for example from a nested idempotent call.
      */
     boolean isBegun() {
         return isBegun;

@@ -34,8 +34,10 @@ final class EventLoopFilters {
     }
 
     /**
-     * Moves the request to a worker thread right before {@link IdempotentRequestFilter}, which moves it back. If the
-     * key comes from the arguments, the method's interceptor leaves the event loop by itself.
+     * Moves the request from the event loop to a worker thread, so that the next filter,
+     * {@link IdempotentRequestFilter}, may wait for the store. That filter moves the request back. If the key comes
+     * from the method's arguments, this filter moves nothing, because the method's interceptor leaves the event loop by
+     * itself.
      */
     @Priority(ResponsePipeline.INNERMOST - 1)
     private static final class BeforeMethod implements ContainerRequestFilter {

@@ -47,8 +47,9 @@ public class IdempotencyExceptionMapper implements ExceptionMapper<IdempotencyEx
     }
 
     /**
-     * Returns the log message for a server error, whose details the client does not get. The cause is a substitute for
-     * the serializer's exception: it names that exception's type and quotes nothing of the result.
+     * Returns the log message for a rejection with status 500, whose details the client does not get. If serializing
+     * the result failed, the exception's cause is safe to log: it names only the type of the serializer's exception,
+     * and quotes nothing of the result.
      */
     private static String cause(IdempotencyException exception) {
         Throwable cause = exception.getCause();
@@ -72,9 +73,10 @@ public class IdempotencyExceptionMapper implements ExceptionMapper<IdempotencyEx
     }
 
     /**
-     * Returns the status that an operation is configured to send for a call in doubt, without a body that could be
-     * taken for the real response. Returns empty if the exception comes from a nested operation inside an idempotent
-     * request, because that request's own attempt has failed and must not be acknowledged.
+     * Returns the response for a call in doubt (nobody knows whether it took effect), if the operation is configured to
+     * acknowledge such calls with a status. The response has no body, which a client could mistake for the real result.
+     * Returns empty if another operation, called by this request's idempotent method, threw the exception: the request
+     * has then failed, and must not be acknowledged.
      */
     private static Optional<Response> acknowledged(IdempotencyException exception) {
         return exception instanceof InDoubtException inDoubt
@@ -86,8 +88,9 @@ public class IdempotencyExceptionMapper implements ExceptionMapper<IdempotencyEx
     }
 
     /**
-     * Returns whether the current request has begun an idempotent attempt. On a thread without the request scope that
-     * is unknown, and the method returns true so that nothing is acknowledged by mistake.
+     * Returns whether the current request has begun an attempt to run its idempotent method. A thread without the
+     * request scope cannot find that out. The result is then true, so that a failed request never gets an acknowledging
+     * status by mistake.
      */
     private static boolean isInsideOfAnAttempt() {
         try {

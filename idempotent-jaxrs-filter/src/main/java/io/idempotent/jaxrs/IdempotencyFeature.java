@@ -33,7 +33,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Registers the library's filters for each idempotent resource method, including the methods of sub-resources. A method
- * that is transactional but not idempotent gets only the {@link RollbackFilters}.
+ * that is transactional but not idempotent gets only the {@link RollbackFilters}, which keep it from reporting success
+ * after a rollback.
  */
 @Provider
 @ApplicationScoped

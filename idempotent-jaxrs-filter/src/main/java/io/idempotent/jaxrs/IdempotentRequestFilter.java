@@ -51,8 +51,8 @@ final class IdempotentRequestFilter implements ContainerRequestFilter {
     }
 
     /**
-     * Caches the beans that the method's first request has looked up. The operation is empty if the method turns out
-     * not to be intercepted.
+     * Caches the beans that were looked up for the method's first request. {@code operation} is empty if the library's
+     * CDI interceptor does not apply to the method, and the filter then does nothing.
      */
     private record Beans(Optional<KeyedOperation> operation, RequestReader requests, CurrentRequest present) {
 

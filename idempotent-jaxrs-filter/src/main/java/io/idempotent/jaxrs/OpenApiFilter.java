@@ -83,7 +83,8 @@ public class OpenApiFilter implements OASFilter {
                 .filter(path -> path.contains("/idempotent/{place}"))
                 .toList()
                 .forEach(document.getPaths()::removePathItem);
-        // Some servers build the document while CDI is starting, so the archive is searched first.
+        // Look for idempotent classes in the deployed archive before asking CDI, because some servers build the
+        // document while CDI is still starting.
         for (ArchiveContents archive :
                 ServiceLoader.load(ArchiveContents.class, ArchiveContents.class.getClassLoader())) {
             List<Class<?>> resources = archive.idempotentClasses().stream()
@@ -112,7 +113,8 @@ public class OpenApiFilter implements OASFilter {
     }
 
     /**
-     * Returns the shortest documented path that matches the method. A longer match belongs to another resource class.
+     * Finds the method's entry among the paths of the OpenAPI document. Paths are matched by their end, so several can
+     * match. The shortest is chosen, because a longer path belongs to another resource class.
      */
     private static Optional<PathItem> pathOf(DocumentedMethod method, Map<String, PathItem> paths) {
         return paths.keySet().stream()

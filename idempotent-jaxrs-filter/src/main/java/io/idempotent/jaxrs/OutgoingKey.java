@@ -23,9 +23,10 @@ import io.idempotent.jaxrs.internal.client.CurrentKey;
  * To retry after a restart, store the key with your business object, and pass it to {@link #of}.
  *
  * <p>Clients run their filters on other threads for {@code async()}, {@code rx()} and methods that return a
- * {@code CompletionStage}. MicroProfile Context Propagation carries the key there; without it, give such a client an
- * {@link #executor}. Neither reaches every retry of an asynchronous method. A parameter with
- * {@code @HeaderParam("Idempotency-Key")} does, and needs neither this class nor the filter.
+ * {@code CompletionStage}. MicroProfile Context Propagation carries the key to those threads. Without that API, give
+ * the client an {@link #executor}. In both cases, some retries of an asynchronous method can still lose the key. To
+ * avoid that, pass the key in a parameter with {@code @HeaderParam("Idempotency-Key")}, which needs neither this class
+ * nor the filter.
  */
 public final class OutgoingKey {
     private final String key;
@@ -57,15 +58,17 @@ public final class OutgoingKey {
     }
 
     /**
-     * Runs a call with its retries.
+     * Runs the given code, and sends this key with the HTTP requests that it makes, including their retries.
      *
-     * <p>An asynchronous call should return its future, with the retries composed into it. They keep the key until that future
-     * completes, and the stages that you add to the result do not get the key. After that, for example in an
-     * {@code InvocationCallback}, only a request with the same method, path, query and entity gets it.
+     * <p>An asynchronous call should return its future, and that future should complete only after the last retry. The
+     * retries get the key until the future completes. Stages that you chain to the returned future do not get the key.
+     * A later request, for example from an {@code InvocationCallback}, gets the key only if it repeats the method,
+     * path, query and entity of an earlier request.
      *
      * @param call what to run
      * @param <T> its result's type
-     * @return its result, or a copy that completes with it if that is a pending {@code CompletableFuture}
+     * @return the call's result; for an unfinished {@code CompletableFuture}, a copy that completes when the original
+     *     does
      * @throws Exception whatever it throws
      */
     public <T> T during(Callable<T> call) throws Exception {
@@ -80,7 +83,7 @@ public final class OutgoingKey {
      * }</pre>
      *
      * @param threads runs the tasks
-     * @return an executor that ends with the given one
+     * @return a wrapper of the given executor; shutting down either one shuts down both
      */
     public static ExecutorService executor(ExecutorService threads) {
         return new PropagatingExecutor(threads);
@@ -94,8 +97,8 @@ public final class OutgoingKey {
         }
 
         /**
-         * Replaces the key of the executing thread even if the submitting thread has none, so that no task gets a
-         * foreign key.
+         * Runs the task with the idempotency key of the thread that submits it. If that thread has no key, the task
+         * runs without one, so that it never sends a key that the executing thread has from another call.
          */
         @Override
         public void execute(Runnable task) {

@@ -26,14 +26,14 @@ public class OutgoingKeyFilter implements ClientRequestFilter {
     private final String header;
     private final MissingKeyCheck check;
 
-    /** Sends the header {@code Idempotency-Key}, as a quoted string. */
+    /** Creates a filter that sends the key in the header {@code Idempotency-Key}, as a quoted string. */
     public OutgoingKeyFilter() {
         this(KeyHeader.NAME);
     }
 
     /**
-     * Sends another header, whose value is the plain key, as APIs with a header of their own expect it. For a MicroProfile
-     * Rest Client, extend this class with a constructor that names the header.
+     * Creates a filter that sends the key without quotes in a header of your choice, for an API that defines its own
+     * header. For a MicroProfile Rest Client, extend this class with a constructor that names the header.
      *
      * @param header the header's name, such as {@code PayPal-Request-Id} or {@code x-idempotency-key}
      */

@@ -48,9 +48,10 @@ import io.idempotent.spi.Monitoring;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The operators' HTTP API. It lists calls that are running, have failed or are in doubt, and lets operators settle,
- * re-run or erase them. The console page is at {@code idempotent/console}. If your {@code Application} lists its
- * classes itself, add this class to enable the API. {@code docs/operations.md} describes the requests.
+ * The HTTP API for the people who operate the application. It lists calls that are running, have failed or are in doubt
+ * (nobody knows whether they took effect). Operators can record whether such a call took effect, run it again, or erase
+ * its record. The console page is at {@code idempotent/console}. If your {@code Application} lists its classes itself,
+ * add this class to enable the API. {@code docs/operations.md} describes the requests.
  *
  * <p>Only callers with the role that {@code idempotent.http.operators-role} names are served. All others get the
  * response for a URL that does not exist, whatever they send. For that reason one path takes all requests, and no
@@ -128,8 +129,9 @@ public class RecordsResource {
     }
 
     /**
-     * Finds a record by its key, computes a child key of a record, or changes a record. A search uses POST because keys
-     * must not appear in URLs.
+     * Serves the operators' POST requests, which find a record by its key, change a record, or compute a child key (the
+     * idempotency key that the recorded call sent to a remote system). A search uses POST because keys must not appear
+     * in URLs.
      *
      * @param place must be {@code records}
      * @param path {@code search}, or a record's id followed by an action
@@ -167,7 +169,8 @@ public class RecordsResource {
         try {
             return respond(() -> decided(steps[0], steps[1], read(body), operator));
         } catch (IdempotencyException unavailable) {
-            // An erasure may be half done, and the usual text for clients would say that nothing happened.
+            // If the store fails during an erasure, some data may already be erased. Send the exception's own message,
+            // because the standard text of a 503 would claim that nothing happened.
             if (steps[1].equals("erase") && unavailable.refusal() == Refusal.UNAVAILABLE) {
                 return problem(503, String.valueOf(unavailable.getMessage()));
             }
@@ -192,7 +195,8 @@ public class RecordsResource {
         }
         String operation = needed(request, "operation");
         IdempotencyRecords records = bean(IdempotencyRecords.class);
-        // If the API has no authentication, header keys are stored under an empty caller name, so try that name, too.
+        // If the operator names no caller, also search under the empty caller name. An API without authentication
+        // stores its header keys under that name.
         List<Optional<String>> callers = text(request, "caller")
                 .map(name -> List.of(Optional.of(name)))
                 .orElse(List.of(Optional.empty(), Optional.of("")));

@@ -58,9 +58,10 @@ public @interface RequestComparison {
     String[] ignoredCookies() default {};
 
     /**
-     * Body fields that may change, appear or disappear on a retry, for example a delivery counter. In JSON, a field is a path of
-     * member names from the root, such as {@code card.cryptogram}; a path passes through arrays. In a URL-encoded or multipart
-     * form, it is the field's exact name. JSON and URL-encoded forms above 1 MiB are compared by their bytes, with all fields.
+     * Lists the body fields that are not compared, because they may change, appear or disappear on a retry, for example
+     * a delivery counter. In JSON, a field is a path of member names from the root, such as {@code card.cryptogram}; a
+     * path passes through arrays. In a URL-encoded or multipart form, it is the field's exact name. JSON and
+     * URL-encoded forms above 1 MiB are compared by their bytes, with all fields.
      *
      * @return paths or names
      */

@@ -18,14 +18,15 @@ import io.idempotent.jaxrs.internal.replay.ResponsePipeline;
 import io.idempotent.spi.Attempts;
 
 /**
- * Prevents a transactional resource method, idempotent or not, from responding with a success after an idempotent call
- * has rolled its transaction back. Because of this check, such a call can return its error status, and need not throw
- * an exception.
+ * Prevents a transactional resource method from responding with a success although an idempotent call inside it has
+ * rolled the transaction back. This applies whether or not the resource method is idempotent itself. Because these
+ * filters catch that case, the inner call may return an error status instead of throwing an exception.
  */
 final class RollbackFilters {
     /**
-     * The name of the request property that holds the check. A request-scoped bean cannot hold it, because the request
-     * scope is not active if another thread responds.
+     * The name of the request property that holds the rollback check, a task that throws if an idempotent call has
+     * rolled the request's transaction back. A request-scoped bean cannot hold the task, because the request scope is
+     * not active if another thread responds.
      */
     private static final String PROPERTY = "io.idempotent.jaxrs.rollback-check";
 
@@ -36,7 +37,8 @@ final class RollbackFilters {
         try {
             attempts = CDI.current().select(Attempts.class);
         } catch (IllegalStateException noContainer) {
-            // A module without CDI can see this jar in an EAR. It makes no idempotent calls.
+            // This module has no CDI, and only sees the library because both are in one EAR. It makes no idempotent
+            // calls, so it needs no filters.
             return;
         }
         if (attempts.isResolvable()
@@ -48,8 +50,8 @@ final class RollbackFilters {
     }
 
     /**
-     * Starts to collect the request's idempotent calls. It runs before the filters that can move a request to another
-     * thread.
+     * Starts to track the idempotent calls in the request's transaction, so that {@link AfterMethod} can detect a
+     * rollback. This filter runs before the filters that can move a request to another thread.
      */
     @Priority(ResponsePipeline.INNERMOST - 2)
     private static final class BeforeMethod implements ContainerRequestFilter {
@@ -66,8 +68,9 @@ final class RollbackFilters {
     }
 
     /**
-     * Runs the check if the status is below 400, before all other response filters. The runtime maps an exception of
-     * the check like an exception of the resource method.
+     * Fails a response with a status below 400 if an idempotent call has rolled the method's transaction back. This
+     * filter runs before all other response filters. The runtime maps its exception like an exception of the resource
+     * method.
      */
     @Priority(ResponsePipeline.INNERMOST + 1)
     @LeavesEntity

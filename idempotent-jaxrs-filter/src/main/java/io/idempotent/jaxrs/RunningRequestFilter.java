@@ -25,8 +25,9 @@ import io.idempotent.spi.RunningRequests.Request;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets a shutdown wait for each request of an idempotent resource method, from before the application's filters until the response is
- * sent and stored. The request ends with its request scope, unless the runtime reports its end.
+ * Makes a server shutdown wait for the running requests of an idempotent resource method. A request counts as running
+ * from before the application's filters until its response is sent and stored. If the JAX-RS runtime does not report
+ * the end of a request, the end of the request scope is used instead.
  */
 @Priority(0)
 final class RunningRequestFilter implements ContainerRequestFilter {
@@ -85,9 +86,9 @@ final class RunningRequestFilter implements ContainerRequestFilter {
     }
 
     /**
-     * Reports the end of an asynchronous request after all other providers have run, since some servers never destroy
-     * the request scope of such a request. Its priority value is below that of the providers which store the response,
-     * so it finishes after them.
+     * Reports that an asynchronous request has ended, so that a shutdown stops waiting for it. This is needed because
+     * some servers never destroy the request scope of such a request. The low priority value makes this provider finish
+     * after all others, including those that store the response.
      */
     @Priority(-2)
     @LeavesEntity

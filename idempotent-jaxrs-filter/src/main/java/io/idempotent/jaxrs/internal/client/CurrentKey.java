@@ -14,8 +14,9 @@ import org.jspecify.annotations.Nullable;
  * task that has inherited the key. The thread-local is static, because a client is not bound to an application's
  * container.
  *
- * <p>A task also runs the callbacks and dependent stages of its request, which may send unrelated requests. So once the
- * {@link KeyScope} has closed, the key is sent only with the request that the task was started for, and with retries.
+ * <p>A task that sends a request also runs that request's callbacks, and these may send unrelated requests that must
+ * not get the key. So after the call in {@code during} has completed (see {@link KeyScope}), a task sends the key only
+ * with its first request, and with retries of earlier requests.
  */
 public final class CurrentKey {
     private static final ThreadLocal<@Nullable CurrentKey> CURRENT = new ThreadLocal<>();
@@ -26,8 +27,8 @@ public final class CurrentKey {
     private final KeyScope scope;
 
     /**
-     * This is true for a task that inherited the key while the scope was open, until the task has sent its first
-     * request. That request gets the key even if the scope has closed meanwhile.
+     * True if this task inherited the key while the call in {@code OutgoingKey.during} was running, and has not sent a
+     * request yet. The task's first request gets the key even if that call has completed meanwhile.
      */
     private volatile boolean awaitsOwnRequest;
 
@@ -49,7 +50,10 @@ public final class CurrentKey {
             this.awaitsOwnRequest = awaitsOwnRequest;
         }
 
-        /** Gives the calling thread this key, and returns the action that restores its previous one. */
+        /**
+         * Sets this snapshot's key on the calling thread, and returns an action that restores the thread's previous
+         * key.
+         */
         Runnable apply() {
             CurrentKey previous = CURRENT.get();
             set(scope == null ? null : new CurrentKey(scope, awaitsOwnRequest));
@@ -76,8 +80,8 @@ public final class CurrentKey {
     }
 
     /**
-     * Runs a call whose outgoing requests get this key. Stages that the caller chains to the call's result get the key
-     * that the caller had before.
+     * Runs the given code so that its outgoing requests carry the key. If the code returns a future, the stages that
+     * the caller chains to it do not get this key. They get the key that the caller's thread had before, if any.
      */
     public static <T> T during(String key, Callable<T> call) throws Exception {
         Snapshot outside = snapshot();

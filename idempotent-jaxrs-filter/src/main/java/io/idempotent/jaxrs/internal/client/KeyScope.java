@@ -13,8 +13,9 @@ import jakarta.ws.rs.client.ClientRequestContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One call of {@code OutgoingKey.during}, with the requests that have carried its key. The scope is open until that call has
- * returned, and the future that it returned, if any, has completed. Thread-safe.
+ * Tracks one call of {@code OutgoingKey.during}, and remembers which requests have carried its key, so that their
+ * retries are recognized. The scope is open until the call has returned and, if it returned a future, until that future
+ * has completed. Thread-safe.
  */
 final class KeyScope {
     private final String key;

@@ -18,9 +18,10 @@ import io.idempotent.jaxrs.internal.log.Warnings;
 import io.idempotent.jaxrs.internal.platform.Quarkus;
 
 /**
- * Reports the outgoing requests of one client that have no key. A filter cannot tell a key that was lost on another
- * thread from a key that was never set. So a request fails only if its Rest Client method is asynchronous, has
- * {@code @Retry}, and has sent a key before. Any other POST or PATCH without a key causes a warning. Thread-safe.
+ * Warns of, or fails, the outgoing requests of one client that have no idempotency key. A filter cannot know whether a
+ * key was never set, or was lost when a retry moved to another thread. So a request fails only if a loss is likely: its
+ * Rest Client method is asynchronous, has {@code @Retry}, and has sent a key before. Any other POST or PATCH without a
+ * key causes a warning. Thread-safe.
  */
 public final class MissingKeyCheck {
     /** Every MicroProfile Rest Client sets this request property to the interface method that was called. */

@@ -7,11 +7,11 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the key of {@code OutgoingKey.during} from the stages that its caller chains to the returned future. Those
- * stages would run on the thread that completes the request, which has the key. So the caller gets a copy of the
- * future, which completes without that key.
+ * Prevents the key of {@code OutgoingKey.during} from leaking into the stages that the caller chains to the returned
+ * future. Those stages would run on the thread that completes the request, and that thread has the key. So the caller
+ * gets a copy of the future, and the copy is completed without that key on the thread.
  *
- * @param inside the result by which the {@link KeyScope} sees whether the call has completed
+ * @param inside the call's own result, which {@link KeyScope} watches to see whether the call has completed
  * @param outside the result that the caller of {@code during} gets
  */
 record StageBoundary<T>(@Nullable Object inside, T outside) {
@@ -19,10 +19,11 @@ record StageBoundary<T>(@Nullable Object inside, T outside) {
             CompletableFuture.completedStage("").getClass();
 
     /**
-     * Creates the boundary for a call's result. Only the JDK's own unfinished futures are copied, because the caller
-     * may rely on the class of any other result.
+     * Wraps the result of a call, so that stages chained to the result do not get the call's key. Only an unfinished
+     * future of the JDK's own classes is replaced with a copy. Any other result is passed on as it is, because the
+     * caller may rely on its class.
      */
-    @SuppressWarnings("unchecked") // The copy has the class of the result.
+    @SuppressWarnings("unchecked") // The cast is safe, because the copy has the same class as the result.
     static <T> StageBoundary<T> around(T result, CurrentKey.Snapshot callersKey) {
         if (result instanceof CompletableFuture<?> future) {
             if (future.getClass() == CompletableFuture.class && !future.isDone()) {
@@ -39,10 +40,11 @@ record StageBoundary<T>(@Nullable Object inside, T outside) {
     }
 
     /**
-     * Returns a future that completes like the original, but with the caller's key on the thread. If the caller cancels
-     * the copy, or completes it with a timeout, the original ends in the same way.
+     * Returns a future that completes when the original does. While it completes, the thread has the key from outside
+     * {@code OutgoingKey.during}, so dependent stages see that key. If the caller cancels the copy, or completes it
+     * with a timeout, the original ends in the same way.
      */
-    @SuppressWarnings("FutureReturnValueIgnored") // Each future reports its own failure.
+    @SuppressWarnings("FutureReturnValueIgnored") // Failures are passed on to the other future.
     private static <V> CompletableFuture<V> copy(CompletableFuture<V> original, CurrentKey.Snapshot callersKey) {
         CompletableFuture<V> copy = new CompletableFuture<>();
         original.whenComplete((value, failure) -> callersKey.run(() -> complete(copy, value, failure)));

@@ -10,7 +10,8 @@ import java.util.stream.Stream;
 /**
  * Guesses whether a resource method sets state that JAX-RS providers read when they write the response, such as a
  * thread-local that selects the visible fields. A replay skips the method, so that state would be missing. The guess
- * can miss a dependency, so no ordinary retry relies on it.
+ * can miss a dependency. So an ordinary retry, from the same caller after a request that completed normally, does not
+ * rely on the guess.
  */
 public final class MethodAnalysis {
     private final Shaping shaping;
@@ -26,16 +27,17 @@ public final class MethodAnalysis {
     }
 
     /**
-     * Takes a snapshot of the providers' state, and must be called before the method runs. After the method has run,
-     * the returned supplier reports whether a provider depends on that run.
+     * Records the thread-locals and request-scoped beans that the JAX-RS providers use. Call this before the resource
+     * method runs. Afterwards, the returned supplier reports whether the method may have changed state that a provider
+     * reads.
      */
     public BooleanSupplier watch() {
         return new StateSnapshot(shaping)::dependsOnMethod;
     }
 
     /**
-     * Returns the static thread-locals that the providers use, including those that they reach through the interfaces
-     * of beans.
+     * Returns the static thread-locals that the JAX-RS providers use. This includes the thread-locals of beans that a
+     * provider calls through an interface.
      */
     public List<ThreadLocal<?>> threadLocals() {
         return shaping.threadLocals();

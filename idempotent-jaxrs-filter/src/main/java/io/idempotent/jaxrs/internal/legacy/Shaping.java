@@ -19,8 +19,9 @@ import io.idempotent.jaxrs.internal.platform.Runtimes;
 import io.idempotent.spi.Attempts;
 
 /**
- * The state that the application's JAX-RS providers read to shape a response, and that a resource method may set, as
- * far as their class files show.
+ * Describes the state, such as thread-locals and request-scoped beans, that the application's JAX-RS providers read
+ * when they write a response. A resource method may set that state to control what the response shows. The description
+ * comes from an analysis of class files.
  *
  * @param dependsOnMethod whether the method's code may change any of that state
  * @param threadLocals the static thread-locals that the providers use

@@ -138,7 +138,10 @@ final class SharedState {
         return members.stream().flatMap(this::state);
     }
 
-    /** Returns the request-scoped beans that are named in {@code state} and that the analyzed code does not use. */
+    /**
+     * Returns the request-scoped beans among {@code state} that the analyzed code does not use. Each string in
+     * {@code state} identifies one piece of state, and a bean is identified by its class name.
+     */
     List<Bean<?>> unusedBeans(Set<String> state) {
         List<String> used = used().toList();
         return state.stream()
@@ -159,8 +162,8 @@ final class SharedState {
 
     private boolean isRead(Member member, String state) {
         if (member.name().isEmpty()) {
-            // This member is only a reference to a bean. If the code calls methods of the bean, those calls decide
-            // whether it is changed. Otherwise it counts as changed.
+            // A member without a name stands for a mere reference to a bean. If the code also calls methods of that
+            // bean, those calls decide whether the bean is changed. Otherwise assume that the bean is changed.
             return members.stream()
                     .anyMatch(call ->
                             call.owner().equals(member.owner()) && !call.name().isEmpty());

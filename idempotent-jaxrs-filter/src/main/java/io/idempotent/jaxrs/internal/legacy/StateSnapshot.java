@@ -33,9 +33,9 @@ final class StateSnapshot {
     }
 
     /**
-     * Returns whether the providers depend on state that the method sets, and must be called after the method has
-     * returned. On another thread than the one that took the snapshot, the values cannot be compared, so only the class
-     * file analysis counts.
+     * Returns whether the resource method may have set state that the providers read. Call this after the method has
+     * returned. The values before and after the method are compared only on the thread that took the snapshot. On any
+     * other thread, the result comes from the analysis of class files alone.
      */
     boolean dependsOnMethod() {
         return shaping.dependsOnMethod() || (thread.equals(Thread.currentThread()) && !before.equals(values(shaping)));

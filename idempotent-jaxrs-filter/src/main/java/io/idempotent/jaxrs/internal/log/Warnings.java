@@ -37,8 +37,8 @@ public final class Warnings {
     private static String suppressed() {
         try {
             Config config = ConfigProvider.getConfig();
-            // If the setting is the first in its file, its name may begin with a byte order mark, decoded as UTF-8 or
-            // as ISO 8859-1.
+            // If the setting is the first in its properties file, the file's byte order mark may have become a part of
+            // the setting's name. So also try the name with that mark, decoded as UTF-8 and as ISO 8859-1.
             return Stream.of("", "\uFEFF", "\u00EF\u00BB\u00BF")
                     .flatMap(
                             mark -> config.getOptionalValue(mark + "idempotent.suppress-checks", String.class).stream())

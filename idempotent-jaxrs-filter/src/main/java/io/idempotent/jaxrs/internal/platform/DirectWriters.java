@@ -39,7 +39,10 @@ public interface DirectWriters {
         return areUsedBy(request) ? Optional.of(QuarkusResponse.of(request)) : Optional.empty();
     }
 
-    /** Fails deployment if this version of Quarkus lacks a member that is accessed by its name. */
+    /**
+     * Fails deployment if this version of Quarkus lacks an internal field or method that the library uses by
+     * reflection.
+     */
     static void checkVersion() {
         QuarkusInternals.check();
     }
@@ -48,8 +51,9 @@ public interface DirectWriters {
     Stream<Class<?>> filters();
 
     /**
-     * Adds two interceptors to this response, outside and inside the application's own. Unlike registered interceptors,
-     * they do not make Quarkus switch from {@code writeResponse} to {@code writeTo}.
+     * Adds two writer interceptors to this response: one runs outside the application's interceptors, and one inside
+     * them. Registering them with JAX-RS instead would make Quarkus call a writer's {@code writeTo}, which lacks
+     * features of its {@code writeResponse}.
      */
     void intercept(WriterInterceptor outermost, WriterInterceptor innermost);
 
@@ -60,8 +64,9 @@ public interface DirectWriters {
     OutputStream connection();
 
     /**
-     * Removes the given stream from the response if no provider has wrapped it or still can, and returns whether it
-     * did. With a custom stream, Quarkus would not call {@code writeResponse}.
+     * Removes the library's output stream from the response, unless a filter has wrapped the stream or an interceptor
+     * could still wrap it. Returns whether the stream was removed. Removal matters because Quarkus calls a writer's
+     * {@code writeResponse} only if the response has no custom stream.
      */
     boolean removeIfUnwrapped(OutputStream stream);
 
@@ -74,7 +79,10 @@ public interface DirectWriters {
     /** Returns the entity type of a method that does not return a {@code Response}. */
     Type declaredType();
 
-    /** Returns the status and headers that annotations such as {@code @ResponseStatus} give to a plain result. */
+    /**
+     * Returns the status and headers that Quarkus sends if the method returns an entity and not a {@code Response}.
+     * Annotations on the method, such as {@code @ResponseStatus}, can set them.
+     */
     Response head(int usualStatus, Method method);
 
     /** Returns whether Quarkus would call the writer's {@code writeResponse} instead of its {@code writeTo}. */
@@ -85,8 +93,9 @@ public interface DirectWriters {
             Class<?> entity, Type generic, Annotation[] annotations, MediaType mediaType);
 
     /**
-     * Serializes an entity into {@code body} with a direct writer. Nothing reaches the client, so a writer fails if it
-     * needs more of the connection than a stream.
+     * Serializes an entity into {@code body} by calling the writer's Quarkus-specific {@code writeResponse} method.
+     * Nothing is sent to the client. The writer gets only a stream in place of the real connection, and fails if it
+     * needs more.
      */
     void write(MessageBodyWriter<Object> writer, Object entity, Type generic, MediaType mediaType, OutputStream body)
             throws IOException;

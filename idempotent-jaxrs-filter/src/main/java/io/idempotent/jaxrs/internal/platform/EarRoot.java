@@ -49,8 +49,8 @@ public class EarRoot implements Extension {
     private final Set<Class<?>> discovered = ConcurrentHashMap.newKeySet();
 
     /**
-     * Makes the core jar visible to this jar if it is not yet. The container calls this constructor with the context
-     * class loader of a module that sees both jars.
+     * Makes the classes of {@code idempotent-cdi} (the core jar) visible to this jar's class loader, if they are not
+     * visible yet. The container calls this constructor with a context class loader that sees both jars.
      */
     public EarRoot() {
         try {
@@ -61,9 +61,10 @@ public class EarRoot implements Extension {
     }
 
     /**
-     * Adds the core jar's module to the dependencies of this jar's module, as a {@code Class-Path} in the manifest
-     * would. Such an entry would have to name the file as the EAR plugin renames it, so compilers and servers would
-     * warn about it in every other application.
+     * Adds the server's module for {@code idempotent-cdi} to the dependencies of this jar's module, so that this jar
+     * can load its classes. A {@code Class-Path} entry in the manifest would have the same effect. But that entry would
+     * need the file name that the EAR plugin gives the jar, so compilers and servers would warn of a missing file in
+     * every other application.
      */
     private static void linkToCore() {
         try {

@@ -16,7 +16,10 @@ import org.jspecify.annotations.Nullable;
  */
 @Workaround(product = "WildFly", versions = "39.0", test = "WildFlyIT#defaultEarLayout")
 public final class EarRootSettings implements ConfigSourceProvider {
-    /** These settings repeat those in this jar's {@code microprofile-config.properties}. */
+    /**
+     * The settings that enable the OpenAPI filter. They are a copy of this jar's
+     * {@code microprofile-config.properties}.
+     */
     private static final Map<String, String> SETTINGS =
             Map.of(ConfigSource.CONFIG_ORDINAL, "10", "mp.openapi.filter", "io.idempotent.jaxrs.OpenApiFilter");
 

@@ -39,8 +39,8 @@ public final class EventLoopRequest {
     }
 
     /**
-     * Runs a filter's work. If the request was moved to a worker thread, it then returns to its event loop for the
-     * resource method or the exception mapper.
+     * Runs the work of a request filter. If {@link #leaveEventLoop} has moved the request to a worker thread, the
+     * request afterwards returns to its event loop, where the resource method or the exception mapper runs.
      */
     public static void returnAfter(ContainerRequestContext request, Filtering filter) throws IOException {
         if (request.getProperty(MOVED) == null) {

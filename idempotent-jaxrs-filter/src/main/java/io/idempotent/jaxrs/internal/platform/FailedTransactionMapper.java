@@ -14,10 +14,11 @@ import jakarta.ws.rs.ext.Providers;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Replaces Jersey's {@code TransactionalExceptionMapper}, which responds to a failed commit with the last
- * {@code WebApplicationException} that a transactional bean has thrown. Jersey holds that exception in a request-scoped
- * bean with package-private accessors. Payara defines the bean's client proxy in another class loader, so the proxy
- * cannot override those accessors. The proxy then stores the exception itself, and a later request can get it.
+ * Replaces Jersey's {@code TransactionalExceptionMapper}, which can send one request's error response to another
+ * request. After a failed commit, Jersey's mapper responds with the last {@code WebApplicationException} that a
+ * transactional bean has thrown. Jersey holds that exception in a request-scoped bean with package-private accessors.
+ * Payara defines the bean's client proxy in another class loader, so the proxy cannot override those accessors. The
+ * exception is then stored in the proxy, which all requests share.
  *
  * <p>This mapper stores no exception, because a {@code WebApplicationException} reaches Jersey unchanged, unless the
  * transaction fails to end. An application's own mapper of {@code TransactionalException} takes precedence; see
@@ -30,8 +31,8 @@ public final class FailedTransactionMapper implements ExceptionMapper<Transactio
     private volatile @Nullable Providers providers;
 
     /**
-     * Returns the error response of the application's mapper for {@code RuntimeException} or a superclass. Without such
-     * a response it rethrows the exception, which Jersey logs and turns into a 500.
+     * Delegates to the application's mapper for {@code RuntimeException} or a superclass. If there is no such mapper,
+     * or it returns no error status, this method rethrows the exception, which Jersey logs and turns into a 500.
      */
     @Override
     public Response toResponse(TransactionalException failure) {

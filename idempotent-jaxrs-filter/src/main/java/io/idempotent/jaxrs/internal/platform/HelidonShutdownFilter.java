@@ -13,8 +13,9 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
 
 /**
- * Responds with 503 to every request that arrives while a shutdown waits. Helidon cannot close its port without interrupting the running
- * requests, so the port stays open during the wait, and a new request would be interrupted after it.
+ * Responds with 503 to every new request while a shutdown waits for the running requests. Helidon cannot close its port
+ * without interrupting those requests, so the port stays open during the wait. A request that was accepted then would
+ * be interrupted when the wait ends.
  */
 @Workaround(product = "Helidon", versions = "4.2", test = "ShutdownIT#helidon")
 @PreMatching

@@ -41,7 +41,10 @@ public final class JacksonViews {
                 .toList();
     }
 
-    /** Returns the views that are set on this thread, by the class of their injector. */
+    /**
+     * Returns the Jackson views that are set on this thread. Each key is the {@code ObjectWriterInjector} class that
+     * holds the view.
+     */
     public Map<Class<?>, Object> current() {
         Map<Class<?>, Object> views = new HashMap<>();
         injectors.forEach(
@@ -59,7 +62,10 @@ public final class JacksonViews {
         }
     }
 
-    /** Removes this thread's views, and returns a task that runs the given task with those views on another thread. */
+    /**
+     * Moves this thread's Jackson views to a task that another thread will run. The views are removed from this thread,
+     * and the returned wrapper sets them while the task runs.
+     */
     public Runnable movedTo(Runnable task) {
         Map<Class<?>, Object> views = current();
         restore(Map.of());

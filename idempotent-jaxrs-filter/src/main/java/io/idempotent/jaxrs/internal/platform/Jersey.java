@@ -17,8 +17,8 @@ public final class Jersey {
     private Jersey() {}
 
     /**
-     * Returns whether the runtime is Jersey, on which an asynchronous method without a result gets 200 or 204,
-     * depending on which thread comes first.
+     * Returns whether the status of an asynchronous method without a result is unpredictable. That is the case on
+     * Jersey, which sends 200 or 204 depending on a race between threads.
      */
     @Workaround(product = "Jersey", versions = "3.1", test = "SameResponseTest#laterResult_isTheSameEachTime")
     public static boolean hasUncertainEmptyStatus(ContainerRequestContext request) {
@@ -48,8 +48,9 @@ public final class Jersey {
     }
 
     /**
-     * Returns how many bytes of the request body the servlet container may miss. Jersey reads the first byte of a body
-     * that arrives late.
+     * Returns how many bytes of the request body the JAX-RS runtime may have consumed before the servlet container
+     * parses a form. If the body arrives later than the headers, Jersey reads its first byte. Other runtimes read
+     * nothing.
      */
     @Workaround(product = "Jersey", versions = "3.1", test = "ServerSuite#lateForm")
     public static int bytesReadAhead(ContainerRequestContext request) {
@@ -57,8 +58,9 @@ public final class Jersey {
     }
 
     /**
-     * Returns whether the runtime closes the body's stream after the interceptors have returned, so that a stream
-     * wrapper can still write then.
+     * Returns whether the runtime closes the response's output stream only after the writer interceptors have returned,
+     * as Jersey does. A stream that an interceptor has wrapped around the output can then still write bytes when it is
+     * closed.
      */
     @Workaround(product = "Jersey", versions = "3.1", test = "ServerSuite#sameResponses")
     public static boolean closesStreamLast(WriterInterceptorContext context) {
@@ -66,8 +68,9 @@ public final class Jersey {
     }
 
     /**
-     * Returns the exception that the outermost writer interceptor must throw in order to reject a request. Jersey passes only
-     * the exceptions of inner interceptors to a mapper, but sends the response of any {@link WebApplicationException}.
+     * Returns the exception that the outermost writer interceptor must throw to reject a request. Jersey does not pass
+     * that interceptor's exceptions to an exception mapper, but it does send the response of a
+     * {@link WebApplicationException}. So on Jersey the rejection is mapped here, and wrapped in such an exception.
      *
      * @param mapper makes the response of the rejection
      */

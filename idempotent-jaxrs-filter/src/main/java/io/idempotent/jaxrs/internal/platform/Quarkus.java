@@ -18,7 +18,10 @@ import org.eclipse.microprofile.config.ConfigProvider;
 
 /** Workarounds for Quarkus. They can be called on every runtime. */
 public final class Quarkus {
-    /** The name of the request property that is set if a writer has bypassed the stream that the library copies. */
+    /**
+     * The name of the request property that is set if a writer has sent the body without using the library's stream.
+     * The library then has no copy of the body to store.
+     */
     @Workaround(product = "Quarkus REST", versions = "3.33", test = "ServerSuite#sameResponses")
     public static final String BYPASSED = "io.idempotent.jaxrs.bypassed";
 

@@ -35,25 +35,30 @@ final class QuarkusRequest {
         try {
             filter.run();
             if (context.hasInputStream() && handler("NonBlockingHandler").isPresent()) {
-                // Quarkus returns to the event loop itself after reading the entity, which may be in a temporary file.
+                // Do not move the request back to the event loop yet. Quarkus does that itself after it has read the
+                // entity, which may be in a temporary file.
                 return;
             }
-            // Parse a form now. On the event loop, Quarkus would read it from the connection, which is already drained.
+            // If the method takes a form, parse it now from the buffered body. Back on the event loop, Quarkus would
+            // read the form from the connection, whose bytes the library has already consumed.
             Optional<ServerRestHandler> parser = handler("FormBodyHandler");
             if (parser.isPresent()) {
                 parser.get().handle(context);
             }
         } catch (Exception failure) {
-            // Pass the exception on directly, because Quarkus logs an error if a filter throws after suspending.
+            // Hand the exception to Quarkus instead of throwing it, because Quarkus logs an error if a filter throws
+            // after the request was suspended.
             context.handleException(failure, true);
         }
         continueOn(context.getContextExecutor());
     }
 
     void outliveClient() {
-        // A response has one close handler, so this replaces the one that discards the remaining steps.
+        // Quarkus's close handler skips the rest of the request when the client disconnects. A response has only one
+        // such handler, so setting an empty one disables it.
         context.serverResponse().addCloseHandler(() -> {});
-        // Each resource method has its own handler instances, so other methods are not affected.
+        // Keep Quarkus from cancelling the asynchronous result on a disconnect. This affects only this resource method,
+        // because each method has its own handler instances.
         handler("UniResponseHandler").ifPresent(EventLoopRequest::disableCancellation);
         handler("CompletionStageResponseHandler").ifPresent(EventLoopRequest::disableCancellation);
     }

@@ -88,8 +88,8 @@ record QuarkusResponse(ResteasyReactiveRequestContext context, ThreadSetupAction
     public OutputStream connection() {
         return new LazyStream(() -> {
             OutputStream opened = context.serverResponse().createResponseOutputStream();
-            // Close the stream at the end. A wrapper may not, and Quarkus only closes streams that it has opened
-            // itself.
+            // Close the stream when the request completes. A stream that wraps it may not close it, and Quarkus only
+            // closes streams that it has opened itself.
             context.registerCompletionCallback(failure -> {
                 try {
                     opened.close();

@@ -25,15 +25,16 @@ import org.jboss.resteasy.reactive.server.spi.ServerRequestContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets the library's interceptor observe one write of an entity on Quarkus. Quarkus chooses the content type and the
- * writer, and starts the interceptors. If the application has no interceptors of its own, this class then makes Quarkus
- * write the entity as it does without any interceptor.
+ * Lets the library's writer interceptor see the body of one response on Quarkus, without changing how the body is
+ * written. Quarkus normally writes an entity differently as soon as any interceptor is present. So if the application
+ * has no interceptors of its own, this class calls the writer as Quarkus does without interceptors. Quarkus still
+ * chooses the content type and the writer, and starts the interceptors.
  */
 @Workaround(product = "Quarkus REST", versions = "3.33", test = "ServerSuite#sameResponses")
 final class QuarkusWrite {
     /**
-     * Matches Quarkus's writers for files and streams. Their {@code writeResponse} cannot be observed, so their
-     * {@code writeTo} is called, which sends the same bytes.
+     * Matches the class names of Quarkus's writers for files and streams. The library cannot copy what their
+     * {@code writeResponse} sends, so it calls their {@code writeTo}, which sends the same bytes.
      */
     private static final Pattern OF_STREAMS = Pattern.compile(
             "org\\.jboss\\..*\\.(Server(File|Path)(Part)?BodyHandler|StreamingOutputMessageBodyWriter)");
@@ -56,7 +57,10 @@ final class QuarkusWrite {
         this.body = client;
     }
 
-    /** The innermost interceptor of one response. It starts a {@link QuarkusWrite} and passes it to the observer. */
+    /**
+     * The innermost writer interceptor of one response. It calls {@code observer}, the library's interceptor, with a
+     * context whose calls a new {@link QuarkusWrite} handles.
+     */
     record Start(QuarkusResponse response, WriterInterceptor observer) implements WriterInterceptor {
         @Override
         public void aroundWriteTo(WriterInterceptorContext standard) throws IOException {
@@ -115,8 +119,9 @@ final class QuarkusWrite {
     }
 
     /**
-     * Returns the writers to try, in order. Quarkus has chosen a writer by the standard {@code isWriteable}, but a
-     * writer that it passed over may accept the entity through Quarkus's own overload of that method.
+     * Returns the message body writers to try for the entity, in order. Quarkus has already chosen one by the standard
+     * {@code isWriteable} method. The writers that it skipped come first, because they may still accept the entity
+     * through Quarkus's own overload of {@code isWriteable}.
      */
     private List<?> candidates() {
         MediaType mediaType = mediaType().orElse(null);
@@ -185,7 +190,8 @@ final class QuarkusWrite {
             if (client.isUsed()) {
                 throw failure;
             }
-            // The writer may cast the context to Quarkus's class, so call it again with the real context.
+            // The writer may have failed because it casts the proxy to Quarkus's context class. Call it again with the
+            // real context. The library then gets no copy of the body.
             bypassed();
             Reflection.invoke(write, writer, given);
         }

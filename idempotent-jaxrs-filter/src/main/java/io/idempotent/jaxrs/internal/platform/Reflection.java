@@ -20,7 +20,8 @@ public final class Reflection {
 
     static @Nullable Object invoke(Method method, Object target, @Nullable Object... arguments) {
         try {
-            // A public method is not accessible if its class is anonymous.
+            // Make the method accessible, because even a public method of an anonymous class cannot be invoked
+            // otherwise.
             method.trySetAccessible();
             return method.invoke(target, arguments);
         } catch (InvocationTargetException thrown) {

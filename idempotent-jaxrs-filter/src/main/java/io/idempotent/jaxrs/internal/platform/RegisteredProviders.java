@@ -60,7 +60,7 @@ public record RegisteredProviders(List<Class<?>> filters, List<Class<?>> writers
             return new RegisteredProviders(declaring(quarkus.get().filters()), writerBeans());
         }
         if (Jersey.owns(request) && get(request, "getConfiguration").orElse(null) instanceof Configuration global) {
-            // A name binding on the application's class makes a provider global.
+            // A @NameBinding annotation on the Application class binds its providers to every resource method.
             Optional<List<Annotation>> bindings = get(global, "getApplication")
                     .map(application -> Stream.concat(
                                     annotations.stream(),

@@ -27,9 +27,10 @@ public final class Resteasy {
     private Resteasy() {}
 
     /**
-     * Returns the bean class that serves the requests of a resource. RESTEasy reports an interface if that has the
-     * {@code @Path}, but {@code @Idempotent} is on the bean. An EJB with {@code @LocalBean} is not a bean of that
-     * interface, so it is searched among the idempotent classes.
+     * Returns the bean class that serves the requests of a resource. If {@code @Path} is on an interface, RESTEasy
+     * reports that interface, but the library needs the implementing class, which has {@code @Idempotent}. CDI does not
+     * find an EJB with {@code @LocalBean} by its interface, so such an EJB is searched among the classes with
+     * idempotent methods.
      */
     @Workaround(product = "RESTEasy", versions = "6.2", test = "FilterOrderTest#annotationOfOneMethod_isForItAlone")
     public static Class<?> resourceClass(Class<?> reported) {

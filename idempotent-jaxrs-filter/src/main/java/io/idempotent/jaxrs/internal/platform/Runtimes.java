@@ -58,8 +58,8 @@ public final class Runtimes {
     }
 
     /**
-     * Returns the type of the response's entity, which preserves that of a {@code GenericEntity} that the builder has
-     * unwrapped.
+     * Returns the generic type of the response's entity. If the response was built from a {@code GenericEntity}, this
+     * is the type that the {@code GenericEntity} declared.
      */
     public static Optional<Type> entityType(Response response) {
         return property(response, "getEntityType", "getGenericType").map(Type.class::cast);

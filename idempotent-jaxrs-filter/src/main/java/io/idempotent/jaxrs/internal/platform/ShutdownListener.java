@@ -34,8 +34,8 @@ public final class ShutdownListener {
     private final Method eventRequest;
 
     /**
-     * The bean that tracks the requests. It is null before the first request, since CDI may start after Jersey, and
-     * empty in a module without the library's beans.
+     * The bean that tracks the running requests. The field is null until the first request looks the bean up, because
+     * CDI may start after Jersey. It is empty if the module does not have the library's beans.
      */
     @SuppressWarnings("NullableOptional")
     private volatile @Nullable Optional<RunningRequests> requests;
@@ -68,8 +68,8 @@ public final class ShutdownListener {
     }
 
     /**
-     * Returns the handle that the listener has created for this request, if any. The listener reports that request's
-     * end itself.
+     * Returns the object through which a shutdown waits for this request, if this listener has created one. The caller
+     * need not report the end of the request, because the listener does that.
      */
     public static Optional<Request> requestOf(ContainerRequestContext request) {
         return request.getProperty(PROPERTY) instanceof Request running ? Optional.of(running) : Optional.empty();

@@ -48,7 +48,8 @@ final class Undertow {
                     proxy(conduit, new LimitedConduit(create.invoke(arguments[0]), limit));
             exchange.getClass().getMethod("addRequestWrapper", wrapper).invoke(exchange, proxy(wrapper, wrap));
         } catch (InvocationTargetException readingHasBegun) {
-            // Reading has already begun, so the container has parsed the body or will not parse it.
+            // The request body is already being read, so it is too late to add a limit. The container has either parsed
+            // the body already, or will not parse it.
         } catch (ReflectiveOperationException otherVersion) {
             if (!WARNED.getAndSet(true)) {
                 Warnings.log(
@@ -70,8 +71,9 @@ final class Undertow {
     }
 
     /**
-     * Counts the bytes read from Undertow's request conduit, and throws when they exceed the limit. It throws only
-     * once, because Undertow discards the rest of the body through it before it ends the response.
+     * Counts the bytes that are read from Undertow's request conduit (its channel for the body), and throws when they
+     * exceed the limit. It throws only once, because Undertow must still read and discard the rest of the body before
+     * it ends the response.
      */
     private static final class LimitedConduit implements InvocationHandler {
         private final Object conduit;

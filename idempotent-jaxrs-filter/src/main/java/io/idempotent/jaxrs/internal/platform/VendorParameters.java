@@ -6,8 +6,8 @@ import java.lang.annotation.Annotation;
 import java.util.Optional;
 
 /**
- * Reads the runtime-specific annotations that inject a header or cookie. Their name defaults to that of the parameter,
- * field or setter.
+ * Reads the runtime-specific annotations that inject a header or cookie. If such an annotation gives no name, the name
+ * of the annotated parameter, field or setter is used.
  */
 @Workaround(
         product = "Quarkus REST, and RESTEasy",
@@ -17,8 +17,8 @@ public final class VendorParameters {
     private VendorParameters() {}
 
     /**
-     * Returns the name of the header that an annotation injects, if any. Quarkus reads {@code X-Account} for
-     * {@code xAccount}.
+     * Returns the name of the header that an annotation injects, if any. Quarkus derives a missing name from the Java
+     * name, so a parameter {@code xAccount} gets the header {@code X-Account}.
      */
     public static Optional<String> header(Annotation annotation, String javaName) {
         return switch (annotation.annotationType().getName()) {

@@ -20,8 +20,8 @@ import java.lang.annotation.Target;
     String versions();
 
     /**
-     * The test that covers the workaround, written as {@code Class#method}. It is in this module or in the server
-     * matrix.
+     * The test that covers the workaround, written as {@code Class#method}. The test is in this module, or among the
+     * tests that run on real servers.
      */
     String test();
 }

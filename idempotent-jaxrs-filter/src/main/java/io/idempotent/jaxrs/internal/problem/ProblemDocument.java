@@ -85,7 +85,7 @@ public final class ProblemDocument {
                 .build();
     }
 
-    @SuppressWarnings("deprecation") // only repeatAfter() has the delay of the token rate limit
+    @SuppressWarnings("deprecation") // Only the deprecated repeatAfter() returns the delay of the token rate limit.
     static Rejection rejection(IdempotencyException rejected) {
         Refusal refusal = rejected.refusal();
         return new Rejection(

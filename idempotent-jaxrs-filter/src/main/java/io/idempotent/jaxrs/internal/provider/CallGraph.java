@@ -26,13 +26,13 @@ import io.idempotent.spi.Attempts.Member;
 final class CallGraph {
     private static final int MOST_METHODS = 2000;
 
-    /** These are the methods and fields of the JDK, the server and its libraries that the code uses. */
+    /** The methods and fields of the platform (the JDK, the server and its libraries) that the analyzed code uses. */
     final Set<Member> platform = new HashSet<>();
 
-    /** These calls could not be followed, for example to an interface. */
+    /** The calls whose target code the analysis could not find, for example calls of an interface method. */
     final Set<Member> unknown = new HashSet<>();
 
-    /** These methods of the application were followed. */
+    /** The application's methods whose code the analysis has read. */
     final Set<Member> followed = new HashSet<>();
 
     final Set<Field> fields = new HashSet<>();
@@ -70,7 +70,7 @@ final class CallGraph {
         unknown.add(new Member(type.getName(), "", ""));
     }
 
-    /** Returns what the static initializer of a class uses directly. */
+    /** Returns the fields and methods that the static initializer of a class uses directly. */
     Set<Member> initializer(Class<?> type) {
         return files.apply(type).getOrDefault(new Member(type.getName(), "<clinit>", "()V"), Set.of());
     }
@@ -83,8 +83,8 @@ final class CallGraph {
         } else if (!used.owner().startsWith("[") && !Runtimes.isWoven(used.name())) {
             Class<?> owner = Class.forName(used.owner(), false, start.getClassLoader());
             if (used.name().equals("<init>")) {
-                // The JDK or the server can call any method that a new object overrides, for example the methods of a
-                // stream.
+                // The code creates an object. Besides the constructor, follow the object's methods that the JDK or the
+                // server may call later, for example the overridden methods of a stream.
                 enter(owner, method -> method.equals(used) || isCallback(owner, method));
             } else if (used.descriptor().startsWith("(")) {
                 call(owner.isAssignableFrom(start) ? start : owner, used);

@@ -7,9 +7,11 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A provider, serializer or entity class of the application, together with what it can do to a response.
+ * Describes what one class of the application, a JAX-RS provider, a serializer or an entity class, can do to a
+ * response.
  *
- * @param isDeclared whether the application has declared the class repeatable; the traits come from the analysis
+ * @param isDeclared whether the application has declared the class repeatable, for example with
+ *     {@code @RepeatableProvider}
  * @param threadLocals the static {@code ThreadLocal} fields that the class's code uses
  * @param called the names of the application's methods that the class calls, which an entity's class can override
  */
@@ -17,7 +19,11 @@ public record ClassifiedProvider(
         Class<?> type, boolean isDeclared, Set<Trait> traits, List<Field> threadLocals, Set<String> called) {
     /** An ability of a provider that the analysis of its class files has found. */
     public enum Trait {
-        /** The provider can hide data, may depend on the resource method for that, and is not declared repeatable. */
+        /**
+         * The provider can hide response data from the client, and what it hides may depend on state that the resource
+         * method sets. A replay skips the method, so it could reveal that data. A provider that is declared repeatable,
+         * for example with {@code @RepeatableProvider}, never has this trait.
+         */
         OPAQUE,
 
         READS_STATE,

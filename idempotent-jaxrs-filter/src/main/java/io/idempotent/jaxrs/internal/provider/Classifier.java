@@ -21,7 +21,11 @@ import io.idempotent.jaxrs.internal.provider.ClassifiedProvider.Trait;
 import io.idempotent.spi.Attempts;
 import io.idempotent.spi.Attempts.Member;
 
-/** Classifies the providers of one application, each once, and names the opaque ones in the log. Thread-safe. */
+/**
+ * Analyzes the class files of an application's JAX-RS providers to find out what each can do to a response, and caches
+ * the results. It logs a warning for each opaque provider: one that may hide less data from the client in a replay,
+ * because the resource method does not run. Thread-safe.
+ */
 public final class Classifier {
     private final Attempts attempts;
     private final Set<String> declared;
@@ -43,7 +47,8 @@ public final class Classifier {
     }
 
     /**
-     * Classifies a class. The stream is empty if the class belongs to the runtime or to this library.
+     * Analyzes what a class can do to a response. The returned stream has one element, or none if the class belongs to
+     * the runtime or to this library.
      *
      * @param called for an entity class, the names of the methods that providers call
      */
@@ -131,7 +136,10 @@ public final class Classifier {
         return traits;
     }
 
-    /** Classifies the serializers and adapters that annotations name. */
+    /**
+     * Finds the serializer and adapter classes that the given annotations name, and analyzes what each can do to a
+     * response.
+     */
     Stream<ClassifiedProvider> serializers(Stream<Annotation> annotations) {
         return annotations
                 .filter(Classifier::isOfSerializer)

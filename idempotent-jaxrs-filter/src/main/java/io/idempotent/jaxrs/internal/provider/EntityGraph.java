@@ -41,8 +41,9 @@ public final class EntityGraph {
     private EntityGraph() {}
 
     /**
-     * Returns the application's classes among an entity and the parts that a serializer can write. The result also has the
-     * classes of collections that cannot be looked into, such as those of JPA.
+     * Returns the application's classes that occur in an entity: its own class, and the classes of all nested objects
+     * that a serializer can write. If a collection cannot be inspected, for example a JPA collection, the result has
+     * the collection's class instead of its elements' classes.
      */
     static Set<Class<?>> classes(Object entity) {
         Map<Class<?>, Boolean> isOfApplication = new HashMap<>();
@@ -70,7 +71,10 @@ public final class EntityGraph {
         return found;
     }
 
-    /** Returns whether a class has a method or an annotated field, by which a serializer could write it differently next time. */
+    /**
+     * Returns whether a class has an instance method or an annotated field. Either could make a serializer write the
+     * same object differently in a replay.
+     */
     static boolean hasBehaviour(Class<?> type) {
         return HAS_BEHAVIOUR.computeIfAbsent(
                 type,
@@ -147,7 +151,8 @@ public final class EntityGraph {
         }
         Optional<List<@Nullable Object>> parts = parts(value);
         if (parts.isEmpty()) {
-            // Do not call hashCode() on other objects, because a JPA collection would load its elements.
+            // Call hashCode() only on JDK and JSON values. On a JPA collection, for example, it would load the
+            // elements.
             boolean isValue = isOfJdk(value.getClass()) || value instanceof JsonValue;
             return isValue ? Arrays.deepHashCode(new Object[] {value}) : System.identityHashCode(value);
         }

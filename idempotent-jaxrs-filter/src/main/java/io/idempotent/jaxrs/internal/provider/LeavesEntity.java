@@ -7,7 +7,10 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** Marks this library's own JAX-RS providers, which hide no data of a response's entity. */
+/**
+ * Marks this library's own JAX-RS providers. They never hide response data from the client, so the analysis of the
+ * application's providers skips them.
+ */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)
 public @interface LeavesEntity {}

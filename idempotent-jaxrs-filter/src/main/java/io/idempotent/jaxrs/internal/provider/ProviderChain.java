@@ -23,7 +23,10 @@ import io.idempotent.jaxrs.internal.platform.Runtimes;
 import io.idempotent.jaxrs.internal.provider.ClassifiedProvider.Trait;
 import io.idempotent.jaxrs.internal.provider.Classifier.Role;
 
-/** Holds the application's classified providers that run between one resource method and its client. Thread-safe. */
+/**
+ * Holds the application's filters, interceptors and writers that process the responses of one resource method, each
+ * with what it can do to a response. Thread-safe.
+ */
 public final class ProviderChain {
     private final Classifier classifier;
     private final List<ClassifiedProvider> filters;
@@ -86,8 +89,9 @@ public final class ProviderChain {
     }
 
     /**
-     * Returns the filters, interceptors and writers that can take part in writing an entity. No analysis narrows the list: any
-     * filter could replace the entity with an object of another class.
+     * Returns the filters, interceptors and writers that can take part in writing an entity, without relying on the
+     * analysis of their code. If there is any filter, writers for other entity classes are included, because the filter
+     * could replace the entity.
      *
      * @param types the media types that the entity can get; empty for any
      */
@@ -102,9 +106,9 @@ public final class ProviderChain {
     }
 
     /**
-     * Returns the classes of an entity and its parts that have methods or annotated fields, and the serializers that
-     * their annotations name. If the elements of a collection cannot be inspected, the collection's class is listed
-     * instead.
+     * Returns the application code that serializing an entity can run. That is each class in the entity's object graph
+     * that has methods or annotated fields, and each serializer that their annotations name. If the elements of a
+     * collection cannot be inspected, the collection's class is listed instead.
      */
     public List<ClassifiedProvider> codeIn(Object entity) {
         try {
@@ -140,7 +144,10 @@ public final class ProviderChain {
                 .toList();
     }
 
-    /** Returns whether any filter or one of the given writers is opaque, and logs each opaque class the first time. */
+    /**
+     * Returns whether any response filter, or one of the given writers, is {@link Trait#OPAQUE}: it may hide less data
+     * from the client in a replay, because the resource method does not run. Logs a warning once for each such class.
+     */
     public boolean isOpaque(List<ClassifiedProvider> writing) {
         List<ClassifiedProvider> opaque = Stream.concat(filters(), writing.stream())
                 .filter(provider -> provider.has(Trait.OPAQUE))
@@ -167,7 +174,8 @@ public final class ProviderChain {
 
     private static boolean takes(Class<?> writer, Object entity, List<MediaType> types) {
         if (!MessageBodyWriter.class.isAssignableFrom(writer)) {
-            // This provider configures a serializer, and strings and byte arrays are written without one.
+            // This provider is no writer, but configures a serializer. It matters for every entity except strings and
+            // byte arrays, which need no serializer.
             return !(entity instanceof String || entity instanceof byte[]);
         }
         return produces(writer, types)

@@ -57,8 +57,8 @@ record ProviderCode(CallGraph code) {
     }
 
     /**
-     * Returns whether the provider may hand the response or its entity to code that the analysis cannot follow,
-     * including code with generic parameters.
+     * Returns whether the provider may pass the response or its entity to code that the analysis cannot follow. Passing
+     * any {@code Object} to such code counts, because that object could be the entity.
      */
     boolean passesResponseOn() {
         return passesContextOn()
@@ -76,8 +76,9 @@ record ProviderCode(CallGraph code) {
     }
 
     /**
-     * Returns whether the provider can tell the entity from its parsed JSON, so that a replay must show it an equal
-     * object.
+     * Returns whether the provider may depend on the entity's Java class, for example through {@code instanceof}. A
+     * replay must then give the provider an object that equals the original entity, and not just maps and lists parsed
+     * from the stored JSON.
      */
     boolean inspectsEntity() {
         boolean looksInside = !code.unknown.isEmpty()
@@ -94,8 +95,8 @@ record ProviderCode(CallGraph code) {
     }
 
     /**
-     * Returns whether the provider can change the written bytes. The JDK's compression does not count, as it hides
-     * nothing.
+     * Returns whether the provider can change the bytes of the body after the writer has written them. A provider that
+     * only compresses with the JDK's classes is not reported, because compression hides no data from the client.
      */
     boolean wrapsStream() {
         boolean onlyCompresses = calls("java.util.zip.\\w+#<init>")
@@ -114,8 +115,8 @@ record ProviderCode(CallGraph code) {
     }
 
     /**
-     * Returns whether the code reads state outside its own instance fields, such as a mutable static field. This is the
-     * test for an entity's getters, because an entity's own fields are data.
+     * Returns whether the code reads state outside its own instance fields, such as a mutable static field. An entity's
+     * getters are checked with this method, because reading the entity's own fields is harmless.
      */
     boolean readsStaticState() {
         return !code.isComplete()
@@ -129,7 +130,10 @@ record ProviderCode(CallGraph code) {
         return Modifier.isStatic(field.getModifiers()) || (owner.isEnum() && !owner.isAssignableFrom(code.start));
     }
 
-    /** Returns whether the code modifies a thread-local or similar state, so that an extra run could clear a flag. */
+    /**
+     * Returns whether the code modifies a thread-local or similar state. Such code must not be run an extra time,
+     * because it could clear a flag that the real response still needs.
+     */
     boolean changesState() {
         return calls(".*(ThreadLocal|Atomic\\w+|Injector|MDC)#(set|put|remove|clear|getAnd\\w+|compareAndSet)");
     }

@@ -2,8 +2,8 @@
 // Copyright the Idempotent for Jakarta EE authors
 /**
  * Classifies the application's providers and serializers as repeatable or opaque. A repeatable provider hides the same
- * data whether or not the resource method has run, and an opaque provider might not. Resource methods themselves are
- * not analysed here.
+ * response data from the client whether or not the resource method has run. An opaque provider might not, so it could
+ * reveal data in a replay, for which the method does not run. Resource methods themselves are not analysed here.
  *
  * <p>Each resource method has a {@code ProviderChain}, which asks the application's {@code Classifier} about each
  * provider. The classifier builds a {@code CallGraph} from the class files, lets {@code ProviderCode} judge it, and

@@ -15,7 +15,7 @@ import jakarta.ws.rs.core.Response;
 
 /**
  * Serves the HTML page of the operator console, with its script, styles and icon. On that page, operators inspect calls
- * and resolve those whose outcome is in doubt.
+ * and resolve those that are in doubt (nobody knows whether they took effect).
  */
 public final class ConsolePage {
     private static final String PAGE = "page.html";

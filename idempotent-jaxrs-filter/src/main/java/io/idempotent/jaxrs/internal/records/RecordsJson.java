@@ -107,8 +107,9 @@ public final class RecordsJson {
     }
 
     /**
-     * Returns the status document, with the activity of this node and the number of calls in doubt on all nodes. A
-     * store that does not reply is reported in the document, and causes no exception.
+     * Returns the JSON status document for operators. It has the activity of this node, and the number of calls on all
+     * nodes that are in doubt (nobody knows whether they took effect). A store that does not reply is reported in the
+     * document, and causes no exception.
      */
     public static JsonObject of(Monitoring monitoring, Instant now) {
         Map<String, State> stores = monitoring.stores();
@@ -205,9 +206,9 @@ public final class RecordsJson {
     }
 
     /**
-     * Returns all keys that the given JSON values can stand for, one value per key part. A key's digest depends on the
-     * types of its parts, so the number 7 differs from the string "7", and JSON has no type for dates or UUIDs. Each
-     * string is therefore also tried as every other type that it can be parsed as.
+     * Returns all keys that an operator's search may mean, given one JSON value per key part. There can be several,
+     * because a key's digest depends on the Java types of its parts: the number 7 differs from the string "7". JSON has
+     * no type for dates or UUIDs, so each string is also tried as every other type that it can be parsed as.
      */
     public static List<@Nullable Object[]> keys(JsonArray parts) {
         List<@Nullable Object[]> keys = new ArrayList<>();

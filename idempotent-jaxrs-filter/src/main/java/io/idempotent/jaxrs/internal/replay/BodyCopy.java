@@ -77,8 +77,9 @@ final class BodyCopy extends OutputStream {
     }
 
     /**
-     * Hands the finished copy to its consumer, once, and then throws any earlier failure of the client's stream. This
-     * runs before that stream is closed, so the client cannot see the end of the response earlier.
+     * Hands the finished copy of the body to the consumer; only the first call does so. If writing to the client has
+     * failed earlier, that failure is then thrown. This runs before the client's stream is closed, so that the client
+     * cannot see the end of the response before the copy is handed over.
      */
     void end() throws IOException {
         if (!isOver) {

@@ -13,9 +13,10 @@ import io.idempotent.jaxrs.internal.replay.ReplayPolicy.Rebuild;
 import io.idempotent.spi.Bytes;
 
 /**
- * The record content of exact replay: a response that is replayed unchanged only to its first caller, together with the
- * data needed to rebuild a response for another caller. It is stored in place of a {@link StoredResponse}, and its
- * format version follows the versions of that class:
+ * A stored response that is replayed unchanged only to the caller who first got it. It also holds the data needed to
+ * rebuild the response for another caller with the same key, from whom the filters may hide other data. With
+ * {@code idempotent.http.exact-replay}, it is stored in place of a {@link StoredResponse} if several callers can send
+ * the key. Both classes share one sequence of format versions. The format is:
  *
  * <pre>
  *   byte    format version, 3
@@ -31,9 +32,10 @@ import io.idempotent.spi.Bytes;
  * @param rebuild the condition under which another caller gets a rebuilt response
  * @param entityDigest the digest of the entity as it was written before any filter, for
  *     {@link Rebuild#IF_ENTITY_IS_EQUAL}
- * @param entityType the tag by which {@link EntityRestorer} finds the class of the draft's entity
- * @param sent the response that the first caller got; empty if only the draft is stored, which the first caller then
- *     gets
+ * @param entityType the digest of the entity's type name, by which {@link EntityRestorer} finds the class to
+ *     deserialize {@code draft} into
+ * @param sent the response that the first caller got; if it is empty, that caller's retries are served from
+ *     {@code draft}
  * @param draft the method's response before any filter; empty if there is none, for example because the record has the
  *     method's result instead
  */
@@ -47,8 +49,9 @@ record BoundResponse(
     private static final int VERSION = 3;
 
     /**
-     * Returns the draft (the response before any filter) for Java code that calls the method directly. Returns empty if
-     * an undeclared provider could have hidden data, unless the sent body equals the draft's body.
+     * Returns the unfiltered response, to replay it to Java code that calls the resource method directly. Returns empty
+     * if that could reveal data that a provider hid from the HTTP client. This is assumed if a provider is not known to
+     * be repeatable (see {@code @RepeatableProvider}), unless the sent body equals the unfiltered body.
      */
     Optional<StoredResponse> forJavaCaller() {
         return draft.filter(unfiltered -> rebuild != Rebuild.IF_RESPONSE_IS_EQUAL
@@ -56,7 +59,7 @@ record BoundResponse(
     }
 
     /** Returns the bytes to store, or nothing if a header is too long. */
-    @SuppressWarnings("EnumOrdinal") // The format stores the ordinal, and its test pins the ordinals.
+    @SuppressWarnings("EnumOrdinal") // The format stores ordinals, and a test checks that they never change.
     Optional<Bytes> write() {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (DataOutputStream out = new DataOutputStream(bytes)) {
@@ -80,7 +83,7 @@ record BoundResponse(
     }
 
     /** Parses stored bytes. Returns empty if they have another format version or are damaged. */
-    @SuppressWarnings("EnumOrdinal") // The format says so, and its test pins the ordinals.
+    @SuppressWarnings("EnumOrdinal") // The format stores ordinals, and a test checks that they never change.
     static Optional<BoundResponse> read(Bytes content) {
         if (content.length() == 0 || content.byteAt(0) != VERSION) {
             return Optional.empty();

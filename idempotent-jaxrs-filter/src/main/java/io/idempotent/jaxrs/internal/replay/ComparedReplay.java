@@ -19,10 +19,11 @@ import io.idempotent.spi.Bytes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds back a response that is rebuilt for another caller, until it is known to equal the response that was sent. The
- * sent response could show that caller too much, because a provider hides data by role. The rebuilt response could also
- * show too much, because a provider hides data only after the method has run. If the two are equal, neither the role
- * alone nor the method alone has hidden anything.
+ * Replays a response to a caller other than the first, without revealing data that providers hide. The response is
+ * rebuilt for the new caller, and is sent only if it equals the response that the first caller got. Neither response is
+ * safe by itself. The first one could show too much if a provider hides data by the caller's role. The rebuilt one
+ * could show too much if a provider hides data only after the resource method has run. If the two are equal, neither
+ * case applies.
  *
  * <p>The body passes all filters, interceptors, writers and stream wrappers, and ends in a buffer.
  */
@@ -35,11 +36,15 @@ final class ComparedReplay implements ResponseHooks {
     private volatile @Nullable Rebuilt rebuilt;
     private volatile Stage stage = Stage.NEW;
 
-    /** The entity stream after the response filters have wrapped it. Whatever is written to it ends in the buffer. */
+    /**
+     * The output stream for the body, as the response filters have wrapped it. Everything written to it ends up in
+     * {@link #buffer}, and does not reach the client yet.
+     */
     private volatile OutputStream wrapped = buffer;
 
     /**
-     * Holds the rebuilt response, and what was noted about it before the response filters ran.
+     * Holds the response that is rebuilt for this caller, with its output stream and header names from before the
+     * response filters ran.
      *
      * @param client the runtime's own stream to the client
      * @param ownHeaders the names of the headers that the method has set
@@ -48,16 +53,25 @@ final class ComparedReplay implements ResponseHooks {
 
     private enum Stage {
         NEW,
-        /** The response filters are running, and the buffer has replaced the runtime's stream to the client. */
+        /**
+         * The response filters are running. The response's output stream is a buffer, so that nothing reaches the
+         * client before the comparison.
+         */
         DIVERTED,
-        /** The filters have finished, and the runtime has its own stream back until the writer interceptors begin. */
+        /**
+         * The response filters have finished. The response's output stream is the runtime's own again, until the writer
+         * interceptors begin and the body is buffered.
+         */
         FILTERED,
         /**
-         * No provider has wrapped the stream or still can, so the buffer was removed: a direct writer needs the
-         * runtime's own stream.
+         * The buffer was removed from the response, because a runtime-specific writer (see {@link DirectWriters}) needs
+         * the runtime's own stream. This happens only if no filter has wrapped the buffer and no interceptor can.
          */
         UNWRAPPED,
-        /** The comparison has ended. Any further response of this request reports an error, and is not compared. */
+        /**
+         * The rebuilt response has been compared, or has failed. If the runtime produces another response for this
+         * request, that is an error response, and is sent without a comparison.
+         */
         OVER
     }
 
@@ -128,8 +142,9 @@ final class ComparedReplay implements ResponseHooks {
     }
 
     /**
-     * Buffers and compares the body of a direct writer (see {@link DirectWriters}). Such a writer ends the response as
-     * soon as it has closed its stream, so the comparison happens in {@code close}.
+     * Buffers the body that a runtime-specific writer (see {@link DirectWriters}) produces, and sends it only if it
+     * equals the first caller's. Such a writer ends the response as soon as it has closed its stream, so the comparison
+     * happens in {@code close}.
      */
     @Override
     public void aroundWriter(WriterInterceptorContext context) throws IOException {
@@ -171,7 +186,8 @@ final class ComparedReplay implements ResponseHooks {
     }
 
     /**
-     * Ends the comparison, and gives the runtime its own stream back, because it may have to send an error response.
+     * Stops buffering the response for the comparison. The runtime gets its own output stream back, because it may have
+     * to send an error response.
      */
     private void end() {
         if (stage == Stage.DIVERTED) {

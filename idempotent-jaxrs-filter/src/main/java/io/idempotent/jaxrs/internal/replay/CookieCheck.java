@@ -33,7 +33,8 @@ final class CookieCheck {
         }
         List<String> names =
                 ResponseHeaders.texts(response.getHeaders()).getOrDefault(HttpHeaders.SET_COOKIE, List.of()).stream()
-                        // Only the cookie's name is logged. A line without '=' is all value, which may be secret.
+                        // Log only the cookie's name. A Set-Cookie line without '=' has no name, and its value may be
+                        // secret, so nothing of it is logged.
                         .map(line -> "'"
                                 + line.substring(0, Math.max(0, line.split(";", -1)[0].indexOf('=')))
                                         .strip() + "'")

@@ -35,7 +35,7 @@ final class Duplicate {
      *
      * @param response the stored response that the replay is built from; empty if it is built from the method's stored
      *     result or exception
-     * @param sent the response that the first caller got, which a rebuilt response must equal
+     * @param sent the response that the first caller got; a response that is rebuilt for another caller must equal it
      * @param entity the entity of the rebuilt response, if it is known
      */
     private record Finding(
@@ -63,8 +63,9 @@ final class Duplicate {
     }
 
     /**
-     * Returns the value that replaces the method's result, or a complete response if the key is in a request header.
-     * Throws an {@link IdempotencyException} if this caller gets no replay.
+     * Builds the replay for this duplicate. If the key comes from the method's arguments, the returned value takes the
+     * place of the method's result. If the key is in a request header, the value is a complete response. Throws an
+     * {@link IdempotencyException} if this caller may not get a replay, or none can be built.
      */
     @Nullable
     Object replay() {
@@ -109,9 +110,10 @@ final class Duplicate {
     }
 
     /**
-     * Rebuilds the response for another caller, and installs a {@link ComparedReplay} that sends it only if it equals
-     * the sent response. A stored exception is mapped to its response here, because a runtime maps only one exception
-     * per request, and that mapping may be needed for the rejection.
+     * Rebuilds the response for a caller other than the first. A {@link ComparedReplay} then sends it only if it equals
+     * the response that the first caller got, and otherwise rejects the request. A stored exception is not rethrown,
+     * but is mapped to a response here. The runtime maps only one exception per request, and may still have to map that
+     * rejection.
      */
     private @Nullable Object compared(Finding finding) {
         Optional<ResponseHooks> comparison =
@@ -149,7 +151,8 @@ final class Duplicate {
     private Finding findIn(StoredResponse response) {
         Found found;
         if (response.tag().isEmpty()) {
-            // If the method was changed to return an entity, responses stored before the change do not fit it.
+            // The record holds a whole response. If the operation now stores results instead, the method was changed to
+            // return an entity, and the old response cannot be replayed as its result.
             found = policy.storesResults() ? Found.FOREIGN_RESPONSE : Found.RESPONSE;
         } else if (response.isFinished() || policy.storesResults()) {
             found = facts.recipient().has(response.tag().get()) ? Found.RESPONSE : Found.FOREIGN_RESPONSE;
@@ -179,8 +182,9 @@ final class Duplicate {
     }
 
     /**
-     * Decides what another caller gets from the draft, which is the stored response before any filter. The entity must
-     * be restored as an object first, because a filter recognises the data to hide by the entity's class.
+     * Decides whether a caller other than the first can get a response that is rebuilt from {@code draft}, the stored
+     * response before any filter. The stored body is first deserialized into an object, because a filter recognises the
+     * data to hide by the entity's class.
      */
     private Finding fromDraft(BoundResponse bound, StoredResponse draft) {
         if (draft.entity() != StoredResponse.Entity.OBJECT) {
@@ -212,8 +216,9 @@ final class Duplicate {
     }
 
     /**
-     * Replays the sent response for a method whose result is stored. The response filters first see the stored result,
-     * because they may cast the entity. The sent response replaces it after them.
+     * Replays the response that the first caller got, for a method whose result is stored too. The response filters are
+     * given the stored result, because they may cast the entity to its class. After the filters have run, the stored
+     * response replaces that result.
      */
     private @Nullable Object inPlaceOfOutcome(StoredResponse sent) {
         Replay replay = replayOf(Optional.of(sent), null);
@@ -235,7 +240,10 @@ final class Duplicate {
                 facts.direct());
     }
 
-    /** Returns the {@code answer-gone} rejection, and logs its reason as IDEMPOTENT-481, once per method. */
+    /**
+     * Returns the exception that rejects a duplicate with {@code answer-gone}, because no response can safely be
+     * replayed to this caller. Logs the reason as IDEMPOTENT-481, once per method.
+     */
     private IdempotencyException withheld(Finding finding) {
         String text = "a duplicate gets answer-gone, because no response was sent to its caller, and ";
         if (finding.found() == Found.COMPARABLE_OUTCOME || finding.found() == Found.NO_OUTCOME) {

@@ -32,8 +32,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Deserializes stored bodies back into entity objects, for response filters that look at the entity's type. A record
- * contains only a digest of the type's name, its tag. So the type must be the method's declared type, a type that the
- * method has returned on this node, or one that its code mentions. Thread-safe.
+ * does not name the type, but has only a digest of its name, called the tag. So the type is found by comparing digests.
+ * The candidates are the method's declared type, the types that the method has returned on this node, and the types
+ * that its code mentions. Thread-safe.
  */
 final class EntityRestorer {
     /** The entity types that are known on this node, by the digest of their name. */
@@ -76,8 +77,9 @@ final class EntityRestorer {
     }
 
     /**
-     * Returns the unfiltered response, tagged with the type of its entity. Returns empty if its body cannot be
-     * deserialized into an equal entity, which the filters of a replay would need.
+     * Checks that a stored body can be deserialized into an object that equals the original entity, which the filters
+     * of a replay need. If so, returns the stored response with a digest of the entity's type name added, by which a
+     * replay finds the type. Otherwise returns empty.
      */
     Optional<StoredResponse> restorable(StoredResponse stored, Object entity, Type declared, EntityWriter runtime) {
         String tag = remember(entity, declared);
@@ -85,7 +87,10 @@ final class EntityRestorer {
                 .map(any -> stored.tagged(tag));
     }
 
-    /** Remembers the type of an entity that the method has returned, and returns the tag of that type. */
+    /**
+     * Remembers the type of an entity that the method has returned, so that a replay can deserialize it. Returns the
+     * digest of the type's name, which identifies the type in a record.
+     */
     String remember(Object entity, Type declared) {
         Type type = type(entity, declared);
         String tag = tag(type);
@@ -130,8 +135,9 @@ final class EntityRestorer {
     }
 
     /**
-     * Searches the classes that the resource method's code mentions for the type with this tag, and remembers it. This
-     * is needed after a restart, when the method has not returned any entity yet.
+     * Finds the entity type whose name has the given digest, and remembers it. The candidates are the classes that the
+     * resource method's code mentions. This search is needed after a restart, when the method has not returned any
+     * entity yet.
      */
     private void find(String tag) {
         Class<?> owner = resource.method().getDeclaringClass();
@@ -172,7 +178,7 @@ final class EntityRestorer {
         }
     }
 
-    @SuppressWarnings("unchecked") // The runtime reads the class that it is asked for.
+    @SuppressWarnings("unchecked") // The cast only adapts the type's own class to the signature of the reader.
     private static Object byReader(StoredResponse stored, Type type, EntityWriter runtime) throws IOException {
         Annotation[] annotations = runtime.resource().annotations();
         Class<Object> raw = (Class<Object>) (type instanceof ParameterizedType generic ? generic.getRawType() : type);

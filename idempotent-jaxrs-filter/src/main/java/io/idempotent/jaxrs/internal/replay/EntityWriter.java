@@ -23,13 +23,13 @@ import io.idempotent.spi.Bytes;
 
 /**
  * Serializes a response entity into memory with the JAX-RS runtime's own writer, without affecting the real response.
- * The application's writers are never called here: they could consume the entity, or a view that was chosen for the
- * request, so only the runtime calls them, once.
+ * The application's own writers are never called here. An extra call could use up the entity, or a JSON view that was
+ * chosen for the request, before the real response is written.
  */
 record EntityWriter(
         Providers providers, Optional<DirectWriters> direct, Resource resource, JacksonViews views, int maxBody) {
 
-    /** A probe class. A writer that accepts it is a general serializer, which accepts any object. */
+    /** A class that no writer knows. If a writer accepts it, that writer is a general serializer for any object. */
     private record Anything() {}
 
     @SuppressWarnings("unchecked") // The writer is looked up by the entity's own class.
@@ -58,7 +58,8 @@ record EntityWriter(
             }
             return Optional.of(Bytes.of(body.toByteArray()));
         } catch (IOException | RuntimeException | StackOverflowError | LinkageError unwritable) {
-            // The runtime reports the failure when it writes the real response, or succeeds with its fuller context.
+            // Ignore the failure. When the runtime writes the real response, it either reports the same failure, or
+            // succeeds because the writer then has the full request context.
             return Optional.empty();
         } finally {
             views.restore(chosen);

@@ -16,8 +16,9 @@ import io.idempotent.spi.ServedRequest;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One request to an idempotent resource method. If the method runs, {@link FirstRequest} stores its response. Otherwise
- * {@link Duplicate} replays one. Either supplies the {@link ResponseHooks} that follow the response through the providers.
+ * Follows one request to an idempotent resource method. If the method runs, {@link FirstRequest} stores its response.
+ * If the key was used before, {@link Duplicate} replays the stored response. In both cases, this class holds the
+ * {@link ResponseHooks}, the callbacks that run while the response passes the application's filters and writers.
  */
 public final class Exchange implements ServedRequest {
     private final RequestFacts facts;
@@ -25,8 +26,9 @@ public final class Exchange implements ServedRequest {
     private final Consumer<PendingAnswer> onBegin;
 
     /**
-     * Creates the hooks when the request's first response reaches the filters. It is used only once, because a second
-     * response of the same request only reports an error in sending the first.
+     * The function that creates the {@link ResponseHooks} when the response reaches the response filters. It is cleared
+     * after its first use. If the runtime produces a second response for this request, that is only an error response,
+     * because sending the first has failed.
      */
     private final AtomicReference<@Nullable Function<ContainerResponseContext, Optional<ResponseHooks>>> onResponse =
             new AtomicReference<>();
@@ -62,8 +64,8 @@ public final class Exchange implements ServedRequest {
     }
 
     /**
-     * Replays a stored record. Returns the value that replaces the method's result, or a complete response if the key
-     * is in a request header.
+     * Builds the replay of a stored record. If the key comes from the method's arguments, the returned value takes the
+     * place of the method's result. If the key is in a request header, the value is a complete response.
      */
     @Override
     public @Nullable Object replay(Beginning stored) {
@@ -82,7 +84,10 @@ public final class Exchange implements ServedRequest {
         return hooks;
     }
 
-    /** Returns whether sending the response will wait for a store. */
+    /**
+     * Returns whether the response is copied for storage while it is sent, so that the sending thread may block on the
+     * store.
+     */
     public boolean storesResponse() {
         return hooks.filter(ResponseCopier.class::isInstance).isPresent();
     }

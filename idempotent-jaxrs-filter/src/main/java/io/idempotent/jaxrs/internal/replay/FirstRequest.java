@@ -22,9 +22,9 @@ import io.idempotent.spi.PendingAnswer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores the response of a request whose method runs, in up to two steps. The commit stores the method's result, or the
- * <em>draft</em>: its response as it is before any filter. If {@link ReplayPolicy} asks for it, one more statement then
- * stores the response that was sent.
+ * Stores the response of a request whose method runs, in up to two steps. First, the method's transaction stores either
+ * the method's result or the <em>draft</em>, which is the response before any filter has changed it. Second, if
+ * {@link ReplayPolicy} requires it, the response that was really sent is stored after the commit.
  */
 final class FirstRequest {
     private final RequestFacts facts;
@@ -34,23 +34,23 @@ final class FirstRequest {
     private volatile Optional<StoredResponse> draft = Optional.empty();
 
     /**
-     * The digest of the name of the draft's entity type. It is only set if a response may be rebuilt for another
-     * caller.
+     * The digest of the name of the response entity's type, by which a replay finds the class to deserialize the stored
+     * body into. It is only set if the response may have to be rebuilt for another caller.
      */
     private volatile String entityType = "";
 
     /**
      * Describes how the resource method has ended.
      *
-     * @param resultDigest the digest of the serialized result, if another caller's result must be compared with it;
-     *     otherwise an empty string
+     * @param resultDigest the digest of the serialized result, if the result must serialize identically before another
+     *     caller gets it; otherwise an empty string
      */
     private record Ending(Route route, boolean isThrown, String resultDigest) {}
 
     /**
      * Creates the handler of one request.
      *
-     * @param onEnd runs when nothing reads the request any more
+     * @param onEnd runs when the request body is not needed any more, so that its buffer can be closed
      */
     FirstRequest(RequestFacts facts, Runnable onEnd) {
         this.facts = facts;
@@ -60,10 +60,14 @@ final class FirstRequest {
 
     // The following methods run before the commit.
 
-    /** Decides what is stored of the outcome, which is the result or exception with which the method has just ended. */
+    /**
+     * Reports the result or exception with which the resource method has just ended. Returns what must be stored for a
+     * replay: that outcome, the response that is sent, or both.
+     */
     Storage ended(Object outcome) {
         Route route = facts.path().of(outcome);
-        // Without any provider no digest is needed, because the sent body already is the serialized result.
+        // A digest of the result shows later whether it serializes identically for another caller. If the application
+        // has no providers, the sent body already is the serialized result, so no digest is needed.
         boolean comparesResult = policy.storesResults()
                 && policy.audience(route) == Audience.CALLER
                 && policy.rebuild(route) == Rebuild.IF_ENTITY_IS_EQUAL
@@ -75,7 +79,10 @@ final class FirstRequest {
         return policy.storage(route);
     }
 
-    /** Makes this request store only the sent response, because the method's result could not be read back. */
+    /**
+     * Makes this request store only the response that is sent, and not the method's result. This is called if the
+     * serialized result could not be deserialized again.
+     */
     void withholdOutcome() {
         ending = new Ending(new Route(Filtering.DEPENDS_ON_METHOD, Code.UNDECLARED, Code.UNDECLARED), false, "");
         draft = Optional.empty();
@@ -100,7 +107,8 @@ final class FirstRequest {
     }
 
     private Amendment amendment(Ending known) {
-        // A listed exception is stored itself, so a replay needs no draft of its response.
+        // An exception that is configured for replay is stored as an exception. A replay then needs no response that
+        // was rendered before the commit, so none counts as missing.
         return policy.amendment(
                 known.route(),
                 known.isThrown()
@@ -108,7 +116,10 @@ final class FirstRequest {
                         : draft.map(facts.renderer()::quality).orElse(Draft.MISSING));
     }
 
-    /** Renders the draft (the response before any filter), and returns the bytes that the commit stores. */
+    /**
+     * Serializes the method's result as a response that no filter has changed yet, and returns the bytes to store in
+     * the method's transaction.
+     */
     Optional<Bytes> render(@Nullable Object result) {
         draft = withholdsOutcome() ? Optional.empty() : facts.renderer().rendered(result);
         Ending known = ending;
@@ -116,7 +127,8 @@ final class FirstRequest {
             return draft.flatMap(StoredResponse::write);
         }
         entityType = facts.renderer().typeTag(result);
-        // The statement that stores the sent response may not run, so the commit itself must name the caller.
+        // If the sent response is not certain to be stored later, store the caller's identity now, with the commit. A
+        // replay needs it to tell the first caller from other callers.
         boolean isBoundNow =
                 amendment(known) != Amendment.ALWAYS && policy.rebuild(known.route()) == Rebuild.IF_ENTITY_IS_EQUAL;
         return isBoundNow ? bound(known, Optional.empty()).write() : draft.flatMap(StoredResponse::write);
@@ -135,8 +147,8 @@ final class FirstRequest {
     // The following methods run after the commit.
 
     /**
-     * Returns the hooks that copy the response while it is sent and pass the copy to the pending attempt. Returns empty
-     * if the stored result is enough for a replay.
+     * Returns the callbacks that copy the response while it is sent, and then report the copy to the attempt so that it
+     * can be stored. Returns empty if no copy is needed, because the stored result is enough for a replay.
      */
     Optional<ResponseHooks> observe(ContainerResponseContext response, PendingAnswer pending) {
         Ending seen = ending;
@@ -180,8 +192,9 @@ final class FirstRequest {
     }
 
     /**
-     * Classifies a response for which {@link #ended} was not called. That happens for a null result, for an exception
-     * that is not listed for replay, and for a resource without interceptors.
+     * Describes how the method has ended, judging only by its response, because {@link #ended} was not called with a
+     * result or exception. That happens for a null result, for an exception that is not configured for replay, and for
+     * a resource without CDI interceptors.
      */
     private Ending unseen(ContainerResponseContext response) {
         Route route = policy.storesResults() || (policy.isExact() && draft.isPresent())
@@ -199,8 +212,9 @@ final class FirstRequest {
     }
 
     /**
-     * Returns the bytes that replace what the commit has stored. An empty {@code Optional} leaves the record as it is,
-     * and zero bytes mean that the record must not be replayed any more.
+     * Returns the bytes to store after the response was sent. They replace the content that the method's transaction
+     * has stored. An empty {@code Optional} leaves the record as it is, and zero bytes mean that the record must not be
+     * replayed any more.
      */
     private Optional<Bytes> content(Ending known, Amendment amendment, Sent sent) {
         if (amendment == Amendment.NEVER) {
@@ -229,8 +243,9 @@ final class FirstRequest {
     }
 
     /**
-     * Returns whether a replay of the draft would equal the sent response. With {@code DirectWriters} the content types
-     * must be exactly equal, because that runtime does not add parameters such as the charset to a replay.
+     * Returns whether the unfiltered response that is already stored would be replayed exactly like the sent response,
+     * which then need not be stored. On a runtime with {@code DirectWriters}, the parameters of the content types must
+     * be equal too, because that runtime does not add a charset to a replay.
      */
     private boolean isDraft(StoredResponse sent) {
         return draft.filter(stored -> stored.tag().isEmpty()

@@ -17,9 +17,9 @@ import java.util.TreeSet;
 import io.idempotent.jaxrs.internal.replay.StoredResponse.Header;
 
 /**
- * Writes and reads the headers of a stored response. Earlier releases read at most 100 header lines. If there are more,
- * the lines from the 100th on are packed in Base64 into one header that those releases never replay, so they send the
- * response with its first 99 lines.
+ * Writes and reads the headers of a stored response, in a form that earlier releases of this library can read too.
+ * Those releases accept at most 100 header lines. So a longer list is stored as 99 ordinary lines, and one line that
+ * holds all the others in Base64. Earlier releases never replay that last line, and send only the first 99.
  */
 final class HeaderLines {
     private static final int READ_BY_EARLIER_RELEASES = 100;
@@ -56,8 +56,9 @@ final class HeaderLines {
     }
 
     /**
-     * Sorts the first line of each header name to the front, beginning with headers that describe the body, such as
-     * {@code Location}. The lines of one name stay in their order.
+     * Orders the header lines by importance, because earlier releases replay only the first 99. The first line of each
+     * header comes before all repeated lines. Among the first lines, headers that describe the body, such as
+     * {@code Location}, come first. The lines of one header keep their order.
      */
     private static List<Header> mostImportantFirst(List<Header> headers) {
         Set<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);

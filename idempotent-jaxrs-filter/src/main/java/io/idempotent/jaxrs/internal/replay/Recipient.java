@@ -17,8 +17,9 @@ import io.idempotent.jaxrs.internal.replay.ReplayPolicy.Audience;
 import io.idempotent.spi.Attempts;
 
 /**
- * Identifies the caller of a request by digests, called tags. A stored response contains such a tag if only that caller
- * may get it. For a caller with a name, all three tags are the digest of that name.
+ * Identifies the caller of a request, so that a stored response can be restricted to the caller who first got it. The
+ * identity is a digest, called a tag, that is stored with the response. The three tags differ in how strictly they tell
+ * anonymous callers apart. For a caller with a name, all three are the digest of that name.
  *
  * @param principal the tag that all anonymous callers share
  * @param client the tag that tells anonymous callers apart by their query and most of their headers
@@ -26,8 +27,9 @@ import io.idempotent.spi.Attempts;
  */
 record Recipient(String principal, String client, String exact) {
     /**
-     * Matches the headers that change between retries or negotiate the format. Without exact replay, they are ignored
-     * when anonymous callers are compared.
+     * Matches the names of headers that change between retries or negotiate the format. Unless
+     * {@code idempotent.http.exact-replay} is set, these headers are ignored when deciding whether two anonymous
+     * requests come from the same caller.
      */
     private static final Pattern PER_ATTEMPT = Pattern.compile(
             "host|date|via|te|expect|connection|keep-alive|upgrade|http2-settings|transfer-encoding|user-agent|b3"
@@ -37,7 +39,10 @@ record Recipient(String principal, String client, String exact) {
 
     private static final String ARRIVED_HEADERS = "io.idempotent.jaxrs.arrived-headers";
 
-    /** Copies the headers before any request filter has changed them. The exact tag covers both states. */
+    /**
+     * Saves the request's headers before any request filter has changed them. A filter may remove the header that
+     * identifies an anonymous caller, so {@link #exact} is computed from both the original and the filtered headers.
+     */
     static void rememberHeaders(ContainerRequestContext request) {
         request.setProperty(ARRIVED_HEADERS, new TreeMap<>(ResponsePath.headersOf(request)));
     }
@@ -49,7 +54,8 @@ record Recipient(String principal, String client, String exact) {
         if (!name.orElse("").isEmpty()) {
             return new Recipient(principal, principal, principal);
         }
-        // The caller has no name. The application may identify it by any header, so the headers identify it here.
+        // The caller has no name. The application may still recognize callers by any header, so use the URL and the
+        // headers to tell anonymous callers apart.
         Map<String, List<String>> lasting = new TreeMap<>(headers);
         URI url = request.getUriInfo().getRequestUri();
         String exact = StoredResponse.tagOf("request " + url.getRawPath() + "?" + url.getRawQuery() + " " + lasting
@@ -70,7 +76,8 @@ record Recipient(String principal, String client, String exact) {
         } catch (IdempotencyException rejection) {
             return rejection.refusal() == Refusal.INVALID_OPERATION ? Optional.empty() : Optional.of("");
         } catch (RuntimeException anonymous) {
-            // A resolver can also fail for a request without authentication, such as a webhook.
+            // The application's PrincipalResolver may throw for a request without authentication, such as a webhook.
+            // Treat that caller as anonymous.
             return Optional.of("");
         }
     }

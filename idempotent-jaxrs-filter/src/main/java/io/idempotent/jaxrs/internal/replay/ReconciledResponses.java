@@ -17,8 +17,10 @@ import io.idempotent.spi.PendingAnswer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores {@link Response}s that come from a reconciler, or that a resource method returns to Java code. Without an HTTP
- * request there is no runtime to serialize an entity, so the entity must be a string or a byte array.
+ * Stores and replays a {@link Response} outside an HTTP request. That is needed if Java code calls a resource method
+ * directly. It is also needed if a reconciler, which finds out later whether an interrupted call took effect, supplies
+ * the response. No JAX-RS runtime is available to serialize an entity then, so the entity must be a string or a byte
+ * array.
  */
 @ApplicationScoped
 public class ReconciledResponses implements AnswerFormat {

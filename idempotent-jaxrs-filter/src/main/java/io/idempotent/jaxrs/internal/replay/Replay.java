@@ -39,8 +39,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Builds the response to a duplicate from the stored record. The application's response filters and writer interceptors
- * see it like any other response. If the stored response has passed them before, this class restores it after they have
- * run, so that their changes apply only once.
+ * process it like any other response. If the stored response already includes their changes, this class puts the stored
+ * status, headers and body back after they have run. Otherwise their changes would apply twice.
  */
 final class Replay implements ResponseHooks {
     static final String HEADER = "Idempotent-Replayed";
@@ -89,14 +89,15 @@ final class Replay implements ResponseHooks {
         this.response = stored.isPresent() ? built(stored.get()) : returned(result, operation.resultType());
     }
 
-    /** Returns the response to send in the method's place. */
+    /** Returns the replayed response, which is sent instead of running the resource method. */
     Response response() {
         return response;
     }
 
     /**
-     * Copies this replay's status and headers, and its entity unless {@code keepsEntity} is set, into the response that
-     * the runtime has built from the return value of the method's interceptor.
+     * Turns {@code made} into this replay, by overwriting its status, its headers and, unless {@code keepsEntity} is
+     * set, its entity. {@code made} is the response that the runtime has built from the value that the library's CDI
+     * interceptor returned.
      */
     void replace(ContainerResponseContext made, boolean keepsEntity) {
         made.setStatus(response.getStatus());
@@ -120,8 +121,9 @@ final class Replay implements ResponseHooks {
     }
 
     /**
-     * Returns a builder with the stored status and headers, except those that filters set. Headers that must never be
-     * replayed are removed again here, because someone may have tampered with the record.
+     * Returns a response builder with the stored status and headers. Headers that must never be replayed, such as
+     * {@code Set-Cookie}, are left out. They are not stored in the first place, but someone may have tampered with the
+     * record.
      */
     private static Response.ResponseBuilder head(StoredResponse recorded) {
         Response.ResponseBuilder builder = Response.status(recorded.status());
@@ -140,7 +142,8 @@ final class Replay implements ResponseHooks {
 
     /**
      * Returns the content type to set on the replay. Returns empty if the runtime chose the stored type and will choose
-     * it again, because each runtime writes the header in its own way.
+     * the same type again. The header is then left to the runtime, which formats it in its own way, just as for the
+     * first response.
      */
     private Optional<MediaType> type(StoredResponse recorded) {
         Optional<MediaType> type =
@@ -154,8 +157,9 @@ final class Replay implements ResponseHooks {
     }
 
     /**
-     * Returns the entity that the response filters see: the restored object, else the parsed JSON, else the raw body. A
-     * filter that wraps the entity or counts its elements needs more than bytes.
+     * Returns the entity that the response filters see in a replay. If possible, that is the stored body deserialized
+     * into its original class. The second choice is the body parsed as JSON, and the last is the raw body. A filter
+     * that wraps the entity or counts its elements needs more than bytes.
      */
     private Object forFilters(StoredResponse recorded) {
         boolean isUnfiltered = !recorded.isFinished() && recorded.entity() == StoredResponse.Entity.OBJECT;
@@ -166,7 +170,8 @@ final class Replay implements ResponseHooks {
             return restored.get();
         }
         if (isUnfiltered && recorded.tag().isPresent()) {
-            // Without the entity's class, a filter would not recognise the data that it has to hide.
+            // The stored body is unfiltered, and cannot be deserialized into its class. Reject the duplicate, because a
+            // filter would not recognise the data that it must hide from the client.
             throw IdempotencyException.of(Refusal.ANSWER_GONE, operation);
         }
         return recorded.isJson()
@@ -237,7 +242,8 @@ final class Replay implements ResponseHooks {
         unfiltered = given.getEntity();
         given.getHeaders().putSingle(HEADER, "true");
         if (isVerbatim() && client == null) {
-            // Discard what the filters' stream wrappers write: gzip, for example, writes as soon as it is created.
+            // The stored body is sent as it is, so give the filters a dummy stream. Their stream wrappers must not
+            // write to the client, and gzip, for example, writes as soon as it is created.
             client = direct.map(DirectWriters::connection).orElseGet(given::getEntityStream);
             given.setEntityStream(new ByteArrayOutputStream());
         }
@@ -284,16 +290,18 @@ final class Replay implements ResponseHooks {
     }
 
     /**
-     * Substitutes the stored bytes for the entity. A response that was stored after the filters always gets them,
-     * whatever the interceptors do to the entity now. A response that was stored before the filters gets them if no
-     * provider has changed the entity, so that serializing it again cannot change the notation of a value.
+     * Makes the writer send the stored bytes instead of serializing the entity. If the response was stored after the
+     * filters, this always happens, whatever the interceptors do to the entity now. If it was stored before the
+     * filters, it happens only if no provider has changed the entity. Serializing an unchanged entity again could alter
+     * the notation of a value.
      */
     @Override
     public void aroundWriter(WriterInterceptorContext context) throws IOException {
         if (stored.filter(recorded -> recorded.isFinished() || isUnchanged(recorded, context.getEntity()))
                 .isPresent()) {
             Quarkus.replaceEntity(context, stored.orElseThrow().body().toArray());
-            // Clear any view that a filter has set. No writer consumes it, so the thread's next request would get it.
+            // Clear any JSON view that a filter has set on this thread. No serializer will run and clear it, so it
+            // would affect the thread's next request.
             writing.ifPresent(runtime -> runtime.writer().views().restore(Map.of()));
         }
         if (stored.filter(StoredResponse::isFinished).isPresent()) {
@@ -313,8 +321,9 @@ final class Replay implements ResponseHooks {
     }
 
     /**
-     * Returns whether the entity is still the parsed JSON of the stored body. An entity that was restored as an object
-     * never counts as unchanged, because a filter can modify it in place or choose a view for it.
+     * Returns whether the entity was parsed from the stored JSON and no provider has changed it, so that the stored
+     * bytes can be sent. An entity that was deserialized into its own class always counts as changed, because a filter
+     * can modify it in place or choose a JSON view for it.
      */
     private boolean isUnchanged(StoredResponse recorded, Object entity) {
         return recorded.entity() == StoredResponse.Entity.OBJECT
@@ -323,7 +332,10 @@ final class Replay implements ResponseHooks {
                 && parsed(recorded).filter(entity::equals).isPresent();
     }
 
-    /** Builds the response for a stored result, such as a reconciler's, as if the method had just returned it. */
+    /**
+     * Builds the response for a stored method result, as if the resource method had just returned that result. For
+     * example, the result may come from a reconciler, which found out later that an interrupted call took effect.
+     */
     private Response returned(@Nullable Object result, Type type) {
         if (result == null) {
             return Response.noContent().build();

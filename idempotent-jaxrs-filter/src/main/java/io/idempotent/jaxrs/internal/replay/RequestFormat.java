@@ -17,8 +17,9 @@ import io.idempotent.spi.PendingAnswer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The {@link AnswerFormat} through which the core module stores the response of one request. It delegates to the
- * request's {@link FirstRequest}, {@link ResultRenderer} and {@link ResponsePath}.
+ * Lets {@code idempotent-cdi}, which does not know JAX-RS, store and read the response of one request. This
+ * {@link AnswerFormat} delegates to the request's {@link FirstRequest}, {@link ResultRenderer} and
+ * {@link ResponsePath}.
  */
 record RequestFormat(FirstRequest first, ResultRenderer renderer, ResponsePath path) implements AnswerFormat {
     @Override

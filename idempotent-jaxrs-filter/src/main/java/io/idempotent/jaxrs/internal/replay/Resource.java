@@ -124,7 +124,10 @@ public final class Resource {
         }
     }
 
-    /** Returns the method that a class declares and that is the given method, overrides it or is overridden by it. */
+    /**
+     * Finds the declaration of the given method in one class or interface of its hierarchy. That is the method itself,
+     * a method that overrides it, or a method that it overrides.
+     */
     private static Optional<Method> declared(Class<?> type, Method method) {
         return Arrays.stream(type.getDeclaredMethods())
                 .filter(other -> !other.isBridge() && other.getName().equals(method.getName()))
@@ -134,7 +137,10 @@ public final class Resource {
                 .findFirst();
     }
 
-    /** Returns whether {@code special} overrides a method with generic parameters, as a bridge method shows. */
+    /**
+     * Returns whether {@code special} overrides {@code general} although their parameter types differ because of
+     * generics. In that case the compiler has added a bridge method with the parameter types of {@code general}.
+     */
     private static boolean isBridged(Method special, Method general) {
         return Arrays.stream(special.getDeclaringClass().getDeclaredMethods())
                 .anyMatch(bridge -> bridge.isBridge()
@@ -191,7 +197,10 @@ public final class Resource {
         return isAsynchronous;
     }
 
-    /** Returns the annotations of the method and of its classes, which bind providers to it. */
+    /**
+     * Returns the annotations of the method, its class and the supertypes. They include the name bindings that decide
+     * which filters and interceptors apply to the method.
+     */
     List<Annotation> bindings() {
         return Stream.concat(
                         Stream.of(annotations), hierarchy(type).flatMap(owner -> Stream.of(owner.getAnnotations())))

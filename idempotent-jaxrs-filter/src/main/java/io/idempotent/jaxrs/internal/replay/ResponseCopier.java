@@ -27,9 +27,9 @@ import io.idempotent.spi.Bytes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Copies the response of a request whose method has run, while the response passes the providers, and reports the copy
- * to a listener. The runtime can pass a second response of the same request through the filters. That response reports
- * an error in sending the first, and is not stored.
+ * Copies the response of a request whose method has run, so that the response can be stored for replays. The copy is
+ * made while the response is sent, and is reported to a listener. If sending fails, the runtime can pass an error
+ * response through the filters as well. That second response is not stored.
  */
 final class ResponseCopier implements ResponseHooks {
     private final Expected expected;
@@ -50,10 +50,10 @@ final class ResponseCopier implements ResponseHooks {
      * @param acceptable the content types that the client accepts
      * @param maxBody the maximum number of body bytes to store
      * @param copiesWire whether the body is also copied after it has passed the application's stream wrappers
-     * @param replaysResult whether the filters of a replay see the unfiltered result, from which they could derive
-     *     headers
-     * @param isExact whether the filters' headers are stored, too, and the listener learns at once that a filter has
-     *     thrown
+     * @param replaysResult whether a replay gives the filters the method's unfiltered result, from which they could
+     *     derive headers that the first response did not have
+     * @param isExact the mode of {@code idempotent.http.exact-replay}: the headers that filters add are stored too, and
+     *     the listener is told at once if a filter throws
      */
     record Expected(
             Resource resource,
@@ -82,7 +82,7 @@ final class ResponseCopier implements ResponseHooks {
      * Creates the hooks for one response.
      *
      * @param listener receives the response's status and its copy, once
-     * @param end runs when nothing reads the request any more
+     * @param end runs when the request body is not needed any more, so that its buffer can be closed
      */
     ResponseCopier(Expected expected, Optional<DirectWriters> direct, BiConsumer<Integer, Sent> listener, Runnable end) {
         this.expected = expected;
@@ -133,7 +133,7 @@ final class ResponseCopier implements ResponseHooks {
         }
     }
 
-    /** Returns the status and the headers that are stored. */
+    /** Returns the response's status and the headers that are stored for a replay, as a response without a body. */
     private StoredResponse head(ContainerResponseContext response) {
         Map<String, List<String>> headers = ResponseHeaders.texts(response.getHeaders());
         headers.keySet()
@@ -147,7 +147,10 @@ final class ResponseCopier implements ResponseHooks {
                 : head;
     }
 
-    /** Returns whether a filter has added a header that does not describe the body. */
+    /**
+     * Returns whether the named header was added by a response filter, and not by the resource method. The result is
+     * always false for a header that describes the body, such as {@code ETag}, because those are stored either way.
+     */
     private boolean isOfFilter(String name) {
         return !ownHeaders.contains(name.toLowerCase(Locale.ROOT)) && !ResponseHeaders.isOfBody(name);
     }
@@ -160,7 +163,8 @@ final class ResponseCopier implements ResponseHooks {
             context.proceed();
             return;
         }
-        // Record the head now, because an interceptor can write the body itself and never call the writer.
+        // Record the status and headers now, because an interceptor can write the body itself and never call the
+        // writer.
         StoredResponse.Entity entity = StoredResponse.Entity.of(context.getEntity());
         copy.written(Optional.of(head.with(type(context, entity), entity, Bytes.empty())));
         try {
@@ -219,7 +223,8 @@ final class ResponseCopier implements ResponseHooks {
     }
 
     private StoredResponse.Type type(WriterInterceptorContext context, StoredResponse.Entity entity) {
-        // An interceptor can change the header or the media type alone. The header wins, because it is sent.
+        // An interceptor can change the Content-Type header without changing the context's media type, or the reverse.
+        // Prefer the header, because that is what the client gets.
         List<String> label = ResponseHeaders.texts(context.getHeaders()).get(HttpHeaders.CONTENT_TYPE);
         if (label != null) {
             return new StoredResponse.Type(label.get(0), false);

@@ -19,8 +19,9 @@ import jakarta.ws.rs.ext.RuntimeDelegate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Selects, copies and compares the headers of responses. All headers of a method are stored, except those that belong
- * to one caller, one connection or one moment.
+ * Selects, copies and compares the headers of responses. All headers that a resource method sets are stored for
+ * replays. The exceptions are headers that are valid only for one caller, connection or moment, such as
+ * {@code Set-Cookie}, {@code Connection} and {@code Date}.
  */
 final class ResponseHeaders {
     private static final Set<String> NEVER = Set.of(
@@ -69,8 +70,8 @@ final class ResponseHeaders {
             List.of("access-control-", "proxy-", "ratelimit", "x-b3-", "x-rate-limit", "x-ratelimit");
 
     /**
-     * The headers that describe the body or its location. They are stored even if a filter or an interceptor adds them,
-     * because it may derive them from an entity object that a replay does not have.
+     * The headers that describe the body or its location. They are stored even if a filter or an interceptor added
+     * them. That provider may compute them from the entity object, which a replay does not have.
      */
     private static final Set<String> OF_BODY = Set.of(
             "content-digest",
@@ -156,7 +157,11 @@ final class ResponseHeaders {
         return String.join(",", headers.keySet()).toLowerCase(Locale.ROOT);
     }
 
-    /** Removes the headers that the first response lacked, except those that describe this transfer or mark a replay. */
+    /**
+     * Removes from a replay the headers that the first response did not have. {@code names} lists the first response's
+     * headers, separated by commas. Headers that are set anew for each response, such as {@code Content-Encoding} or
+     * the header that marks a replay, are not removed.
+     */
     static void retain(Map<String, List<Object>> headers, String names) {
         List<String> sent = List.of(names.split(","));
         for (String name : List.copyOf(headers.keySet())) {
@@ -183,11 +188,12 @@ final class ResponseHeaders {
     }
 
     /**
-     * Compares the headers of a rebuilt response with those that were sent. A header that a filter has added with another
-     * value is removed: it may be a request id, but it may also repeat a hidden field.
+     * Compares the headers of a response that was rebuilt for another caller with the headers that the first caller
+     * got, and removes those that differ. A difference in a header that a filter has added is tolerated, because it may
+     * just be a request id. That header is still removed, because it could reveal a field that is hidden in the body.
      *
      * @param own the names of the headers that the method has set, in lower case
-     * @return false if one of the method's headers differs, or one that describes the body
+     * @return false if a header differs that the method has set, or that describes the body
      */
     static boolean reduceTo(Map<String, List<Object>> headers, StoredResponse sent, Set<String> own) {
         List<StoredResponse.Header> rebuilt = storable(texts(headers));

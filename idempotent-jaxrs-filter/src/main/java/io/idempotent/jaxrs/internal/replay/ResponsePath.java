@@ -34,8 +34,9 @@ import io.idempotent.jaxrs.internal.replay.ReplayPolicy.Route;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out which application code the result or exception of one request passes on its way to the client, and
- * describes it as a {@link Route}. It is created before the method runs, so that it can detect what the method changes.
+ * Finds out which application code, such as filters, writers and getters, will process the result or exception of one
+ * request on its way to the client. {@link ReplayPolicy} decides from that description, a {@link Route}, what must be
+ * stored. This object is created before the resource method runs, so that it can detect what the method changes.
  */
 final class ResponsePath {
     private final ContainerRequestContext request;
@@ -84,7 +85,8 @@ final class ResponsePath {
         }
         Code providers = code(providers(outcome));
         Object entity = outcome instanceof Throwable ? null : entity(outcome);
-        // Walking the entity's object graph takes time, and the policy needs the result only in these cases.
+        // Finding the application's classes inside the entity takes time. Do it only if ReplayPolicy needs them: if all
+        // callers share the keys, or if all providers are declared with @RepeatableProvider.
         boolean isAsked = policy.sharesKeys() || providers == Code.DECLARED;
         return new Route(
                 filtering(outcome), providers, entity != null && isAsked ? code(chain.codeIn(entity)) : Code.NONE);
@@ -96,8 +98,8 @@ final class ResponsePath {
     }
 
     /**
-     * Describes the application code that a response will pass, if the library has not seen the result or exception
-     * from which the runtime built that response.
+     * Describes the application code, such as filters and writers, that will process a response on its way to the
+     * client. This variant is used if the library knows only the response, and not the method's result or exception.
      *
      * @param response supplies a copy of that response
      */
@@ -122,7 +124,10 @@ final class ResponsePath {
         return entity == null ? chain.filters().toList() : chain.providersFor(entity, types(outcome));
     }
 
-    /** Returns the names of the classes that must be declared repeatable before every caller gets a rebuilt response. */
+    /**
+     * Returns, for a warning, the names of the providers and entity classes that are not declared with
+     * {@code @RepeatableProvider}. Because of these classes, a caller other than the first may get no replay.
+     */
     List<String> undeclared(Optional<Object> outcome) {
         Stream<ClassifiedProvider> ofOutcome = outcome.stream()
                 .flatMap(value -> (value instanceof Throwable ? writing(value) : chain.codeIn(value)).stream());
@@ -147,12 +152,14 @@ final class ResponsePath {
         }
         List<ClassifiedProvider> writing = writing(outcome);
         if (!chain.isOpaque(writing)) {
-            // A repeatable provider may read the request's headers, so it counts as opaque if they have changed.
+            // The analysis assumes that a provider which reads only the request behaves the same in a replay. That does
+            // not hold if the request's headers were changed while the method ran.
             return chain.all().findAny().isEmpty() || headers.equals(headersOf(request))
                     ? Filtering.REPEATABLE
                     : Filtering.OPAQUE;
         }
-        // A serializer that changes state, for example by clearing a flag, must not run for the commit as well.
+        // Storing the result would run the serializer one extra time, before the commit. That must not happen if the
+        // serializer changes state, for example by clearing a flag.
         boolean isWrittenOnce = writing.stream()
                 .anyMatch(writer ->
                         writer.has(Trait.CHANGES_STATE) && !MessageBodyWriter.class.isAssignableFrom(writer.type()));
@@ -162,8 +169,8 @@ final class ResponsePath {
     }
 
     /**
-     * Returns whether a stored result or exception would pass an opaque provider, which may not hide the same data
-     * again.
+     * Returns whether replaying a stored result or exception could reveal data. That is the case if it passes an opaque
+     * provider: one that may hide data from the client only after the resource method has run.
      */
     boolean isOpaqueFor(@Nullable Object outcome) {
         return outcome != null && !isEmpty(outcome) && chain.isOpaque(writing(outcome));
@@ -189,7 +196,10 @@ final class ResponsePath {
                 .anyMatch(provider -> provider.has(Trait.READS_STATE));
     }
 
-    /** Returns whether the outcome is a response without an entity or headers, which has nothing to hide. */
+    /**
+     * Returns whether the outcome is a response without an entity or headers. Such a response has no data that a filter
+     * could hide from the client.
+     */
     private static boolean isEmpty(Object outcome) {
         return Quarkus.standardResponse(outcome) instanceof Response response
                 && response.getEntity() == null
@@ -240,7 +250,8 @@ final class ResponsePath {
             try {
                 task.run();
             } finally {
-                // If the task ran on the original thread, do not restore a flag that a provider has just cleared.
+                // Restore the thread-local's previous value, unless the task ran on the original thread with that same
+                // value. Restoring it then would set a flag again that a provider has just cleared.
                 if (Thread.currentThread() != source || before != value) {
                     local.set(before);
                 }

@@ -38,10 +38,10 @@ import io.idempotent.spi.PendingAnswer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Intercepts the responses of one resource method at four points: before and after the application's response filters,
- * and outside and inside its writer interceptors. At each point it calls the {@link ResponseHooks} of the request's
- * {@link Exchange}. The exchange is held in a request property, because the request scope is not active if another
- * thread responds. Thread-safe.
+ * Lets the library copy or replay the responses of one resource method. It registers providers at four points: before
+ * and after the application's response filters, and outside and inside its writer interceptors. Each calls the
+ * {@link ResponseHooks} of the current request. They are found through a request property that holds the
+ * {@link Exchange}, because the request scope is not active if another thread responds. Thread-safe.
  */
 public final class ResponsePipeline {
     /** The name of the request property that holds the {@link Exchange}. */
@@ -118,8 +118,8 @@ public final class ResponsePipeline {
     }
 
     /**
-     * Registers the pipeline's filters and interceptors for the method, and logs the opaque providers that are known so
-     * far.
+     * Registers the library's filters and interceptors for the resource method. It also warns of each provider known so
+     * far that is opaque: it may hide less data from the client in a replay, because the method does not run.
      */
     public void register(FeatureContext context, @Nullable Configuration global) {
         if (attempts.isReplayExact()) {
@@ -146,7 +146,7 @@ public final class ResponsePipeline {
      * @param statuses decides which response statuses complete or release the request's key
      * @param isAnonymous whether the key is in a header, and the caller has no name
      * @param onBegin receives the attempt before the method runs
-     * @param onEnd runs when nothing reads the request any more
+     * @param onEnd runs when the request body is not needed any more, so that its buffer can be closed
      */
     public Exchange open(
             ContainerRequestContext request,
@@ -189,9 +189,9 @@ public final class ResponsePipeline {
     }
 
     /**
-     * Creates the analysis of whether the resource method changes state that providers read. Its result only matters if
-     * a provider is opaque. It covers every filter that reads state, because any filter can pass state on to that
-     * provider.
+     * Creates the analysis of whether the resource method changes state that providers read. The result only matters if
+     * a provider may hide response data depending on such state ({@link Trait#OPAQUE}). The analysis still covers every
+     * filter that reads state, because any filter can pass state on to that provider.
      */
     private MethodAnalysis analysis(ProviderChain chain) {
         List<Class<?>> writers = chain.writers()
@@ -205,7 +205,11 @@ public final class ResponsePipeline {
                 writers.stream());
     }
 
-    /** A provider whose priority lies outside those of the hooks changes the response where no copy sees it. */
+    /**
+     * Warns of each filter or interceptor whose priority makes it run outside the library's own providers. The
+     * library's copy of the response misses that provider's changes, so a replay could reveal data that the provider
+     * hides from the client.
+     */
     private void warnOfUnobservedFilters(ProviderChain chain) {
         for (ClassifiedProvider filter : chain.filters().toList()) {
             Priority priority = filter.type().getAnnotation(Priority.class);
@@ -243,7 +247,10 @@ public final class ResponsePipeline {
                 !resource.isAsynchronous() || !Jersey.hasUncertainEmptyStatus(request));
     }
 
-    /** Returns the response that the runtime would make of an exception, or nothing if no mapper can be asked here. */
+    /**
+     * Maps an exception to a response as the runtime would. Returns empty if no exception mapper is available, or if
+     * the mapper fails when the library calls it.
+     */
     @SuppressWarnings("unchecked") // The mapper is looked up by the exception's own class.
     Optional<Response> mapped(Throwable thrown) {
         Optional<Response> own = thrown instanceof WebApplicationException web
@@ -270,7 +277,10 @@ public final class ResponsePipeline {
         return property instanceof Exchange exchange ? exchange.hooks() : Optional.empty();
     }
 
-    /** Runs before the application's request filters, which may remove the header that identifies a caller. */
+    /**
+     * Saves the request's original headers, which are used to tell anonymous callers apart. It runs before the
+     * application's request filters, because they may remove the header that identifies a caller.
+     */
     @Priority(OUTERMOST)
     private static final class Arrival implements ContainerRequestFilter {
         @Override

@@ -11,12 +11,16 @@ import io.idempotent.spi.PendingAnswer.Kind;
  * released. Each constant is the rule for one kind of request.
  */
 public enum ResponseStatus {
-    /** The rule for a request whose retries are compared with it in everything that the method is known to read. */
+    /**
+     * The rule for an ordinary request: everything that the method is known to read is compared between the request and
+     * its retries. A 400 can be stored and replayed, because a retry would be rejected for the same reason.
+     */
     OF_COMPARED_REQUEST,
 
     /**
-     * The rule for a request whose key anyone can send, and whose retry may differ in something that the method checks.
-     * A 400 releases the key: it may have rejected a forged signature, and must not block the real request.
+     * The rule for a request whose key anyone can send, and whose method may check something that is not compared
+     * between retries, such as a signature header. A 400 releases the key. Otherwise a request with a forged signature
+     * would block the real request with that key.
      */
     OF_UNVERIFIED_REQUEST,
 
@@ -27,23 +31,26 @@ public enum ResponseStatus {
     OF_TOKEN;
 
     /**
-     * The statuses that mean that the request was not processed and should be sent again. 307 and 308 are not listed,
-     * because applications also send them after the work is done, which would then run twice.
+     * The statuses which mean that the request was not processed and should be sent again, so they release the key. The
+     * redirects 307 and 308 are not listed. Applications also send those after the work is done, and releasing the key
+     * would let the work run twice.
      */
     private static final Set<Integer> NOT_DONE = Set.of(401, 403, 408, 421, 425, 429);
 
     /**
-     * Returns whether duplicates get a response of this kind.
+     * Returns whether a response of this kind is stored and replayed to duplicates.
      *
-     * @param isOutcome whether the method has returned the response, or has thrown a listed exception
+     * @param isOutcome whether the method has returned the response, or has thrown an exception that is configured for
+     *     replay
      */
     static boolean isStored(Kind kind, boolean isOutcome) {
         return kind == Kind.SUCCESS || kind == Kind.LISTED || (kind == Kind.REFUSAL && isOutcome);
     }
 
     /**
-     * Classifies a response status. Under a token, a 5xx is not treated like a 4xx, because an operation that
-     * reconciles must be in doubt after a server error.
+     * Classifies a response status, which decides whether the response is stored or the key is released. If the key is
+     * a one-time token, a 4xx means that nothing was done. A 5xx is classified differently, because the call may have
+     * taken effect, and an operation with a reconciler must then check whether it did.
      */
     Kind kind(int status, Set<Integer> replayStatuses) {
         if (this == OF_TOKEN && status >= 400) {

@@ -26,9 +26,9 @@ import io.idempotent.spi.PendingAnswer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Renders a method's result as a {@link StoredResponse} before the method's transaction commits. This draft has not
- * passed any filter, and the sent response may replace it later. No draft is rendered if its replay could reveal data
- * that the application hides.
+ * Serializes a method's result as a {@link StoredResponse}, so that it can be stored in the method's transaction. This
+ * response, called the draft, has not passed any filter, and the response that is really sent may replace it later. No
+ * draft is made if replaying it could reveal data that the application hides from the client.
  *
  * @param types returns the possible content types of a response that sets none, the likeliest first
  * @param writing the runtime's means of serializing entities; empty if they are not available
@@ -48,7 +48,8 @@ record ResultRenderer(
     /**
      * Holds the objects that serialize and deserialize entities as the JAX-RS runtime does.
      *
-     * @param declared the type of an entity that is not in a {@link Response}
+     * @param declared the type with which the entity is written if the method returns it directly, and not in a
+     *     {@link Response}
      */
     record Writing(EntityWriter writer, Type declared, ProviderChain chain, EntityRestorer restorer) {}
 
@@ -116,8 +117,9 @@ record ResultRenderer(
     }
 
     /**
-     * Returns {@code COMPLETE} if every node can build a replay from the draft, or {@code NEEDS_CLASS} if a replay
-     * needs an entity class other than the method's declared type.
+     * Returns whether a replay can be built from {@code draft}, the stored response before any filter. The result is
+     * {@code COMPLETE} if every node can do so, and {@code UNTYPED} if the entity's class was not recorded. It is
+     * {@code NEEDS_CLASS} if a replay needs an entity class other than the method's declared type.
      */
     Draft quality(StoredResponse draft) {
         if (draft.tag().isEmpty()) {
@@ -143,7 +145,10 @@ record ResultRenderer(
         return writing.flatMap(runtime -> runtime.restorer().read(draft, runtime.declared(), runtime.writer()));
     }
 
-    /** Returns whether the runtime writes a restored entity for this request as it has written the draft. */
+    /**
+     * Returns whether an entity that was deserialized from a stored response serializes to the same body again for the
+     * current request. It may not, for example if its getters depend on the caller.
+     */
     boolean isWrittenAs(GenericEntity<Object> entity, StoredResponse draft) {
         return draft.type()
                 .flatMap(type -> body(
@@ -153,7 +158,11 @@ record ResultRenderer(
                 .equals(Optional.of(draft.body()));
     }
 
-    /** Returns the digest of a result as the runtime writes it for this request, or nothing if only a provider can write it. */
+    /**
+     * Serializes a result as the runtime would for the current request, and returns the digest of the bytes. Returns
+     * empty if the result cannot be serialized in advance, for example because it needs one of the application's own
+     * writers.
+     */
     Optional<String> digest(Object result) {
         return source(result)
                 .flatMap(source -> types.apply(StoredResponse.Entity.of(source.entity())).stream()
@@ -197,7 +206,8 @@ record ResultRenderer(
     private Optional<StoredResponse> render(StoredResponse head, Source source, Optional<MediaType> named) {
         boolean isInspected = hasFilter(Trait.INSPECTS_ENTITY) || isPreparedByFilter(source);
         boolean isFiltered = isInspected || hasFilter(Trait.REPLACES_ENTITY);
-        // Render no draft: a replay would serialize the restored entity without the view that this thread has set.
+        // Store no response with the commit if this thread has set a JSON view. A replay would deserialize the entity
+        // for the filters, and then serialize it again without that view.
         if (isFiltered && !writing.orElseThrow().writer().views().current().isEmpty()) {
             return Optional.empty();
         }
@@ -215,7 +225,8 @@ record ResultRenderer(
         Writing runtime = writing.orElseThrow();
         return rendered.flatMap(stored ->
                         runtime.restorer().restorable(stored, source.entity(), source.type(), runtime.writer()))
-                // A filter that only wraps the entity in an envelope can also work with the parsed JSON.
+                // If the entity cannot be deserialized again, store the JSON anyway, unless a filter inspects the
+                // entity. A filter that only wraps the entity in an envelope also works with the parsed JSON.
                 .or(() -> rendered.filter(stored -> !isInspected && stored.isJson()));
     }
 

@@ -32,7 +32,10 @@ public final class SharedResponseCheck {
         this.attempts = attempts;
     }
 
-    /** Runs the check at deployment, if the method's annotations require authentication. */
+    /**
+     * Warns at deployment if users can get each other's responses, provided that the method's annotations require
+     * authentication.
+     */
     public void atDeployment() {
         boolean isProtected = resource.securedBy()
                 .takeWhile(place -> !place.isAnnotationPresent(PermitAll.class))
@@ -45,8 +48,8 @@ public final class SharedResponseCheck {
     }
 
     /**
-     * Runs the check at the first replay to an authenticated caller. Deployment cannot see that a filter, web.xml or
-     * the server's configuration requires authentication.
+     * Warns if users can get each other's responses. This runs once, at the first replay to an authenticated caller.
+     * The check at deployment misses authentication that a filter, web.xml or the server's configuration requires.
      */
     public void atReplay(ContainerRequestContext request) {
         if (!isChecked.get() && isAuthenticated(request) && isChecked.compareAndSet(false, true)) {

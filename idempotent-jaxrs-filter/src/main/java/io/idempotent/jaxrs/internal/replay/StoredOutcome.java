@@ -24,7 +24,10 @@ sealed interface StoredOutcome {
     @Nullable
     Object value();
 
-    /** Returns whether the record has no usable result or exception: the result is null, or reading it was rejected. */
+    /**
+     * Returns whether the record has no usable result or exception. That is the case if the result is null, or if
+     * reading it threw an {@link IdempotencyException}.
+     */
     default boolean isMissing() {
         return value() == null || value() instanceof IdempotencyException;
     }

@@ -49,10 +49,10 @@ import org.jspecify.annotations.Nullable;
  * <p>Strings are encoded by {@link DataOutputStream#writeUTF}. The format contains only data and names no class. Bytes
  * that are not a valid response are rejected when they are read.
  *
- * <p>A stored header {@code Idempotent-Replayed}, which no release replays, holds the <em>tag</em>: a digest of what a
- * replay requires. If the response has not passed the filters yet, the tag identifies the entity's type. Otherwise it
- * identifies the only caller who may get the response. Two more internal headers, called notes, have names that no
- * release replays: {@link #VERBATIM} and {@link #SENT_HEADERS}.
+ * <p>Three stored headers hold the library's own data, and no release sends their values to a client. The header
+ * {@code Idempotent-Replayed} holds a digest, called the <em>tag</em>. If the response has not passed the filters yet,
+ * the tag identifies the entity's type. Otherwise it identifies the only caller who may get the response. The other two
+ * headers, called notes, are {@link #VERBATIM} and {@link #SENT_HEADERS}.
  *
  * @param status the HTTP status
  * @param type the content type, if it is known
@@ -64,13 +64,14 @@ import org.jspecify.annotations.Nullable;
 public record StoredResponse(
         int status, Optional<Type> type, List<Header> headers, Entity entity, Bytes body, boolean isFinished) {
     /**
-     * The internal header that marks a body which was copied after the application's stream wrappers, and must not pass
-     * them again.
+     * The name of an internal header, which is stored but never sent. It marks a body that already includes the changes
+     * of the application's output stream wrappers, so a replay must not pass the body through those wrappers again.
      */
     static final String VERBATIM = "Proxy-Idempotent-Verbatim";
 
     /**
-     * The internal header that lists the names of all headers that the response had after the application's filters.
+     * The name of an internal header, which is stored but never sent. It lists the names of all headers that the first
+     * response had after the application's filters, so that a replay can remove any others.
      */
     static final String SENT_HEADERS = "Proxy-Idempotent-Headers";
 
@@ -133,8 +134,8 @@ public record StoredResponse(
     /** One line of a header. */
     public record Header(String name, String value) {
         /**
-         * Creates a header line for storage, and percent-encodes illegal characters in a URL. Some runtimes send such a
-         * URL without parsing it, but none could parse it for a replay.
+         * Creates a header line for storage. If the value is a URL, its illegal characters are percent-encoded. Some
+         * runtimes send an illegal URL without parsing it, but a replay must parse the stored value, and would fail.
          */
         static Header sent(String name, String value) {
             return new Header(
@@ -176,8 +177,9 @@ public record StoredResponse(
     }
 
     /**
-     * Returns whether the sent response equals this one, apart from completed URLs and content type parameters. The
-     * runtime adds those again to a replay.
+     * Returns whether this unfiltered response equals the response that was sent. Two differences are ignored: a
+     * relative URL that the runtime has made absolute, and the parameters of the content type. The runtime makes those
+     * changes again for a replay.
      */
     boolean isSentAs(StoredResponse sent) {
         return status == sent.status
@@ -280,7 +282,7 @@ public record StoredResponse(
     }
 
     /** Returns this response in its storage format, or empty if a header is too long for that format. */
-    @SuppressWarnings("EnumOrdinal") // The format stores the ordinal, and its test pins the ordinals.
+    @SuppressWarnings("EnumOrdinal") // The format stores ordinals, and a test checks that they never change.
     public Optional<Bytes> write() {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream(body.length() + 64);
         try (DataOutputStream out = new DataOutputStream(bytes)) {

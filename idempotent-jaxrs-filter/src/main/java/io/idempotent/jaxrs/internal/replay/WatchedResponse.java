@@ -16,9 +16,9 @@ import jakarta.ws.rs.core.Response;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Wraps the {@link AsyncResponse} of a method, so that its response is stored before it is sent. Resuming it ends the
- * method's attempt, even if the client has already got a timeout response. A response from a timeout handler goes only
- * to the client, because it says nothing about the method's work.
+ * Wraps the {@link AsyncResponse} of a resource method, so that the response is stored before it is sent. Calling
+ * {@code resume} ends the attempt with that response, even if the client has already got a timeout response. A response
+ * from a timeout handler is sent but not stored, because it does not tell whether the method's work succeeded.
  */
 final class WatchedResponse implements AsyncResponse {
     private final AsyncResponse client;

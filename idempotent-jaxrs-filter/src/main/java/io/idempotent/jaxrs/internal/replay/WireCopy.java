@@ -21,8 +21,9 @@ import io.idempotent.jaxrs.internal.platform.Jersey;
 import io.idempotent.spi.Bytes;
 
 /**
- * Copies a response body after it has passed the application's stream wrappers, because a wrapper can mask data that
- * the writer has written.
+ * Copies a response body for storage as it goes to the client, after all output streams that the application's filters
+ * and interceptors have wrapped around it. Copying the writer's output is not enough, because such a wrapper can mask
+ * data.
  */
 final class WireCopy {
     private final BodyCopy stream;
@@ -39,12 +40,18 @@ final class WireCopy {
         return stream;
     }
 
-    /** Receives the response as it was before the stream wrappers, or empty if it could not be copied. */
+    /**
+     * Receives the response with the body as the message body writer produced it, before any stream wrapper changed it.
+     * The argument is empty if that body could not be copied.
+     */
     void written(Optional<StoredResponse> response) {
         written = response;
     }
 
-    /** Runs the interceptors and the writer, and reports the response when its last byte has passed. */
+    /**
+     * Runs the writer interceptors and the writer, and passes the copied response to {@code sent} once the whole body
+     * has been written.
+     */
     void send(WriterInterceptorContext context, Consumer<Optional<StoredResponse>> sent) throws IOException {
         Map<String, List<Object>> before = ResponseHeaders.copied(context.getHeaders());
         onEnd = body -> sent.accept(
@@ -55,7 +62,8 @@ final class WireCopy {
             return;
         }
         if (!Jersey.closesStreamLast(context)) {
-            // A wrapper can hold bytes back until it is closed, which not every runtime does.
+            // Close the application's stream wrapper here, because it can hold bytes back until it is closed, and not
+            // every runtime closes it.
             context.getOutputStream().close();
             context.setOutputStream(stream);
             stream.end();
@@ -76,8 +84,9 @@ final class WireCopy {
     }
 
     /**
-     * Returns the response to store. If the wrappers have changed more than the compression, it has their output and is
-     * marked as verbatim. Otherwise it has the writer's output, so that a retry can choose its own encoding.
+     * Chooses which body is stored. If the application's stream wrappers have left the body unchanged or only
+     * compressed it, the writer's output is stored, so that a retry can choose its own compression. Otherwise the
+     * wrappers' output is stored, and is marked so that a replay does not pass it through the wrappers again.
      */
     private StoredResponse asSent(
             StoredResponse inner, Bytes outer, Map<String, List<Object>> before, Map<String, List<Object>> headers) {
@@ -86,7 +95,7 @@ final class WireCopy {
         if (outer.equals(inner.body()) || decoded.equals(Optional.of(inner.body()))) {
             return inner;
         }
-        // The interceptors will not run for a verbatim replay, so the headers that they have set are stored, too.
+        // This body is replayed without running the writer interceptors, so also store the headers that they have set.
         Map<String, List<String>> added = ResponseHeaders.changed(before, headers);
         added.put(HttpHeaders.CONTENT_ENCODING, decoded.isPresent() ? List.of() : encoding);
         return inner.with(inner.type().orElseThrow(), inner.entity(), decoded.orElse(outer))

@@ -22,9 +22,9 @@ import io.idempotent.jaxrs.internal.platform.VendorParameters;
 import io.idempotent.jaxrs.internal.replay.Resource;
 
 /**
- * Warns at deployment about the headers and cookies that are compared between a request and its retry. IDEMPOTENT-175
- * reports a value that is injected but not compared, and IDEMPOTENT-179 an ineffective or contradictory
- * {@code @RequestComparison}.
+ * Warns at deployment of mistakes in which headers and cookies are compared between a request and its retry.
+ * IDEMPOTENT-175 reports a value that is injected but not compared. IDEMPOTENT-179 reports an ineffective or
+ * contradictory {@code @RequestComparison}.
  */
 public final class ComparisonCheck {
     /** The headers that describe the body. They need no comparison of their own, because the body is compared. */

@@ -9,9 +9,9 @@ import java.util.Optional;
 import io.idempotent.spi.Fingerprint;
 
 /**
- * Recognizes the retry of a request that was stored before the application changed its {@code @RequestComparison}, by
- * comparing another header or cookie or by ignoring body fields. The retry is compared under the rules of the stored
- * record, because a 422 response would tell the client to pay again with a new key.
+ * Recognizes a retry whose first request was stored before the application changed its {@code @RequestComparison}. The
+ * change may have added a compared header or cookie, or ignored body fields. The retry is compared under the earlier
+ * rules, because a 422 response would tell the client to send the request again with a new key, and so to pay twice.
  *
  * @param rules the current rules
  * @param current the request's fingerprint under the current rules

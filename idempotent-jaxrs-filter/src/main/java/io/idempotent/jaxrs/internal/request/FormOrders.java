@@ -15,8 +15,8 @@ import java.util.stream.Stream;
  */
 final class FormOrders {
     /**
-     * The maximum number of fields in a form whose orders are tried. Together with {@link #MOST_BYTES}, it limits the
-     * work for one request to 720 orders and 3 MB.
+     * The maximum number of fields for which every order of a form is tried. The number of orders grows very fast, so
+     * this limit and {@link #MOST_BYTES} bound the work: one request hashes at most 720 orders, or 3 MB.
      */
     private static final int MOST_FIELDS = 6;
 

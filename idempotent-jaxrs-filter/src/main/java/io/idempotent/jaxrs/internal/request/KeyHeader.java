@@ -80,8 +80,8 @@ public final class KeyHeader {
     }
 
     /**
-     * Returns whether the key part that a {@link KeyInvalidException} names is a request header. Error responses may
-     * tell the client the name of a header, but not the name of any other key part.
+     * Returns whether {@code part}, the description of a key's source in a {@link KeyInvalidException}, refers to a
+     * request header. An error response may tell the client a header's name, but not any other source of a key.
      */
     public static boolean isPart(String part) {
         return part.startsWith(PLACE);

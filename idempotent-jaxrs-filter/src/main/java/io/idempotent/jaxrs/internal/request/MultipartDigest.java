@@ -19,8 +19,8 @@ final class MultipartDigest {
     private static final Pattern DISPOSITION = Pattern.compile("(?i)\r\ncontent-disposition:([^\r\n]*+)\r\n");
 
     /**
-     * Matches a parameter of {@code Content-Disposition}. An unquoted value also ends at a closing bracket, because in
-     * the parts from a servlet container the header's value is enclosed in brackets.
+     * Matches a parameter of {@code Content-Disposition}. An unquoted value also ends at {@code ]}, because a body that
+     * was rebuilt from a servlet container's parts has each header value in square brackets.
      */
     private static final Pattern PARAMETER = Pattern.compile(";[ \t]*+([^=;]++)=(?:\"([^\"]*+)\"|([^;\\] \t]*+))");
 
@@ -64,8 +64,8 @@ final class MultipartDigest {
                 }
             } else if (matched > 0) {
                 append(delimiter.array(), 0, matched);
-                // CR occurs only at the start of the delimiter, so no new match can begin within the bytes that were
-                // matched. Only the current byte can begin one.
+                // The partial match has failed. The delimiter's first byte (CR) occurs nowhere else in it, so a new
+                // match cannot begin within the bytes matched so far. Only the current byte can begin one.
                 boolean begins = bytes[i] == delimiter.get(0);
                 from = begins ? i + 1 : i;
                 delimiter.position(begins ? 1 : 0);
@@ -77,8 +77,8 @@ final class MultipartDigest {
     }
 
     /**
-     * Returns the digest of the whole body. The bytes after the last delimiter are never ignored, because no delimiter
-     * shows that they form a complete part.
+     * Returns the digest of the whole body. Any bytes after the last delimiter are always included, even if they look
+     * like an ignored field, because they are not a complete part.
      */
     byte[] digest() {
         append(delimiter.array(), 0, delimiter.position());

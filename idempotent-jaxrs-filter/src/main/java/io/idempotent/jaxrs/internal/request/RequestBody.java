@@ -32,8 +32,8 @@ import io.idempotent.jaxrs.internal.provider.LeavesEntity;
 import io.idempotent.jaxrs.internal.replay.Resource;
 
 /**
- * Reads a request body in such a way that the resource method and the servlet container still find what they would find
- * without this library.
+ * Reads a request body for its fingerprint, in such a way that the resource method and the servlet container can still
+ * read the body or its form fields as usual.
  *
  * <p>A servlet container parses a form itself when the first parameter or part is requested. If the body was read
  * earlier, the container finds no fields, and once the container has parsed the form, nobody else finds a body. So if
@@ -104,8 +104,8 @@ public final class RequestBody {
         }
 
         /**
-         * Closes the buffered body if nothing has taken it over. That happens if an application filter or a rejection
-         * has responded instead of the method.
+         * Closes the buffered multipart body if {@link RequestBody#read} has not taken it over. That happens if the
+         * request was rejected earlier, or an application filter has aborted it.
          */
         @Override
         public void filter(ContainerRequestContext request, ContainerResponseContext response) {

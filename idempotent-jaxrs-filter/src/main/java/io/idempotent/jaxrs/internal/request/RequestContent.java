@@ -39,7 +39,8 @@ import org.jspecify.annotations.Nullable;
 final class RequestContent {
     /**
      * The maximum size in bytes of JSON or a form that is compared by its values; a larger body is compared byte for
-     * byte. Stored fingerprints depend on this limit and the next, so neither may change.
+     * byte. Stored fingerprints depend on this limit and on {@link #LONGEST_TEXT_WITH_IGNORED_FIELDS}, so neither may
+     * change.
      */
     private static final int LONGEST_TEXT = 64 * 1024;
 

@@ -57,8 +57,9 @@ final class RequestFingerprint {
                         request,
                         List.of(
                                 VERSION,
-                                // A token may be valid for any operation, but must be used for only one, so the
-                                // operation's name is hashed too.
+                                // A one-time token may be accepted by any operation, but must be used for only one.
+                                // Hashing the operation's name makes a second use with another operation a different
+                                // request.
                                 operation.type() == KeyType.TOKEN ? operation.name() : "",
                                 request.getMethod(),
                                 path(request.getUriInfo()),
@@ -79,9 +80,9 @@ final class RequestFingerprint {
     }
 
     /**
-     * Returns whether the stored fingerprint matches this request if only some of the given headers and cookies are
-     * compared, or none. The record may have been stored when the operation compared fewer of them. A fingerprint
-     * includes their names, so a record never matches on fewer fields than it was stored with.
+     * Returns whether the stored fingerprint matches this request when any subset of the given headers and cookies is
+     * compared, including none. This recognizes a record that was stored when the operation compared fewer of them. It
+     * cannot skip a header or cookie that the record did compare, because their names are hashed into the fingerprint.
      */
     boolean matchesWithSubsetOf(List<HeaderOrCookie> compared, Fingerprint stored) {
         if (compared.size() > MAX_COMBINED) {

@@ -69,8 +69,8 @@ public final class TokenFormat {
         }
 
         /**
-         * Returns whether the token was signed with this secret for this audience. The comparison takes constant time,
-         * so its duration reveals nothing about the signature.
+         * Returns whether the token was signed with this secret for the given tenant, caller and operation. The
+         * comparison takes constant time, so its duration reveals nothing about the signature.
          */
         public boolean isSignedBy(byte[] secret, Audience audience) {
             return MessageDigest.isEqual(mac, mac(secret, signed, claims.isForOneOperation(), audience));

@@ -28,8 +28,9 @@ import io.idempotent.spi.TenantResolver;
 @ApplicationScoped
 public class Tokens {
     /**
-     * An upper bound for the clock skew between nodes. The record of a used token is retained this much longer than the
-     * token is valid, so that it exists for as long as any node accepts the token.
+     * An upper bound for the clock skew between nodes. The record of a used one-time token is retained for this long
+     * after the token expires. Otherwise a node whose clock is behind could accept the token again after the record is
+     * gone.
      */
     private static final Duration CLOCK_DIFFERENCE = Duration.ofMinutes(5);
 
@@ -155,9 +156,9 @@ public class Tokens {
     }
 
     /**
-     * Reads the shared secret from the store again, and returns whether it did so. Other nodes may be using a new
-     * secret because the store lost the first one. The secret is reread at most once a second, so that forged tokens do
-     * not each cost a round trip.
+     * Reads the tokens' signing secret from the store again, and returns whether it did so. This is tried when a
+     * signature does not match, because the store may have lost the secret, and other nodes may use a new one. The
+     * secret is reread at most once a second, so that forged tokens do not each cost a round trip.
      */
     private boolean readAgain() {
         Shared known = shared.get(tenant());
