@@ -54,8 +54,8 @@ public record AttemptState(
     // The following methods query the state.
 
     /**
-     * Returns whether the caller is still waiting for the call, and the library has not begun to record the attempt's
-     * end.
+     * Returns whether the caller is still waiting for the call, and the library has not yet begun to store the outcome
+     * or to release the key.
      */
     public boolean isInProgress() {
         return call instanceof CallState.InProgress && store instanceof StoreState.Open;
@@ -66,8 +66,8 @@ public record AttemptState(
     }
 
     /**
-     * Returns {@code OWN} if the transaction is known to have begun for this call, and {@code SHARED} if it may be the
-     * caller's.
+     * Returns who owns the given transaction: {@code OWN} if it is known to have begun for this call, and
+     * {@code SHARED} if it may belong to the caller.
      */
     public Scope scopeOf(Transaction found) {
         return call instanceof CallState.InProgress entered
@@ -82,7 +82,10 @@ public record AttemptState(
                 && active.transaction().equals(found);
     }
 
-    /** Returns the transaction whose rollback undoes the call. */
+    /**
+     * Returns the transaction whose rollback undoes the call: the one in which the method ran or, for an asynchronous
+     * method, the one in which it started.
+     */
     TransactionState methodsTransaction() {
         return transaction instanceof TransactionState.None ? start : transaction;
     }
@@ -105,8 +108,9 @@ public record AttemptState(
     }
 
     /**
-     * Records that an asynchronous call threw instead of returning a stage. An interceptor can fail after it has handed
-     * the method to another thread, so the call counts as detached if the method still runs or has had its effect.
+     * Records that an asynchronous call threw instead of returning a {@code CompletionStage}. An interceptor can fail
+     * after it has handed the method to another thread. So if the method still runs or has had its effect, the call is
+     * not recorded as failed, but as {@link CallState.Detached}: nothing will report how it ends.
      */
     public AttemptState failedToStart(CallState.Threw exit) {
         boolean hasEffect = method.runs().anyReturned() && !start.endedAs(End.ROLLED_BACK);
@@ -139,8 +143,8 @@ public record AttemptState(
     }
 
     /**
-     * Returns whether the method is running for a caller that still waits. Only then does {@link #markedNotDone} have
-     * an effect.
+     * Returns whether the method is running and its caller is still waiting for it. Only during that time can the
+     * method declare, with {@code markNotDone()}, that a retry must run it again.
      */
     public boolean isMethodRunning() {
         return isInProgress() && method instanceof MethodState.Running;
@@ -151,8 +155,8 @@ public record AttemptState(
     }
 
     /**
-     * Applies an event of the method. After the caller has stopped waiting, the event is ignored, unless a transaction
-     * can still commit the method's work.
+     * Records an event of the application's method, such as its return. The event is ignored if the caller has stopped
+     * waiting, unless an open transaction can still commit the method's work.
      */
     private AttemptState onMethod(UnaryOperator<MethodState> event) {
         return isInProgress() || transaction instanceof Active ? with(event.apply(method)) : this;
@@ -218,8 +222,9 @@ public record AttemptState(
     }
 
     /**
-     * Records the request's response. Only the first response counts. A response that is sent while an asynchronous
-     * method still runs, for example after a timeout, does not come from the method and is ignored.
+     * Records the response to the HTTP request. If several responses are reported, the later ones are ignored. A
+     * response is also ignored if it is sent while an asynchronous method still runs, for example after a timeout,
+     * because it does not come from the method.
      */
     public AttemptState responded(Response sent) {
         if (response instanceof ResponseState.Unjoined unjoined) {

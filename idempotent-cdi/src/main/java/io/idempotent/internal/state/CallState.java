@@ -37,7 +37,10 @@ public sealed interface CallState {
     record Threw(Throwable failure, FailureType type, Kind status, boolean timedOut, boolean rollsBack)
             implements CallState {}
 
-    /** An asynchronous method has started, and nothing will report its end. */
+    /**
+     * An asynchronous method has started, but the library has no {@code CompletionStage} for it, and so will never
+     * learn how it ends.
+     */
     record Detached() implements CallState {}
 
     /** Classifies an exception by the rules that its operation declares. */
@@ -45,7 +48,8 @@ public sealed interface CallState {
         /** The exception is listed in {@code replayOn}, so it is stored and replayed to duplicates. */
         REPLAYED,
         /**
-         * The exception is listed in {@code replayOn}, but a timeout caused it, so the outcome of the work is unknown.
+         * The exception is listed in {@code replayOn}, but a timeout caused it, so nobody knows whether the method's
+         * work took effect.
          */
         REPLAYED_TIMEOUT,
         /**
@@ -61,8 +65,9 @@ public sealed interface CallState {
         }
 
         /**
-         * Returns whether the application has not declared this exception, so that a commit after it may be unintended.
-         * Even an unchecked exception commits if the transaction's owner catches it.
+         * Returns whether the application has declared neither that this exception is replayed nor that it commits. A
+         * commit after such an exception may be unintended. This includes unchecked exceptions, because the code that
+         * owns the transaction can catch them and commit.
          */
         public boolean isUndeclared() {
             return !isReplayed() && this != MEANT_TO_COMMIT;

@@ -32,11 +32,20 @@ public record CompletionDecision(Action action, CallerResult caller, Optional<Ou
         DISCARD_CLAIM,
         /** Release the key. If the transaction committed after all, the store reports that in its reply. */
         RELEASE,
-        /** Release a one-time token although its outcome has been committed, so that the client can use it again. */
+        /**
+         * Release the key, which is a one-time token, although the call's failure has been committed. The client can
+         * then send a corrected request with the same token.
+         */
         REVOKE,
-        /** Mark the key as in doubt. If the transaction committed after all, the store reports that in its reply. */
+        /**
+         * Mark the key as in doubt, which means that nobody knows whether the call took effect. If the method's
+         * transaction committed after all, the store reports that in its reply.
+         */
         DOUBT,
-        /** Mark the key as in doubt, but delay reconciliation by one lease, because the method may still be running. */
+        /**
+         * Mark the key as in doubt (nobody knows whether the call took effect). The application's reconciler is asked
+         * for the outcome only after the length of one lease, because the method may still be running.
+         */
         DOUBT_AFTER_LEASE,
         /** Leave the key locked until its lease expires. */
         LET_EXPIRE,
@@ -70,12 +79,16 @@ public record CompletionDecision(Action action, CallerResult caller, Optional<Ou
          */
         UNSTORABLE,
         /**
-         * The caller gets the exception with which the library failed the commit, instead of the container's exception.
+         * The library itself made the commit fail. The caller gets the library's exception, which names the reason,
+         * instead of the container's rollback exception.
          */
         VETO
     }
 
-    /** The step taken at the commit point, that is, at the end of the method while its transaction is still open. */
+    /**
+     * What the library does when the method has ended and its transaction is still open. That moment is called the
+     * commit point.
+     */
     public enum CommitStep {
         /** Write the method's result to the key's record. */
         WRITE_RESULT,
@@ -83,7 +96,7 @@ public record CompletionDecision(Action action, CallerResult caller, Optional<Ou
         WRITE_FAILURE,
         /** Write to the key's record that the key is released, so that a retry runs the method. */
         WRITE_RELEASE,
-        /** Write nothing; the end of the transaction ends the attempt. */
+        /** Write nothing to the key's record. What happens to the key is decided when the transaction has ended. */
         NOTHING,
         /** Mark the transaction for rollback, and let the result or exception through. */
         ROLL_BACK,

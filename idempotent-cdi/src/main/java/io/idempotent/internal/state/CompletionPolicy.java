@@ -38,10 +38,11 @@ import io.idempotent.spi.PendingAnswer.Kind;
  *   rolled back, unknown   threw anything else         RELEASE      its exception; its result if it had committed
  * </pre>
  *
- * <p>Under {@code RECONCILE}, an attempt whose method has started is put in doubt instead of RELEASE or LET_EXPIRE. A
- * claim commits or rolls back with its transaction. If the key came with an HTTP request, an action that stores the
- * outcome waits until the response is reported. An asynchronous method counts as a method without a transaction, but
- * its result is stored only when the transaction in which it started has committed.
+ * <p>With {@code recovery = RECONCILE}, if the method has started and may have had an effect, the key is marked as in
+ * doubt instead of RELEASE or LET_EXPIRE. It stays locked until the application's reconciler finds out whether the call
+ * took effect. A claim commits or rolls back with its transaction. If the key came with an HTTP request, an action that
+ * stores the outcome waits until the response is reported. An asynchronous method counts as a method without a
+ * transaction, but its result is stored only when the transaction in which it started has committed.
  *
  * @param recordsInTransaction whether the store writes in the method's transaction, and so knows whether that committed
  * @param replaysStatuses whether {@code replayStatuses} can make the response to a failed call a stored result
@@ -62,7 +63,7 @@ public record CompletionPolicy(
         return new CompletionDecision(action, callerResult(state), event);
     }
 
-    // The following methods decide before the transaction ends.
+    // The following methods make the decisions that are needed while the method's transaction is still open.
 
     /**
      * Decides what to do at the commit point, which is the end of the method while its transaction is still open.
@@ -79,8 +80,8 @@ public record CompletionPolicy(
                     : CommitStep.ROLL_BACK;
         }
         if (!canCommit) {
-            // A container would roll the transaction back and still return the method's result, so a success is
-            // rejected.
+            // The transaction can no longer commit. The container would roll it back and still return the method's
+            // result, so a successful result is replaced by an exception.
             boolean claimsSuccess = isOwnResult && ((CallState.Returned) exit).status() == Kind.SUCCESS;
             return claimsSuccess ? CommitStep.REJECT : CommitStep.NOTHING;
         }
@@ -93,8 +94,8 @@ public record CompletionPolicy(
             return isResult && !asksForRetry ? CommitStep.WRITE_FAILURE : CommitStep.WRITE_RELEASE;
         }
         if (!isOwnResult) {
-            // A fallback returned the result in the method's place. If the method wrote anything before it failed, that
-            // must not commit.
+            // A fallback returned a result in the method's place. If the method had started, roll back, so that
+            // whatever it wrote before it failed is not committed.
             return method.hasStarted() ? CommitStep.ROLL_BACK : CommitStep.WRITE_RELEASE;
         }
         return switch (meaning(((CallState.Returned) exit).status(), state)) {
@@ -105,8 +106,9 @@ public record CompletionPolicy(
     }
 
     /**
-     * Returns whether the library must roll back a transaction that the container would commit. An exception alone
-     * never makes the library roll back a transaction of the caller.
+     * Returns whether the library must roll back a transaction that the container would commit, for example after
+     * {@code markNotDone()}. An exception is a reason only if the transaction began for this call, and not if it may
+     * belong to the caller.
      */
     private boolean mustRollBack(AttemptState state, CallState exit, Scope scope) {
         return isNotDone(state)
@@ -117,8 +119,9 @@ public record CompletionPolicy(
     }
 
     /**
-     * Returns whether the library must roll back the transaction in which an asynchronous method started. That includes
-     * a stage that fails with an unchecked exception, because most containers do not see that a stage has failed.
+     * Returns whether the library must roll back the transaction in which an asynchronous method started. This is also
+     * the case if the method's {@code CompletionStage} fails with an unchecked exception, because most containers do
+     * not notice that failure and would commit.
      */
     public boolean mustRollBackStart(AttemptState state, CallState exit, Scope scope) {
         return mustRollBack(state, exit, scope)
@@ -137,8 +140,9 @@ public record CompletionPolicy(
     }
 
     /**
-     * Returns whether returning the method's result would hide from the caller that the library rolls back the caller's
-     * transaction. An error status that reaches an HTTP client does not hide the rollback.
+     * Returns whether the caller would lose its own work unnoticed if the library rolled back their shared transaction
+     * and returned the method's result. An error status that reaches an HTTP client is no such case, because the status
+     * shows the failure.
      */
     public static boolean losesCallersWork(AttemptState state, Scope scope) {
         return scope == Scope.SHARED && (isNotDone(state) || state.response() instanceof ResponseState.NoRequest);
@@ -201,13 +205,14 @@ public record CompletionPolicy(
     private Action afterCommit(AttemptState state) {
         Optional<StoreEntry> entry = state.result().latest();
         if (entry.isEmpty()) {
-            // The transaction committed without an outcome. Either the returned status left it open whether the call is
-            // done, or the method committed by itself, so that there is an effect but no result.
+            // The transaction committed, but no outcome was written to the record. There are two causes. The returned
+            // HTTP status may not show whether the call took effect. Or the method committed by itself, so that it has
+            // had its effect but left no result.
             boolean isUndecided = meaning(status(state), state) == Meaning.UNKNOWN;
             return isUndecided ? release(state) : Action.COMPLETE;
         }
-        // Release the one-time token if an exception mapper responded with a 4xx, so that the form can be corrected and
-        // sent again.
+        // If the method's exception committed and was mapped to a 4xx response, release the one-time token. The user
+        // can then correct the form and send it again with that token.
         boolean returnsToken = isToken
                 && !reconciles()
                 && entry.get().outcome() == Outcome.FAILED_BUT_COMMITTED
@@ -247,8 +252,8 @@ public record CompletionPolicy(
             return false;
         }
         if (state.call() instanceof CallState.Threw threw) {
-            // A thrown redirect is not stored after a rollback, because it would confirm an effect that has been
-            // undone.
+            // An exception that carries an HTTP redirect counts as a success. It is not stored after a rollback,
+            // because its replay would confirm work that has been undone.
             return isReplayed(threw) || (hasEffect && isRedirect(state, threw));
         }
         return hasEffect
@@ -266,8 +271,8 @@ public record CompletionPolicy(
     }
 
     /**
-     * Returns whether the call has ended while its work may continue, or has ended without the result of a run that had
-     * its effect.
+     * Returns whether the call has ended without a reliable outcome. Either its work may still be running, for example
+     * after a timeout, or the method may have had its effect but its result is lost.
      */
     private static boolean isAbandoned(AttemptState state) {
         MethodState method = state.method();
@@ -279,14 +284,14 @@ public record CompletionPolicy(
     }
 
     /**
-     * Chooses the action for a request whose attempt no interceptor has joined, because the method did not run or has
-     * no interceptors. Only the response's status shows what happened.
+     * Chooses the action for an HTTP request that ended without passing the library's interceptor, because the resource
+     * method did not run or has no interceptors. Only the response's status then shows what happened.
      */
     private Action withoutInterceptor(AttemptState state, ResponseState.Bypassed bypassed) {
         Optional<Kind> status = bypassed.response().status();
         if (bypassed.mode() != RequestMode.ALONE) {
-            // A success without the interceptor can come from a resource object that CDI did not create. The method has
-            // then had its effect.
+            // The interceptor did not run, but after a success status the method may still have had its effect. This
+            // happens if the resource object was not created by CDI.
             boolean isResult =
                     bypassed.response().is(Kind.SUCCESS) || bypassed.response().is(Kind.LISTED);
             return isResult ? Action.COMPLETE : Action.RELEASE;
@@ -387,8 +392,9 @@ public record CompletionPolicy(
     }
 
     /**
-     * Returns the outcome that the event of a stored call reports. If an HTTP response is stored in place of a replayed
-     * exception, the call counts as executed. A failure that has committed stays a failure.
+     * Returns the outcome that the {@code IdempotencyEvent} reports for a call whose record was stored. If the record
+     * holds an HTTP response in place of an exception that {@code replayOn} lists, the outcome is {@code EXECUTED}. An
+     * exception whose transaction committed is still reported as a failure.
      */
     private static Outcome stored(AttemptState state, Optional<StoreEntry> entry) {
         Outcome outcome = entry.map(StoreEntry::outcome).orElse(Outcome.EXECUTED);
@@ -407,7 +413,7 @@ public record CompletionPolicy(
 
     // The following members derive from the state whether the method has had its effect.
 
-    /** Describes whether, by its HTTP status, a call has had its effect. */
+    /** Describes what the HTTP status of a call shows: that the call took effect, that it did not, or neither. */
     private enum Meaning {
         DONE,
         NOT_DONE,
@@ -415,13 +421,15 @@ public record CompletionPolicy(
     }
 
     /**
-     * Returns whether a call with this status counts as done. A call can have its effect in spite of a server error, so
-     * the meaning of that status depends on the operation's recovery and on whether there was a transaction.
+     * Returns whether a call that ended with this kind of HTTP status counts as done. A call can take effect in spite
+     * of a server error. For such a status, the result therefore depends on the operation's {@code recovery} attribute,
+     * and on whether the method had a transaction.
      */
     private Meaning meaning(Kind status, AttemptState state) {
         return switch (status) {
             case SUCCESS, REFUSAL, LISTED -> Meaning.DONE;
-            // The status describes only the last run. Earlier ones may have had side effects.
+            // An interceptor may have run the method several times. The status describes only the last run, and earlier
+            // runs may have had side effects.
             case NOT_DONE -> reconciles() && state.method().runs().count() > 1 ? Meaning.UNKNOWN : Meaning.NOT_DONE;
             case UNAVAILABLE -> reconciles() ? Meaning.UNKNOWN : Meaning.NOT_DONE;
             case ERROR -> {
@@ -451,7 +459,10 @@ public record CompletionPolicy(
                 : state.method().runs().status();
     }
 
-    /** Returns whether the method may have had effects that no rollback undoes, and that a reconciler must look for. */
+    /**
+     * Returns whether the method may have had effects that no rollback undoes, so that the application's
+     * {@code Reconciler} must find out whether the call took effect.
+     */
     public boolean isInDoubt(AttemptState state) {
         return reconciles()
                 && state.method().hasStarted()

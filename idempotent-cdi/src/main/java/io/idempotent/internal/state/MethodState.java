@@ -17,7 +17,10 @@ public sealed interface MethodState {
     /** The call got its outcome without the method, for example from a fallback, so the method must not start. */
     record Skipped() implements MethodState {}
 
-    /** No interceptor observes the method, so the method may have started. */
+    /**
+     * The resource has no interceptors, so the library cannot see whether the method has started, and must assume that
+     * it has.
+     */
     record Unobserved() implements MethodState {}
 
     /** The last run of the method has not ended. */
@@ -88,8 +91,8 @@ public sealed interface MethodState {
     }
 
     /**
-     * Returns the state after a run has thrown. Runs can overlap, so a result that another run has returned is
-     * retained.
+     * Returns the state after a run of the method has thrown. An interceptor can start runs that overlap. If another
+     * run has already returned, its result is retained.
      */
     default MethodState threw(boolean timedOut) {
         Runs runs = runs().oneEnded(false, timedOut);

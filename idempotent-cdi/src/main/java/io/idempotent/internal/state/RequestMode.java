@@ -11,6 +11,6 @@ public enum RequestMode {
      * comes from another thread, possibly after the request scope has ended.
      */
     ASYNC,
-    /** The resource has no interceptors, so the response alone reports what happened. */
+    /** The resource has no interceptors, so the library learns the call's outcome only from the HTTP response. */
     ALONE
 }

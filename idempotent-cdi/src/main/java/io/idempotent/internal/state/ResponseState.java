@@ -16,15 +16,21 @@ public sealed interface ResponseState {
     record NoRequest() implements ResponseState {}
 
     /**
-     * The call has no request of its own. Its caller is a transactional resource method, and the library checks that
-     * this method's response does not hide a rollback.
+     * The call's key did not come with an HTTP request, but its caller is a transactional JAX-RS resource method. The
+     * library checks that this resource method does not respond with a success after the call was rolled back.
      */
     record OfCaller() implements ResponseState {}
 
-    /** The request filter has begun the attempt, and the method's interceptor has not joined it yet. */
+    /**
+     * The request filter has begun the attempt, and the request has not yet reached the interceptor of the resource
+     * method.
+     */
     record Unjoined(RequestMode mode) implements ResponseState {}
 
-    /** The interceptor of a synchronous method has joined the attempt, which ends when the response is reported. */
+    /**
+     * The request has reached the interceptor of a synchronous resource method. The attempt does not end until the HTTP
+     * response is known.
+     */
     record Awaited() implements ResponseState {}
 
     /**
@@ -37,7 +43,7 @@ public sealed interface ResponseState {
     /** The response of an asynchronous method has been reported after the attempt ended, and has yet to be stored. */
     record Late(Response response) implements ResponseState {}
 
-    /** The request has ended, and no interceptor had joined its attempt. */
+    /** The request has ended without reaching the interceptor of the resource method. */
     record Bypassed(RequestMode mode, Response response) implements ResponseState {}
 
     /**

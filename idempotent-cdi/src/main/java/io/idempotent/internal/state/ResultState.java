@@ -13,13 +13,17 @@ public sealed interface ResultState {
 
     record None() implements ResultState {}
 
-    /** The entry was written in the method's transaction, and takes effect if that transaction commits. */
+    /**
+     * The serialized outcome was written to the key's record in the method's transaction, and takes effect if that
+     * transaction commits.
+     */
     record Written(StoreEntry entry) implements ResultState {}
 
     /**
      * The method returned, and the library has allowed its transaction to commit.
      *
-     * @param written the entry that was written; empty if only a reconciler can decide the outcome of the call
+     * @param written the outcome that was written to the record; empty if nothing was written, because only the
+     *     application's reconciler can find out whether the call took effect
      */
     record Accepted(Optional<StoreEntry> written, @Nullable Object result) implements ResultState {}
 
@@ -28,7 +32,7 @@ public sealed interface ResultState {
      */
     record Vetoed(RuntimeException reason) implements ResultState {}
 
-    /** The entry is serialized and ready to be stored outside the method's transaction. */
+    /** The outcome is serialized and ready to be stored outside the method's transaction. */
     record Serialized(StoreEntry entry) implements ResultState {}
 
     /** The outcome had to be stored outside the method's transaction, but could not be serialized. */
@@ -43,7 +47,7 @@ public sealed interface ResultState {
      */
     record StoreEntry(Completion completion, Outcome outcome, boolean isUndeclared) {}
 
-    /** Returns the entry that was last written or serialized, whether or not it has been committed. */
+    /** Returns the outcome that was last serialized or written to the record, whether or not it has been committed. */
     default Optional<StoreEntry> latest() {
         if (this instanceof Written written) {
             return Optional.of(written.entry());
@@ -63,8 +67,8 @@ public sealed interface ResultState {
     }
 
     /**
-     * Returns the state after an entry was written. An accepted result stays accepted, since it is written again if JPA
-     * changes it just before the commit.
+     * Returns the state after an outcome was written to the record. The state {@link Accepted} is preserved, because a
+     * result is written a second time if JPA changes it just before the commit.
      */
     default ResultState written(StoreEntry entry) {
         return this instanceof Accepted accepted

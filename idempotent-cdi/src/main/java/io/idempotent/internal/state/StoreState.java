@@ -6,13 +6,13 @@ import io.idempotent.internal.state.CompletionDecision.Action;
 import io.idempotent.spi.Transition;
 
 /**
- * Tracks how far the store has got in recording the end of an attempt. Only the thread that changes the state to
- * {@link Busy} carries out the action.
+ * Tracks how far the store has got in recording the end of an attempt. Several threads may try to end an attempt, but
+ * only the thread that changes this state to {@link Busy} calls the store.
  */
 public sealed interface StoreState {
     StoreState OPEN = new Open();
 
-    /** The attempt still holds its key, and no action to end it is under way. */
+    /** The attempt still holds its key. The store has not yet been asked to store an outcome or to release the key. */
     record Open() implements StoreState {}
 
     record Busy(Action action) implements StoreState {}

@@ -65,7 +65,10 @@ public interface Transaction {
         NONE,
         /** The transaction committed. */
         COMMITTED,
-        /** The transaction manager reports a rollback. After a failed commit, this report can be a guess. */
+        /**
+         * The transaction manager reports a rollback. If the commit itself failed, this report can be wrong, and the
+         * database may have committed.
+         */
         ROLLED_BACK,
         /** The transaction manager does not know whether the transaction committed. */
         UNKNOWN

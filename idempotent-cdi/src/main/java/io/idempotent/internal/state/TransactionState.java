@@ -28,7 +28,8 @@ public sealed interface TransactionState {
     }
 
     /**
-     * Returns who owns the transaction. Without a transaction this is {@code OWN}, since a caller has no work to lose.
+     * Returns whether the transaction belongs to the call alone or may be shared with its caller. If there is no
+     * transaction, the result is {@code OWN}, because no work of the caller can be rolled back.
      */
     default Scope scope() {
         return Scope.OWN;
