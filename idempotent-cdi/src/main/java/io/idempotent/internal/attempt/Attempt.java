@@ -44,8 +44,8 @@ public final class Attempt {
     private final long startedAt;
 
     /**
-     * The time at which the key was acquired. It is read after the store's reply, so that a job's period never ends
-     * early.
+     * The time at which the key was acquired. The period of a scheduled job counts from this time. The clock is read
+     * after the store has replied, so that the period never ends too early.
      */
     private final long acquiredAt;
 
@@ -137,7 +137,7 @@ public final class Attempt {
         return call.operation().name();
     }
 
-    /** Returns the ticker's time at which the key was requested from the store. */
+    /** Returns the time at which the key was requested from the store, in nanoseconds of the monotonic clock. */
     long startedAt() {
         return startedAt;
     }
@@ -148,8 +148,9 @@ public final class Attempt {
     }
 
     /**
-     * Returns the completion to send to the store now. For a periodic job, the time since the start of the run is
-     * subtracted from the retention. Other completions are returned unchanged.
+     * Returns the given {@link Completion} (the outcome and how long to retain it), adjusted to be stored now. The
+     * record of a periodic job must expire when the next run is due, so the time since the start of this run is
+     * subtracted from its retention. For other calls, the argument is returned unchanged.
      */
     Completion asOfNow(Completion completion) {
         return call.definition()
@@ -162,7 +163,7 @@ public final class Attempt {
         return StoreClock.now(store(), ticker);
     }
 
-    /** Notifies the store that the completion has been committed, so that it can update its cache. */
+    /** Notifies the store that the call's outcome has been committed, so that the store can update its cache. */
     void committed(Completion completion) {
         store().committed(hold, asOfNow(completion));
     }
@@ -174,7 +175,7 @@ public final class Attempt {
     }
 
     /**
-     * Applies an event that cannot end the attempt.
+     * Updates the attempt's state with an event that cannot end the attempt, so that no action needs to follow.
      *
      * @return the state before the event
      */
@@ -185,8 +186,8 @@ public final class Attempt {
     }
 
     /**
-     * Applies an event, and returns the policy's decision for the new state. The state records that the action has
-     * begun, so no other thread carries out the same action.
+     * Updates the attempt's state with an event, and returns what {@link CompletionPolicy} decides to do next. The
+     * decided action is marked as begun, so that no other thread carries it out as well.
      */
     public synchronized CompletionDecision decide(UnaryOperator<AttemptState> event) {
         AttemptState next = event.apply(state);
@@ -216,12 +217,14 @@ public final class Attempt {
         TransactionRules rules = call.operation().rules();
         return switch (type) {
             case MEANT_TO_COMMIT, UNCHECKED -> false;
-            // A job also rolls back, because a committed failure would block it until its next period.
+            // A periodic job rolls back after any checked exception. If its failure were committed, the job could not
+            // run again until its next period.
             case CHECKED ->
                 rules.rollsBackAsAnyException(failure)
                         || rules.rollsBackAsInfrastructure(failure)
                         || call.definition().hasPeriod();
-            // The container decides about an unchecked exception, unless a CompletionStage hides it.
+            // Whether an unchecked exception rolls back is left to the container. Only for an asynchronous method does
+            // the library decide, because the container does not see a failure inside a CompletionStage.
             case REPLAYED, REPLAYED_TIMEOUT ->
                 rules.rollsBackAsAnyException(failure)
                         && (TransactionRules.isChecked(failure.getClass())
@@ -230,8 +233,9 @@ public final class Attempt {
     }
 
     /**
-     * Returns whether a timeout leaves the key locked until the lease expires. A synchronous job is exempt, because its
-     * next run is not a retry. An asynchronous job is not exempt, because it may itself still be running.
+     * Returns whether the key stays locked after a timeout until the lease expires, so that no retry overlaps work that
+     * may still be running. This is true for all calls but those of a synchronous periodic job, whose next run is not a
+     * retry. An asynchronous job may itself still be running, so its key stays locked.
      */
     boolean locksKeyAfterTimeout() {
         return !call.definition().hasPeriod() || call.operation().isAsync();
@@ -244,7 +248,10 @@ public final class Attempt {
         return TimeoutClassifier.mayStillRun(failure.getCause()) ? FailureType.REPLAYED_TIMEOUT : FailureType.REPLAYED;
     }
 
-    /** Returns the completion that was last written or serialized for this attempt. It may not be committed yet. */
+    /**
+     * Returns what this attempt last prepared for its record: an outcome, or the release of the key. It may not be
+     * committed yet.
+     */
     public Optional<Completion> completion() {
         return state.result().latest().map(ResultState.StoreEntry::completion);
     }
@@ -252,7 +259,7 @@ public final class Attempt {
     // The following methods serve the application's IdempotencyContext.
 
     /**
-     * Reports that the running method is not done, whatever it returns or throws.
+     * Declares that the running call must not be recorded as done, whatever its method returns or throws.
      *
      * @throws IllegalStateException if the method has ended, so that the call may be recorded as done
      */
@@ -278,7 +285,8 @@ public final class Attempt {
     }
 
     /**
-     * Returns the fencing token. Waits if a crash of the database could still give the same token to another attempt.
+     * Returns the fencing token, a number that grows with each reservation of the key. Waits until the reservation is
+     * on disk if necessary, because after a crash the database could otherwise issue the same number again.
      */
     public OptionalLong fence() {
         FenceWait.beforeFenceIsRead(this, lease);
@@ -322,7 +330,8 @@ public final class Attempt {
             case CONFIRMED -> lease.confirmed(askedAt);
             case LOST -> lease.lose();
             case UNKNOWN -> {
-                // The lease keeps its last confirmed expiry, and a later round tries to renew it again.
+                // The store did not confirm the renewal. The lease keeps its last confirmed expiry, and the renewal is
+                // tried again later.
             }
         }
     }

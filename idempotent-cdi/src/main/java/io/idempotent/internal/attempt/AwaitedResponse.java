@@ -21,9 +21,11 @@ import io.idempotent.spi.Transition;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Updates the record of one HTTP request after its transaction has committed. While the application's filters run, the
- * record is marked as waiting for its response. This class renews that mark, so that other nodes can tell slow filters
- * from a dead node, and then stores the response. A lock prevents a renewal from overwriting the response. Thread-safe.
+ * Adds the HTTP response to the record of one request after its transaction has committed. Thread-safe.
+ *
+ * <p>While the application's response filters run, the record has a timestamp that tells duplicates to wait for the
+ * response. This class refreshes that timestamp, so that other nodes can tell slow filters from a dead node. A lock
+ * prevents such a refresh from overwriting the stored response.
  */
 final class AwaitedResponse {
     private final Call call;
@@ -54,7 +56,10 @@ final class AwaitedResponse {
         finished.thenRun(task);
     }
 
-    /** Stops the renewals, and runs the given task, which stores the response or records that none was sent. */
+    /**
+     * Stops refreshing the timestamp that makes duplicates wait for the response. Then runs the given task, which
+     * stores the response or records that none was sent.
+     */
     <T> T end(Supplier<T> storing) {
         writing.lock();
         try {
@@ -70,7 +75,7 @@ final class AwaitedResponse {
         return hasEnded.get();
     }
 
-    /** Returns whether nothing remains to be written. */
+    /** Returns whether the request has ended, and no write to its record is under way or waiting to be retried. */
     boolean isOver() {
         return hasEnded.get() && !writing.isLocked() && unstored.get() == null;
     }
@@ -89,8 +94,8 @@ final class AwaitedResponse {
     }
 
     /**
-     * Returns whether a third of the time that duplicates wait for the response has passed since the last write, and no
-     * write is under way.
+     * Returns whether it is time to refresh the record's timestamp, which makes duplicates wait for the response. A
+     * refresh is due when a third of the timestamp's validity has passed, unless a write is already under way.
      */
     boolean isRenewalDue() {
         Duration timeout = FilteredOutcome.exactTimeout(call.definition().lease());
@@ -98,7 +103,8 @@ final class AwaitedResponse {
     }
 
     /**
-     * Renews the record's mark that a response is still expected, or retries a failed write of the final outcome.
+     * Refreshes the record's timestamp, so that duplicates keep waiting for the response. If the request has already
+     * ended and its final outcome could not be stored, retries that write instead.
      *
      * @param awaited the outcome that the commit has stored
      */

@@ -18,9 +18,12 @@ import io.idempotent.spi.Hold;
 import io.idempotent.spi.Transition;
 
 /**
- * Creates the child keys of one attempt, which the method sends to downstream systems, and detects their reuse with
- * another payload. Child keys do not depend on the payload, so the receiver treats a retry with a changed payload as a
- * duplicate of the failed attempt. For example, it confirms a charge of 10 while the method credits 500. Thread-safe.
+ * Creates the child keys of one attempt: idempotency keys that the method derives from its own key and sends to
+ * downstream systems. Thread-safe.
+ *
+ * <p>This class also detects a retry that reuses child keys with a changed payload. A child key does not depend on the
+ * payload, so the downstream system would treat that retry as a duplicate of the failed attempt. For example, it would
+ * confirm the earlier charge of 10 while the method credits 500.
  */
 public final class ChildKeys {
     private final Call call;
@@ -40,8 +43,9 @@ public final class ChildKeys {
     }
 
     /**
-     * Returns the store that remembers the use of child keys, or empty if their use is not tracked. A claim that fails
-     * leaves no record, and a key that runs repeatedly may have a new payload each time.
+     * Returns the store that remembers whether a failed attempt sent keys to downstream systems, or empty if that is
+     * not tracked for this call. It is not tracked for a claim, which leaves no record if it fails. Nor is it tracked
+     * for a key that is meant to run repeatedly, because each run may have a new payload.
      */
     private static Optional<ChildKeyUse.Store> storeOf(Call call, Hold hold) {
         boolean isBound = hold.fence().isPresent()
@@ -59,8 +63,9 @@ public final class ChildKeys {
     }
 
     /**
-     * Returns false if the call must be rejected, because an earlier attempt used the child keys with another payload.
-     * An attempt that crashed has recorded no use, so the attribute {@code childKeys} also counts as evidence of use.
+     * Returns false if the call must be rejected, because an earlier attempt sent the same keys to downstream systems
+     * with another payload. An attempt that crashed could not record what it sent. It is assumed to have sent such keys
+     * if the operation lists any in its {@code childKeys} attribute.
      */
     public boolean admit() {
         boolean wereUsed = earlier.filter(ChildKeyUse::isCertain).isPresent()
@@ -101,14 +106,18 @@ public final class ChildKeys {
         return true;
     }
 
-    /** Returns whether the use of child keys must be recorded for the next attempt when the key is released. */
+    /**
+     * Returns whether the record must note, after the key is released, that keys may have been sent to downstream
+     * systems. The next attempt needs that note to detect a changed payload.
+     */
     boolean mustRecordUse() {
         return store.isPresent() && (areUsed.get() || earlier.isPresent());
     }
 
     /**
-     * Records the use of child keys after the key was released. Returns the given reply, or "unavailable" if the use
-     * could not be recorded and needs a retry.
+     * Writes to the released record that keys may have been sent to downstream systems, so that a retry with another
+     * payload is detected. Returns the given reply of the store to the release, or "unavailable" if this write failed
+     * and must be retried.
      */
     public Transition afterRelease(Transition reply) {
         if (reply != Transition.APPLIED || !mustRecordUse()) {

@@ -84,8 +84,8 @@ public final class CommitPoint {
     }
 
     /**
-     * Returns the transaction that the method has begun and left open, and lets the attempt wait for its end. That
-     * transaction contains the method's writes, and other code will end it.
+     * Returns the transaction that the method has begun and left open, if any. The attempt then waits until other code
+     * ends that transaction, because it contains the method's writes.
      */
     private Optional<Transaction> leftOpen(Attempt attempt) {
         Optional<Transaction> open = transactions.get();
@@ -126,9 +126,9 @@ public final class CommitPoint {
     }
 
     /**
-     * Corrects the record of a claim if its transaction commits before the method's outcome is written. A claim records
-     * in advance that a {@code void} method has returned, or that the claim is provisional, and neither is true after
-     * such a commit. The record then reports that no result is available.
+     * Prevents a claim from reporting a wrong outcome if its transaction commits before the method has ended. A claim
+     * writes an outcome in advance: a success for a {@code void} method, or a placeholder that means "still running".
+     * After such an early commit neither is true, so it is replaced by an outcome that means "no result is available".
      */
     public void guardPresumedSuccess(Attempt attempt) {
         AttemptState state = attempt.state();

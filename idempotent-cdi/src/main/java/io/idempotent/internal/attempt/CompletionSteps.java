@@ -10,8 +10,8 @@ import io.idempotent.spi.Completion;
 import io.idempotent.spi.Transition;
 
 /**
- * The steps that record an attempt's outcome. They differ between a store that takes part in the method's transaction
- * and a store that does not.
+ * The operations with which an attempt's outcome is written to the store. There is one implementation for a store that
+ * takes part in the method's transaction, and one for a store that does not.
  */
 public sealed interface CompletionSteps {
     CompletionSteps TRANSACTIONAL = new Transactional();
@@ -22,32 +22,38 @@ public sealed interface CompletionSteps {
     }
 
     /**
-     * Writes the outcome, or checks that the key is still held, at the end of the method's transaction. The transaction
-     * may commit only if the reply is {@code APPLIED}.
+     * Runs at the end of the method, inside its transaction. A database store writes the outcome, and any other store
+     * checks that the attempt still holds its key. The transaction may commit only if the reply is {@code APPLIED}.
      */
     Transition write(Attempt attempt, Completion completion);
 
-    /** Replaces what {@link #write} wrote, just before the commit. */
+    /**
+     * Replaces the outcome that {@link #write} wrote. This is needed if the outcome changes just before the commit, for
+     * example when JPA assigns an id.
+     */
     Transition rewrite(Attempt attempt, Bytes outcome);
 
     /**
      * Finishes recording the outcome after the method's transaction has committed.
      *
-     * @param written the completion that was passed to {@link #write}
-     * @param latest that completion, or the HTTP response that replaces it
+     * @param written the outcome that was passed to {@link #write}
+     * @param latest that same outcome, or the HTTP response that replaces it
      */
     Transition confirm(Attempt attempt, Completion written, Completion latest);
 
-    /** Stores an outcome that was not committed with a transaction of the method. */
+    /**
+     * Stores an outcome outside the method's transaction, because the method had no transaction or did not commit the
+     * outcome in it.
+     */
     Transition complete(Attempt attempt, Completion completion);
 
     /**
-     * Returns whether the steps begin transactions of their own. Such steps cannot run in the callback of a transaction
-     * that is ending.
+     * Returns whether the store begins transactions of its own to record an outcome. If so, it cannot be called from
+     * the completion callback of the method's transaction.
      */
     boolean needsTransactions();
 
-    /** The steps for the application's database, which writes the record in the method's transaction. */
+    /** Records outcomes in the application's database, where the record is written in the method's transaction. */
     record Transactional() implements CompletionSteps {
         @Override
         public Transition write(Attempt attempt, Completion completion) {
@@ -69,8 +75,8 @@ public sealed interface CompletionSteps {
         }
 
         /**
-         * Tries a second time if the store is unavailable, because the method has had its effect and the write is safe
-         * to repeat.
+         * Stores the outcome in a separate transaction, and tries a second time if the store is unavailable. The second
+         * try is worthwhile because the method has already had its effect, and the write is safe to repeat.
          */
         @Override
         public Transition complete(Attempt attempt, Completion completion) {
@@ -86,7 +92,10 @@ public sealed interface CompletionSteps {
         }
     }
 
-    /** The steps for a store outside the method's transaction: Redis, memory, or the application's own store. */
+    /**
+     * Records outcomes in a store that takes no part in the method's transaction: Redis, memory, or the application's
+     * own store.
+     */
     record External() implements CompletionSteps {
         /**
          * Checks that the attempt still holds its key, and acquires the key again if the lease may have expired. This
@@ -117,7 +126,10 @@ public sealed interface CompletionSteps {
             return reply;
         }
 
-        /** Tries only once, because the store's client has already retried for as long as a call may wait. */
+        /**
+         * Stores the outcome, and does not retry a failure, because the store's client library has already retried for
+         * as long as a call may wait.
+         */
         @Override
         public Transition complete(Attempt attempt, Completion completion) {
             return attempt.store().completeApart(attempt.hold(), attempt.asOfNow(completion));

@@ -45,7 +45,8 @@ final class EndingWarnings {
             }
             case RELEASE, REVOKE, DISCARD_CLAIM, LET_EXPIRE -> released(attempt, state);
             default -> {
-                // The key is in doubt, so a reconciler decides, and no warning is needed.
+                // The key is in doubt: the application's reconciler will find out whether the call took effect, so no
+                // warning is needed.
             }
         }
     }
@@ -110,8 +111,9 @@ final class EndingWarnings {
 
     /**
      * Returns whether an exception that {@code replayOn} lists was not stored, because the library rolled back the
-     * transaction that had claimed the key. Without {@code idempotent.rollback-on-any-exception}, an EJB commits after
-     * such an exception, and duplicates get it replayed.
+     * transaction that had claimed the key. This deserves a warning, because it changes behavior: without
+     * {@code idempotent.rollback-on-any-exception}, an EJB commits after such an exception, and duplicates get the
+     * exception replayed.
      */
     private static boolean losesReplayedException(AttemptState state) {
         return state.key() == Ownership.CLAIMED

@@ -39,7 +39,7 @@ public final class EventPublisher {
     }
 
     /**
-     * Publishes the outcome of a record that belongs to no running call of this process.
+     * Publishes an event for a record that no running call of this process owns, for example after reconciliation.
      *
      * @param outcome the outcome to report
      * @param origin the operation and tenant of the call that created the record
@@ -89,7 +89,10 @@ public final class EventPublisher {
         }
     }
 
-    /** Publishes an outcome of the call, or of the earlier attempt that held the call's key. */
+    /**
+     * Publishes an {@link IdempotencyEvent} with the given outcome. The outcome may be that of this call, or that of an
+     * earlier attempt with the same key.
+     */
     public void publish(Call call, Outcome outcome, long begin) {
         publish(call, outcome, Optional.empty(), Optional.empty(), Optional.empty(), begin);
     }

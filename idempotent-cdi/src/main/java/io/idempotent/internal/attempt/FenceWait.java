@@ -15,14 +15,21 @@ import io.idempotent.internal.state.StoreState;
 import io.idempotent.internal.state.Transaction.End;
 import io.idempotent.internal.store.LayeredStore;
 
-/** Makes a method that reads its fencing token wait until its reservation is on disk. {@link AsyncCommit} explains why it may not be. */
+/**
+ * Makes a method wait until its key's reservation is on disk before it gets its fencing token, the number that grows
+ * with each reservation of the key. A reservation may commit without waiting for the disk ({@link AsyncCommit}). After
+ * a crash, the database could then issue the same number again.
+ */
 final class FenceWait {
     private static final Duration DISK_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
 
     private FenceWait() {}
 
-    /** Blocks until no crash of the database can give the attempt's fencing token to another attempt. */
+    /**
+     * Blocks until the attempt's reservation is on disk, if it may not be yet. From then on, a crash of the database
+     * cannot cause another attempt to get the same fencing token.
+     */
     static void beforeFenceIsRead(Attempt attempt, Lease lease) {
         attempt.call().operation().asyncCommit().turnOff();
         if (attempt.call().commitsAsync()
@@ -34,8 +41,9 @@ final class FenceWait {
     }
 
     /**
-     * Waits for the next round of lease renewals, whose commit also flushes the reservation to disk. That way one
-     * connection serves all waiting calls, and the method's transaction is not touched.
+     * Waits until the attempt's lease has been renewed in the background, because the commit of that renewal also
+     * flushes the reservation to disk. That way one connection serves all waiting calls, and the method's transaction
+     * is not touched.
      */
     private static void awaitDisk(Attempt attempt, Lease lease) {
         lease.renewSoon();

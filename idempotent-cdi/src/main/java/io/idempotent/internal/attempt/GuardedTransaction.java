@@ -31,9 +31,10 @@ import io.idempotent.spi.IdempotencyStore;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks the claims and completions of one transaction, to detect that the database has rolled it back unnoticed. This
- * is needed in a database that continues in a new transaction after an error such as a deadlock
- * ({@link TransactionGuard#mayRestart}). Thread-safe.
+ * Detects that the database has rolled back a transaction without telling the transaction manager. Some databases do so
+ * after an error such as a deadlock, and then continue in a new transaction ({@link TransactionGuard#mayRestart}). This
+ * class tracks the records that idempotent calls write in one transaction, and checks before the commit that those
+ * writes are still there. Thread-safe.
  */
 public final class GuardedTransaction {
     private static final String LOST =
@@ -86,7 +87,10 @@ public final class GuardedTransaction {
                         }));
     }
 
-    /** Registers a claim, so that it is cleaned up if it outlives the transaction without having been completed. */
+    /**
+     * Registers an attempt that has claimed its key in this transaction. DDL can commit the claim early. If the call
+     * then never records its outcome, the leftover claim is cleaned up after the transaction has ended.
+     */
     void claimed(Attempt attempt, PendingEnds ends, UnreleasedKeys unreleased) {
         boolean isFirst = claims.isEmpty();
         claims.add(attempt);
@@ -99,7 +103,10 @@ public final class GuardedTransaction {
         return guard.commitsBeforeDdl();
     }
 
-    /** Notes that the batch will write this item's completion later, so that {@code CommitPoint} does not write it. */
+    /**
+     * Notes that this item's outcome will be written at the end of its batch, so that {@code CommitPoint} does not
+     * write it when the item ends.
+     */
     public void defer(Attempt item) {
         deferred.add(item);
     }
@@ -109,22 +116,24 @@ public final class GuardedTransaction {
     }
 
     /**
-     * Notes that the two items of a batch are adjacent: no application code runs after the first item is recorded as
-     * done and before the callback of the next item starts.
+     * Notes that {@code next} runs directly after {@code item} in a batch, with no application code in between. If a
+     * rollback undoes the record of {@code item}, the key of {@code next} must be released as well.
      */
     public void follows(Attempt item, Attempt next) {
         nextItems.put(item, next.hold());
     }
 
     /**
-     * Returns whether a rollback has undone a completion while its claim has survived because of DDL or a savepoint.
+     * Returns whether a rollback has erased the recorded outcome of a call, but left the claim on its key in place.
+     * That happens if DDL has committed the claim, or after a rollback to a savepoint.
      */
     public boolean hasUndoneCompletion() {
         List<Hold> holds = List.copyOf(unchecked);
         if (holds.isEmpty()) {
             return false;
         }
-        // Only the last completion needs another check: a later rollback that undoes any of them also undoes the last.
+        // From now on, only the last of these records needs checking: a later rollback that erases any of their
+        // outcomes also erases the last one.
         unchecked.clear();
         unchecked.add(holds.get(holds.size() - 1));
         return guard.hasProvisional(holds);
@@ -139,8 +148,8 @@ public final class GuardedTransaction {
             ends.execute(
                     claims.stream().map(claim -> claim.call().digest()).toList(), () -> releaseProvisional(unreleased));
         } catch (RejectedExecutionException stopping) {
-            // The application is stopping. If a claim has outlived the transaction, its next duplicate is rejected with
-            // a warning.
+            // The application is stopping, so the cleanup cannot run. If an unfinished claim is left in the database,
+            // the next call with its key is rejected with a warning.
         }
     }
 
@@ -154,19 +163,21 @@ public final class GuardedTransaction {
     private Cleanup cleanup(Attempt claim) {
         Warnings warnings = claim.warnings();
         if (isDeferred(claim) && claim.completion().flatMap(Completion::outcome).isPresent()) {
-            // It is unknown whether the item ran before or after the DDL that committed, so an operator must decide.
+            // DDL has committed a part of the batch. It is unknown whether this item's writes were in that part, so its
+            // key is not released, and an operator must decide.
             return new Cleanup(
                     claim.hold(), List.of(), () -> warnings.each(Message.BATCH_PARTLY_COMMITTED, LEFT_TO_OPERATOR));
         }
-        // Release the next item, too. If it is recorded as done, it caught the rollback, and later DDL committed its
-        // record.
+        // Also release the key of the batch's next item. That item can only be recorded as done if it caught the
+        // exception of the rollback, and later DDL then committed its record.
         List<Hold> released = Stream.concat(Stream.ofNullable(nextItems.get(claim)), Stream.of(claim.hold()))
                 .toList();
         return new Cleanup(claim.hold(), released, () -> ProvisionalClaim.warn(warnings));
     }
 
     /**
-     * Schedules retries of a cleanup that has failed, because a claim has no lease whose expiry would release the key.
+     * Schedules retries of a failed cleanup of an unfinished claim. A claim has no lease, so no lease expiry would
+     * release its key.
      */
     private static void releaseLater(
             TransactionGuard guard, Attempt claim, List<Cleanup> cleanup, UnreleasedKeys unreleased) {
@@ -177,9 +188,10 @@ public final class GuardedTransaction {
     }
 
     /**
-     * Registers a completion after which the caller continues in the transaction, and checks before the commit that the
-     * database has not rolled it back. A rollback undoes the first completion, or the last one if DDL has committed the
-     * first.
+     * Registers a call that has been recorded as done in its caller's transaction, which now continues. Before the
+     * commit, a check fails the transaction if the database has silently rolled the call back. The check reads the
+     * records of the first and the last such call: a rollback erases the first one, or the last one if DDL has already
+     * committed the first.
      */
     public void completed(Attempt attempt) {
         unchecked.add(attempt.hold());
@@ -196,9 +208,10 @@ public final class GuardedTransaction {
     }
 
     /**
-     * Returns whether the database may have rolled back and continued in a new transaction. A missing completion is
-     * harmless if the database is still in the same transaction, because then a savepoint has undone it. The proof is
-     * either the transaction's id, or an earlier completion that is neither rolled back nor committed.
+     * Returns whether the database may have rolled back and silently continued in a new transaction. The sign of that
+     * is a call whose recorded outcome is missing. A rollback to a savepoint leaves the same sign, but is harmless. So
+     * a missing outcome is tolerated if the transaction is provably still the same: its id is unchanged, or the first
+     * call's outcome is still present and uncommitted.
      */
     private boolean mayHaveRestarted(Hold first, Optional<String> id) {
         Hold last = Objects.requireNonNull(lastCompleted.get());

@@ -8,8 +8,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import io.idempotent.spi.Digest;
 
 /**
- * Tracks the idempotent calls nested in an attempt that returned without being done. Once the outer attempt is stored,
- * a retry never reaches them. Thread-safe.
+ * Tracks the idempotent calls that a method makes, and that return without being recorded as done. They cause a warning
+ * if the outer call is recorded as done, because its retry is then replayed and never repeats them. Thread-safe.
  */
 public final class InnerCalls {
     private final Set<Digest> undone = ConcurrentHashMap.newKeySet();

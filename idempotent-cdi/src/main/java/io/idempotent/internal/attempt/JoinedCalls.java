@@ -12,14 +12,14 @@ import io.idempotent.internal.state.AttemptState;
 import io.idempotent.internal.state.CompletionPolicy;
 
 /**
- * Collects the idempotent calls that join the transaction of a JAX-RS resource method. Such a call may return an error
- * status that rolls the transaction back. It need not throw, because {@link #beforeSuccess} prevents the request from
- * responding with a success afterwards. Thread-safe.
+ * Collects the idempotent calls that run in the transaction of a JAX-RS resource method. Such a call may return an HTTP
+ * error status for which the library rolls that transaction back. The call then throws no exception. Instead,
+ * {@link #beforeSuccess} prevents the resource method from reporting a success to its client. Thread-safe.
  */
 public final class JoinedCalls {
     /**
-     * The last attempt of each operation, by the operation's name. Earlier attempts do not count, since the resource
-     * method may retry a call in a new transaction.
+     * The last attempt of each operation, by the operation's name. Earlier attempts are not checked for a rollback,
+     * because the resource method may have retried the call in a new transaction.
      */
     private final Map<String, Attempt> attempts = new ConcurrentHashMap<>();
 
@@ -62,8 +62,9 @@ public final class JoinedCalls {
     }
 
     /**
-     * Warns that a call's success was rolled back, although the request responds with a success. The application may
-     * intend that, for example in a dry run. So the response is replaced only if the setting asks for it.
+     * Warns that a call succeeded and was then rolled back, although the HTTP request responds with a success. The
+     * application may intend that, for example in a dry run. So the request fails only if
+     * {@code idempotent.http.reject-success-after-rollback} is set.
      */
     private void reportUndoneSuccess(Attempt attempt) {
         if (attempt.warnings().isSuppressed(Message.SUCCESS_AFTER_ROLLBACK)) {

@@ -19,9 +19,9 @@ import io.idempotent.spi.PendingAnswer;
 import io.idempotent.spi.Transition;
 
 /**
- * Receives the HTTP response of a request whose attempt did not wait for it, and adds the response to the stored
- * outcome. An attempt does not wait if it has claimed its key, and so ends with its transaction, or if it stores
- * results, and so ends with its method.
+ * Adds the HTTP response of a request to the stored outcome of an attempt that has ended without waiting for that
+ * response. There are two such cases. An attempt that has claimed its key ends with its transaction. An attempt that
+ * stores the method's Java result ends with its method.
  */
 public final class LateResponse implements PendingAnswer {
     private final Attempt attempt;

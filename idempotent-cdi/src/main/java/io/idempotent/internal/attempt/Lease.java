@@ -6,9 +6,9 @@ import java.time.Duration;
 import java.util.function.LongSupplier;
 
 /**
- * Tracks the lease of one attempt on this node. The lease counts from the moment before the request to the store was
- * sent, on a monotonic clock, so it never expires later here than in the store. A confirmation that arrives after the
- * lease has expired does not revive it. Thread-safe.
+ * Tracks on this node when the lease of one attempt expires. The lease is counted on a monotonic clock from just before
+ * the store was asked, so this node never believes in a lease that has expired in the store. A renewal that is
+ * confirmed after the expiry does not revive the lease. Thread-safe.
  */
 final class Lease {
     private final LongSupplier ticker;
@@ -44,8 +44,8 @@ final class Lease {
     }
 
     /**
-     * Returns whether half the time until the next renewal has passed, so that this lease may be renewed together with
-     * a lease that is due.
+     * Returns whether at least half of the interval between two renewals has passed. Such a lease may be renewed early,
+     * in the same request as another lease that is due.
      */
     synchronized boolean isNearlyDue() {
         return firstRenewal == FirstRenewal.REQUESTED || isUnconfirmedFor(lengthNanos / 6);
@@ -61,7 +61,7 @@ final class Lease {
         return firstRenewal == FirstRenewal.CONFIRMED;
     }
 
-    /** Makes the first renewal due now. */
+    /** Requests the first renewal of the lease immediately, instead of after a third of the lease. */
     synchronized void renewSoon() {
         if (firstRenewal == FirstRenewal.WHEN_DUE) {
             firstRenewal = FirstRenewal.REQUESTED;

@@ -31,8 +31,8 @@ public final class MethodRuns {
             attempt.report(state -> state.methodReturned(result, wasInterrupted));
             return result;
         } finally {
-            // Apply markNotDone() now, since a retry in the same transaction would clear it and commit this run's
-            // writes.
+            // If the method called markNotDone(), mark the transaction for rollback now. Otherwise an interceptor that
+            // retries the method in the same transaction would reset that flag, and commit this run's writes.
             AttemptState state = attempt.state();
             if (state.method().runs().isNotDone() && state.transaction() instanceof TransactionState.Active active) {
                 active.transaction().setRollbackOnly();
@@ -41,8 +41,8 @@ public final class MethodRuns {
     }
 
     /**
-     * Starts a run of the method. Throws instead if an interceptor has delayed the run until the caller has left, or
-     * until another attempt may hold the key.
+     * Starts a run of the method. An interceptor may have delayed the run, so this method throws instead if the caller
+     * has already got its result, or if the lease has expired and another attempt may hold the key.
      */
     public static @Nullable Object start(Attempt attempt, Callable<? extends @Nullable Object> method)
             throws Exception {

@@ -30,8 +30,8 @@ public final class OpenRequests {
     }
 
     /**
-     * Marks the calling thread's request, if there is one, as idempotent, because its resource method calls this
-     * operation.
+     * Marks the HTTP request of the calling thread, if there is one, as a request that calls this idempotent operation.
+     * A shutdown then waits for that request.
      */
     public void markCurrent(String operation) {
         OpenRequest request = current.get();
@@ -46,8 +46,9 @@ public final class OpenRequests {
     }
 
     /**
-     * Returns a view of {@link #names} without the requests that begin from now on. The view includes a request that
-     * has already begun, but is marked as idempotent only later.
+     * Returns a supplier of the names of the idempotent requests that have begun by now and are still open. A shutdown
+     * uses it to wait for these requests, and not for later ones. A request that has begun by now is included even if
+     * it makes its first idempotent call later.
      */
     public Supplier<List<String>> begunSoFar() {
         long now = System.nanoTime();
@@ -64,7 +65,8 @@ public final class OpenRequests {
         @Override
         public void markIdempotent(String name) {
             names.putIfAbsent(this, name);
-            // A suspended request can end while its method still runs, and must not be added again afterwards.
+            // A suspended request can end while its method still runs. Do not leave such a request in the map, or a
+            // shutdown would wait for it in vain.
             if (hasEnded.get()) {
                 names.remove(this);
             }

@@ -34,7 +34,10 @@ import io.idempotent.spi.IdempotencyStore;
 import io.idempotent.spi.PendingAnswer;
 import io.idempotent.spi.Transition;
 
-/** Carries out what {@link CompletionPolicy} decides, and reports the store's replies back as events. Every attempt ends here. */
+/**
+ * Ends every attempt: it stores the outcome, releases the key, or does whatever else {@link CompletionPolicy} decides.
+ * Each reply of the store updates the attempt's state, from which the policy decides the next action.
+ */
 public final class OutcomeRecorder {
     private static final String UNRECORDED =
             "the outcome of a call was not recorded; its key stays locked until the lease expires.";
@@ -72,7 +75,8 @@ public final class OutcomeRecorder {
     }
 
     /**
-     * Applies an event that may end the attempt, and carries out the actions that the policy then decides.
+     * Updates the attempt's state with an event that may end the attempt, such as the return of the call. Then carries
+     * out the actions that {@link CompletionPolicy} decides on.
      *
      * @return the last decision
      */
@@ -81,7 +85,8 @@ public final class OutcomeRecorder {
     }
 
     /**
-     * Reports the response of a request, or that it has none, and carries out the actions that the policy then decides.
+     * Reports to the attempt that its HTTP request has ended, with or without a response. Then carries out the actions
+     * that {@link CompletionPolicy} decides on.
      */
     public CompletionDecision responded(Attempt attempt, ResponseState.Response response) {
         UnaryOperator<AttemptState> event = state -> state.responded(response);
@@ -95,7 +100,8 @@ public final class OutcomeRecorder {
     /** Notes that the method runs in this transaction, and registers a callback that reports the transaction's end. */
     public void follow(Attempt attempt, Transaction transaction, Scope scope) {
         attempt.report(state -> state.runsIn(transaction, scope));
-        // Register the callback first, so that the transaction's end ends the attempt even if a later step fails.
+        // Register for the end of the transaction first, so that the attempt still ends if one of the following
+        // statements throws.
         transaction.onEnd(end -> transactionEnded(attempt, transaction, end));
         transaction.put(attempt.call().digest(), attempt);
         if (attempt.state().key() == AttemptState.Ownership.CLAIMED
@@ -120,14 +126,17 @@ public final class OutcomeRecorder {
         }
     }
 
-    /** Waits briefly if the end of this key's last attempt is being recorded in the background. */
+    /**
+     * Waits briefly if a background thread is still recording the end of an earlier attempt with this call's key.
+     * Otherwise an immediate retry would be rejected as in progress.
+     */
     public void awaitEnd(Call call) {
         ends.await(call.digest());
     }
 
     /**
-     * Reports the end of the transaction to the attempt. This runs in the transaction's callback, on any thread. If it
-     * ends the attempt, the idempotent call has already returned to its caller.
+     * Reports to the attempt that its transaction has ended. The transaction manager calls this method, on any thread.
+     * If the attempt ends here, the idempotent call has already returned, so a failure can only be logged.
      */
     private void transactionEnded(Attempt attempt, Transaction transaction, End end) {
         CompletionDecision decision = attempt.decide(state -> state.transactionEnded(transaction, end));
@@ -211,8 +220,8 @@ public final class OutcomeRecorder {
     }
 
     /**
-     * Returns whether the action releases the key. {@code CONFIRM} does so if the transaction has committed a release,
-     * for example after an error status.
+     * Returns whether the action leaves the key released. That includes {@code CONFIRM} if the method's transaction
+     * committed a record that marks the key as released, for example after an error status.
      */
     private static boolean releases(Attempt attempt, Action action) {
         return action == Action.RELEASE
@@ -222,8 +231,9 @@ public final class OutcomeRecorder {
     }
 
     /**
-     * Sends the action to the store with the interrupt flag cleared, and restores the flag. A server that stops
-     * interrupts its workers, and pools give no connection to an interrupted thread.
+     * Carries out the action on the store while the thread's interrupt flag is cleared, and restores the flag
+     * afterwards. A server that stops interrupts its workers, and a connection pool would give such a thread no
+     * connection.
      */
     private static Transition sendUninterrupted(Attempt attempt, Action action) {
         boolean wasInterrupted = Thread.interrupted();
@@ -244,8 +254,8 @@ public final class OutcomeRecorder {
             case CONFIRM -> {
                 attempt.call().operation().asyncCommit().methodCommitted();
                 Completion written = attempt.completion().orElseThrow();
-                // If the commit seemed to fail but succeeded, the response shows the container's error, so it is not
-                // stored.
+                // If the commit reported a failure but succeeded, the HTTP response shows the container's error. Do not
+                // store that response for duplicates.
                 Completion latest =
                         attempt.state().transaction().seemsLost() ? written : withResponse(attempt, written);
                 yield warnUnlessStored(attempt, attempt.steps().confirm(attempt, written, latest));
@@ -276,8 +286,8 @@ public final class OutcomeRecorder {
                         ? serialized.entry().completion()
                         : attempt.call().successWithoutStoredResult());
         Transition reply = attempt.steps().complete(attempt, completion);
-        // A cache must not learn of a success before the database. A cache also retains the first outcome that it gets,
-        // so it is not notified while the response of an asynchronous method is outstanding.
+        // Notify the cache only after the database has stored the success. If the HTTP response of an asynchronous
+        // method is still to come, do not notify it yet, because a cache retains the first outcome that it gets.
         boolean awaitsResponse = state.response() instanceof ResponseState.Deferred
                 && attempt.outcomes().awaitsResponse(completion);
         if (reply == Transition.APPLIED && !awaitsResponse) {
@@ -298,11 +308,13 @@ public final class OutcomeRecorder {
     }
 
     /**
-     * Returns the completion updated with the request's response, so that duplicates get the response as it was sent.
+     * Returns the outcome to store, updated with the request's HTTP response, so that duplicates get the response as it
+     * was sent.
      */
     private static Completion withResponse(Attempt attempt, Completion completion) {
         if (attempt.call().definition().whenSucceeded() == WhenSucceeded.REJECT) {
-            // Duplicates get no response under REJECT, but must not be told that a failed request has succeeded.
+            // With whenSucceeded = REJECT, no response is stored. The record must still show that the request failed,
+            // or its duplicates would be told that it has succeeded.
             boolean isUnrecordedError = attempt.completion().isEmpty()
                     && attempt.state()
                             .response()
@@ -323,8 +335,9 @@ public final class OutcomeRecorder {
     }
 
     /**
-     * Returns the completion with the sent response. Under exact replay, an exception that {@code replayOn} lists is
-     * retained beside the response, so that it can be mapped again for another caller.
+     * Returns the outcome to store, with the HTTP response that was sent. With {@code idempotent.http.exact-replay}, an
+     * exception that {@code replayOn} lists is stored beside the response, so that it can be mapped to a new response
+     * for a duplicate from another caller.
      */
     private static Completion withContent(Attempt attempt, Completion completion, Bytes content) {
         return completion
@@ -335,7 +348,10 @@ public final class OutcomeRecorder {
                 .orElseGet(() -> attempt.call().answered(content));
     }
 
-    /** Marks the outcome as having no response if the request has ended, so that duplicates stop waiting for one. */
+    /**
+     * If the request has ended and no HTTP response will be stored, returns an outcome that says so. Duplicates then
+     * stop waiting for that response. Otherwise returns the argument unchanged.
+     */
     private static Completion withoutResponse(Attempt attempt, Completion completion) {
         return completion
                 .outcome()

@@ -19,9 +19,9 @@ final class OutcomeSerializer {
     private OutcomeSerializer() {}
 
     /**
-     * Serializes the result of a call. If the method returned although a timeout had interrupted it, a fallback may
-     * have replaced its result. The method has had its effect, and duplicates must not get the fallback's result, so a
-     * success without a result is stored then.
+     * Serializes the result of a call. There is one special case: a timeout has interrupted the method, the method has
+     * returned anyway, and a fallback has replaced its result. The call is then stored as a success without a result,
+     * because the method has had its effect, but duplicates must not get the fallback's result.
      */
     static StoreEntry result(Attempt attempt, @Nullable Object result) {
         boolean isReplaced = attempt.state().method() instanceof MethodState.Returned returned

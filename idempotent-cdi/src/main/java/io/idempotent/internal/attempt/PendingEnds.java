@@ -13,8 +13,9 @@ import java.util.concurrent.TimeUnit;
 import io.idempotent.spi.Digest;
 
 /**
- * Records the end of attempts in the background, if that cannot be done in the callback of an ending transaction. An
- * immediate retry on this node waits for the recording, instead of being rejected as in progress. Thread-safe.
+ * Stores an attempt's outcome or releases its key on a background thread. This is needed if the attempt ends in a
+ * transaction's completion callback, where no new transaction can begin. An immediate retry on this node waits for that
+ * work, instead of being rejected as in progress. Thread-safe.
  */
 final class PendingEnds {
     /**

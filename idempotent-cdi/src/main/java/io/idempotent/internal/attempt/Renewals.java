@@ -39,7 +39,10 @@ import io.idempotent.spi.Renewal;
  * hangs only affects the leases that cannot be renewed without it. Thread-safe.
  */
 public final class Renewals implements AutoCloseable {
-    /** The pause between two rounds. It is short compared with a third of the shortest allowed lease. */
+    /**
+     * The pause between two checks for leases that need renewal. A lease is renewed after a third of its length, and
+     * this pause is shorter than that even for the shortest allowed lease.
+     */
     private static final Duration PERIOD = Duration.ofMillis(200);
 
     /** The maximum number of leases in one request. A store with a lower limit splits the request itself. */
@@ -47,7 +50,10 @@ public final class Renewals implements AutoCloseable {
 
     private final Set<Attempt> running = ConcurrentHashMap.newKeySet();
 
-    /** Maps each store with a pending request to a check of whether that request has ended or has taken too long. */
+    /**
+     * The stores that are processing a renewal request. Each value returns true once that request has ended or has
+     * taken too long, so that the next request may be sent.
+     */
     private final IdentityHashMap<IdempotencyStore, BooleanSupplier> underWay = new IdentityHashMap<>();
 
     private final Map<Renewal.Answer, LongAdder> counts = new EnumMap<>(Renewal.Answer.class);
@@ -80,7 +86,7 @@ public final class Renewals implements AutoCloseable {
      * @param threadFactory the factory for the threads
      * @return the instance, which must be closed when the application stops
      */
-    @SuppressWarnings("FutureReturnValueIgnored") // Each round catches its own failures.
+    @SuppressWarnings("FutureReturnValueIgnored") // The scheduled task catches and logs its own failures.
     public static Renewals started(LongSupplier ticker, DaemonThreads threadFactory) {
         ScheduledExecutorService clock = new ScheduledThreadPoolExecutor(1, threadFactory);
         ExecutorService requests = threadFactory.unbounded();
@@ -103,7 +109,9 @@ public final class Renewals implements AutoCloseable {
         return ticker;
     }
 
-    /** Adds a task that runs on the timer thread after each round of renewals. The task must not block. */
+    /**
+     * Adds a task that the timer thread runs after each of its periodic checks for due leases. The task must not block.
+     */
     public void afterEachRound(Runnable task) {
         afterRound.add(task);
     }
@@ -116,7 +124,10 @@ public final class Renewals implements AutoCloseable {
         running.remove(attempt);
     }
 
-    /** Runs one round and logs any failure, because a scheduled executor never repeats a task that has thrown. */
+    /**
+     * Renews the leases that are due and logs any failure, because a scheduled executor never repeats a task that has
+     * thrown.
+     */
     private void surviveOneRound() {
         try {
             renewWhatIsDue();
@@ -130,7 +141,7 @@ public final class Renewals implements AutoCloseable {
         }
     }
 
-    /** Runs one round: starts a request for each store that has leases due, without waiting for the replies. */
+    /** Sends one renewal request to each store that has leases due for renewal, without waiting for the replies. */
     public synchronized void renewWhatIsDue() {
         for (Attempt attempt :
                 running.stream().filter(each -> !each.isRenewable()).toList()) {
@@ -190,7 +201,9 @@ public final class Renewals implements AutoCloseable {
         });
     }
 
-    /** Renews one batch of leases and logs any failure, so that the next batch and the next round still run. */
+    /**
+     * Renews one batch of leases. A failure is only logged, so that the remaining batches and later renewals still run.
+     */
     private void renewSurviving(IdempotencyStore store, List<Attempt> attempts, List<Renewal> asked, long askedAt) {
         try {
             List<Renewal.Answer> replies = store.renew(asked);

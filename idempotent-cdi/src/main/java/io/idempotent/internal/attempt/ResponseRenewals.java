@@ -17,8 +17,9 @@ import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Completion;
 
 /**
- * Renews each {@link AwaitedResponse} of this node until its response is stored, or for {@code maximumHold} at most. Most
- * responses are stored long before their first renewal is due. Thread-safe.
+ * Keeps duplicates waiting while this node is still producing an HTTP response for a committed call. To do so, it
+ * periodically refreshes a timestamp in the call's record ({@link AwaitedResponse}), until the response is stored or
+ * {@code maximumHold} has passed. Most responses are stored long before the first refresh is due. Thread-safe.
  */
 final class ResponseRenewals {
     private final Map<Attempt, Awaited> awaited = new ConcurrentHashMap<>();
@@ -35,8 +36,9 @@ final class ResponseRenewals {
     }
 
     /**
-     * Starts the renewals for an attempt if its outcome is stored and, under exact replay, still waits for the
-     * response.
+     * Starts to refresh the attempt's record periodically, so that duplicates keep waiting for its HTTP response. This
+     * applies only with {@code idempotent.http.exact-replay}, and only if the outcome is stored but the response is
+     * not.
      */
     void follow(Attempt attempt) {
         AttemptState state = attempt.state();
@@ -58,7 +60,10 @@ final class ResponseRenewals {
                                                 .toNanos())));
     }
 
-    /** Starts the renewals that are due on the background executor, without waiting for a store. */
+    /**
+     * Refreshes the records whose timestamp is due, so that duplicates keep waiting for their HTTP responses. The
+     * writes run on the background executor, so this method does not wait for a store.
+     */
     void renewWhatIsDue() {
         awaited.forEach((attempt, known) -> {
             AwaitedResponse response = attempt.awaitedResponse();

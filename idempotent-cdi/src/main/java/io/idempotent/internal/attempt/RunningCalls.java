@@ -39,12 +39,18 @@ public final class RunningCalls {
         return attempts.stream().map(Attempt::operationName).toList();
     }
 
-    /** Returns a view of {@link #operations} without the calls that begin from now on. */
+    /**
+     * Returns a supplier of the operation names of the calls that are running now. A call drops out when it ends, and
+     * later calls are not added, so a shutdown can wait until the list is empty.
+     */
     public Supplier<List<String>> begunSoFar() {
         return view(List.copyOf(attempts));
     }
 
-    /** Returns a view like {@link #begunSoFar} that also leaves out periodic jobs. */
+    /**
+     * Returns a supplier of the operation names of the calls that are running now, except periodic jobs. A call drops
+     * out when it ends, and later calls are not added.
+     */
     public Supplier<List<String>> begunSoFarExceptJobs() {
         return view(attempts.stream()
                 .filter(attempt -> !attempt.call().definition().hasPeriod())

@@ -20,10 +20,12 @@ import io.idempotent.internal.store.MisconfiguredStoreException;
 import io.idempotent.internal.store.TransactionGuard;
 
 /**
- * Prevents the transaction of an asynchronous method from rolling back silently after a caught SQL error. Asking the
- * JDBC driver for the transaction's state enlists the library's datasource, which fails if the method uses another
- * datasource without XA. So the database server is asked first, on another connection, whether any transaction is
- * aborted. Thread-safe.
+ * Makes an asynchronous method fail if it has caught an SQL error that aborted its transaction. Otherwise that
+ * transaction would roll back silently, and the call would be recorded as done. Thread-safe.
+ *
+ * <p>The JDBC driver knows whether the transaction is aborted. But asking the driver enlists the library's datasource
+ * in the transaction, which fails if the method uses another datasource without XA. So this class first asks the
+ * database server, on a separate connection, whether it has any aborted transaction at all.
  */
 final class StageGuard {
 
@@ -34,8 +36,8 @@ final class StageGuard {
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     /**
-     * The ways to check for an aborted transaction. An operation moves to a later mode if its current mode does not
-     * work.
+     * The ways to check for an aborted transaction: ask the database server, ask the JDBC driver, or do not check. An
+     * operation falls back to a later constant if its current one does not work.
      */
     private enum Mode {
         ASKS_SERVER,

@@ -21,9 +21,12 @@ import io.idempotent.spi.Digest;
 import io.idempotent.spi.Hold;
 
 /**
- * Prevents a late run of a periodic job from blocking the next run. A tick is a time at which the job's timer fires. If
- * the timer ticks at most once per period, the period counts from the time at which the run was due. If the delay only
- * becomes known at the next tick, this node then expires the record of its own late run. Thread-safe.
+ * Prevents a late run of a periodic job from blocking the next run. The record of a run blocks the job for one period,
+ * so the record of a late run would still exist when the timer fires again. Thread-safe.
+ *
+ * <p>If the timer fires at most once per period, the period is therefore counted from the time at which the run was
+ * due. Sometimes the delay only becomes known when the timer fires next. This node then expires the record of its own
+ * late run. In this class, a tick is one firing of the timer.
  */
 public final class Ticks {
     private static final int MAX_KEYS = 1000;
@@ -34,7 +37,8 @@ public final class Ticks {
     private final Map<Digest, Tick> last = LruMaps.create(MAX_KEYS);
 
     /**
-     * Describes this node's last call for one key. Times count from the start of this node, by the {@link StoreClock}.
+     * Describes the last time that the timer called a job with one key on this node. All times are measured from the
+     * start of this node, with the {@link StoreClock}.
      *
      * @param due when the call was due, if the timer's interval equals the period
      * @param next when the timer fires next
@@ -50,7 +54,10 @@ public final class Ticks {
         this.origin = ticker.getAsLong();
     }
 
-    /** Returns the call with its retention shortened if the run is late. This method may wait for the store. */
+    /**
+     * Returns the call of a periodic job, with a shorter retention if the timer fired late, so that its record does not
+     * block the next run. This method may wait for the store.
+     */
     public Call plan(Call call) {
         Period period = call.definition().period().orElseThrow();
         Duration now = Duration.ofNanos(StoreClock.now(call.operation().store(), ticker) - origin);
@@ -88,8 +95,9 @@ public final class Ticks {
     }
 
     /**
-     * Derives the timer's interval from the next firing times that two consecutive calls reported. It ignores a retry,
-     * which reports the same time again, and a gap longer than the period, in which ticks were missed.
+     * Derives the timer's interval from two consecutive calls, each of which reported when the timer fires next. Two
+     * kinds of difference are ignored: none at all, which comes from a retry, and one longer than the job's period,
+     * which means that the timer skipped a firing.
      */
     private static Optional<Duration> observedInterval(Tick before, Optional<Duration> next, Period period) {
         return before.next()
@@ -100,9 +108,13 @@ public final class Ticks {
                 .or(before::interval);
     }
 
-    /** Returns how much earlier than now the period of this call begins. */
+    /**
+     * Returns how late this call of a periodic job is. The job's period is counted from that much before now, so that
+     * it ends when the next run is due.
+     */
     private static Duration delay(Call call, Period period, Duration untilNext, Duration interval) {
-        // A call that comes within the tolerance before a tick counts as the run for that tick.
+        // If the timer is about to fire, within the period's tolerance, this call counts as the run for that firing.
+        // Its period then lasts until the firing after that.
         Duration overdue = period.tolerance().minus(untilNext);
         Duration left = overdue.isNegative()
                 ? untilNext
@@ -114,7 +126,8 @@ public final class Ticks {
         if (delay.compareTo(period.tolerance().dividedBy(10)) <= 0) {
             return Duration.ZERO;
         }
-        // Interval timers fire at different times on each node. The period must not overlap that of another node's run.
+        // Interval timers fire at different times on each node, so another node may have run the job last. Do not let
+        // this run's period begin before the record of that run expired.
         return jobStore(call)
                 .flatMap(store -> store.sinceExpiry(call.digest()))
                 .filter(since -> since.compareTo(delay) < 0)
@@ -123,8 +136,8 @@ public final class Ticks {
     }
 
     /**
-     * Estimates the delay of a call whose schedule is unknown: the time since the last call was due, minus whole
-     * periods.
+     * Estimates how late a job's call is if the timer's schedule is unknown. The estimate is the time since the
+     * previous call was due, minus the whole periods in that time.
      */
     private static Duration apparentDelay(Period period, Duration sinceLast) {
         long periods = sinceLast.plus(period.tolerance()).dividedBy(period.length());
@@ -134,8 +147,8 @@ public final class Ticks {
     }
 
     /**
-     * Expires the record of this node's last run if that run was late, so that its record reaches into this call's
-     * period. If the record is not expired and blocks a punctual call, a warning is logged.
+     * Expires the record of the job's last run on this node if that run was late, because the record would block or
+     * delay the current call. Logs a warning if the record remains and blocks a call that is on time.
      */
     private static void endLatePeriod(Call call, Period period, Tick before, Duration now, boolean isTimer) {
         Duration sinceDue = now.minus(before.due());

@@ -26,9 +26,9 @@ import io.idempotent.spi.IdempotencyStore;
 import io.idempotent.spi.Transition;
 
 /**
- * Remembers, for a limited time, the keys that ended attempts of this node have left locked. If the store was
- * unavailable, the step that unlocks the key is retried. Each step names the attempt that owns the key, so a late step
- * cannot unlock the key of another attempt. Thread-safe.
+ * Remembers, for a limited time, the keys that are still locked although their attempt on this node has ended. If the
+ * store was unavailable when a key was to be released, this class retries the release. Each retry names the attempt
+ * that owns the key, so it cannot release a key that another attempt has acquired since. Thread-safe.
  */
 public final class UnreleasedKeys {
     private static final Duration PAUSE = Duration.ofMillis(500);
@@ -40,8 +40,8 @@ public final class UnreleasedKeys {
     private final AtomicLong lastRound;
 
     /**
-     * A locked key with the step that unlocks it. The step is empty if the key must stay locked, for example after a
-     * timeout.
+     * A key that is still locked. {@code step} retries the store operation that unlocks the key. It is empty if the key
+     * must stay locked until its lease expires, for example after a timeout.
      */
     private record Key(Digest digest, IdempotencyStore store, Optional<Supplier<Transition>> step, long expiresAt) {}
 
@@ -52,8 +52,8 @@ public final class UnreleasedKeys {
     }
 
     /**
-     * Remembers the attempt's key if the action that ended the attempt, given the store's reply, has left the key
-     * locked.
+     * Remembers the attempt's key if it is still locked after the attempt has ended. Either the store was unavailable
+     * for the action that unlocks the key, or the action was to let the lease expire.
      */
     public void replied(Attempt attempt, Action action, Transition reply) {
         Optional<Supplier<Transition>> step = reply.isUnavailable() ? unlocking(attempt, action) : Optional.empty();
@@ -68,8 +68,8 @@ public final class UnreleasedKeys {
     }
 
     /**
-     * Returns the step that retries an action. The step holds no reference to the attempt's result or exception, so
-     * these can be garbage collected.
+     * Returns a function that repeats an action for which the store was unavailable, or empty if the action is not
+     * retried. The function does not refer to the attempt's result or exception, so these can be garbage collected.
      */
     private static Optional<Supplier<Transition>> unlocking(Attempt attempt, Action action) {
         IdempotencyStore store = attempt.store();
@@ -112,7 +112,8 @@ public final class UnreleasedKeys {
     }
 
     /**
-     * Starts one round of retries in the background, with at most one thread per store. It does not wait for a store.
+     * Retries the failed releases of keys in the background, with at most one thread per store. This method does not
+     * wait for a store.
      */
     public void retry() {
         if (keys.isEmpty() || ticker.getAsLong() - lastRound.get() < PAUSE.toNanos()) {
@@ -137,8 +138,8 @@ public final class UnreleasedKeys {
     }
 
     /**
-     * Unlocks the keys of one store until a step fails. The order is random, so that one locked row does not hold up
-     * the other keys in every round.
+     * Retries the releases of one store's keys, and stops at the first failure. The order is random, so that one locked
+     * row does not hold up the other keys every time.
      */
     private void unlockAll(IdempotencyStore store, List<Key> ofStore) {
         try {
