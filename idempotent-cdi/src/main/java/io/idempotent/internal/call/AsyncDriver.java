@@ -33,10 +33,12 @@ import io.idempotent.spi.AnswerFormat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Drives the call of an asynchronous method, whose work continues after the method has returned a stage. The outcome is
- * not written in the method's transaction, because the thread that completes a stage has no transaction, or has the
- * transaction of another call. An event loop never waits for a store: it runs only the method and the caller's
- * continuation.
+ * Runs the idempotent call of an asynchronous method, whose work continues after it has returned a
+ * {@code CompletionStage}. The outcome is not written in the method's transaction, because the thread that completes
+ * the stage has no transaction, or has that of another call.
+ *
+ * <p>An event-loop thread never waits for a store. It runs only the method, and the code that the caller has chained to
+ * the stage.
  */
 public final class AsyncDriver extends CallDriver {
     private static final String RETURNED_NULL =
@@ -65,8 +67,9 @@ public final class AsyncDriver extends CallDriver {
     }
 
     /**
-     * Returns whether the same call already runs on this thread, without a transaction. Only the calling thread can
-     * find that out, and the check needs no store, so the call is not handed to a worker.
+     * Returns whether this call is nested in a call with the same key that runs on this thread without a transaction.
+     * Such a call is not handed to a worker thread: the worker could not see the enclosing call, and no store needs to
+     * be asked.
      */
     private boolean isPartOfRunning(Call call) {
         return gate.innermost()
@@ -105,8 +108,9 @@ public final class AsyncDriver extends CallDriver {
     }
 
     /**
-     * Runs the rest of the call without a commit point, because the result arrives later. If the call fails, the
-     * transaction in which the method starts is still marked for rollback, provided that it has not ended by then.
+     * Runs the remaining interceptors and the method inside the method's transaction. No outcome is written in that
+     * transaction, because the result arrives later. If the call fails while the transaction is still open, the
+     * transaction is marked for rollback.
      */
     @Override
     public @Nullable Object inTransaction(Attempt attempt, Callable<? extends @Nullable Object> rest) throws Exception {
@@ -158,9 +162,9 @@ public final class AsyncDriver extends CallDriver {
     }
 
     /**
-     * Starts the method, and reports the end of its stage to the attempt. The attempt is bound to the thread again
-     * here, because an interceptor, for example that of a reactive transaction, can call the method after the outer
-     * interceptor has returned.
+     * Starts the asynchronous method, and reports to the attempt how its {@code CompletionStage} completes. The attempt
+     * is made the thread's current attempt again, because the method can start after the library's outer interceptor
+     * has returned. For example, the interceptor of a reactive transaction delays it.
      */
     @Override
     public @Nullable Object atMethod(Attempt attempt, Callable<? extends @Nullable Object> method) throws Exception {
@@ -226,8 +230,8 @@ public final class AsyncDriver extends CallDriver {
     }
 
     /**
-     * Returns the stage that the caller gets, which completes when the end of the attempt is recorded. Cancelling that
-     * stage does not cancel the method.
+     * Returns the {@code CompletionStage} that the caller gets. It completes after the method's own stage, once the
+     * outcome is stored or the key is released. Cancelling it does not cancel the method.
      *
      * @param mayBlock whether the calling thread may wait for a store
      */
@@ -259,8 +263,9 @@ public final class AsyncDriver extends CallDriver {
     }
 
     /**
-     * Returns whether this thread may record the end of the attempt. An event loop may not, and the store cannot begin
-     * its transaction while another transaction of this thread is ending.
+     * Returns whether the calling thread may itself call the store to end the attempt. It may not if it is an event
+     * loop, which must not block. Nor may it if its own transaction is just ending, and the store would need to begin a
+     * new one.
      */
     private boolean mayRecordHere(Attempt attempt) {
         return !EventLoop.isNettyThread()
@@ -269,9 +274,9 @@ public final class AsyncDriver extends CallDriver {
     }
 
     /**
-     * Records the end of an attempt on the background executor, because a stage can be completed on an event loop,
-     * which must not wait for a store. The loop's own workers are not used, since waiting duplicates may occupy all of
-     * them.
+     * Runs the task that records the end of an attempt on the background executor. The calling thread may be an event
+     * loop, which must not wait for a store. The worker threads of that event loop are not used, because waiting
+     * duplicates may occupy all of them.
      */
     private void handOff(Runnable end) {
         try {

@@ -26,14 +26,15 @@ import io.idempotent.spi.Hold;
 import io.idempotent.spi.Transition;
 
 /**
- * Records the items of one batch as done, and fails the batch if an item has caught the exception of a rollback. This
- * is needed in a database that can silently continue in a new transaction ({@link TransactionGuard#mayRestart}). The
- * claims on the keys do not reveal such a rollback, since DDL in an earlier item commits all of them.
+ * Records the items of one batch as done, and fails the batch if the database has rolled it back unnoticed. That
+ * happens if an item catches an error such as a deadlock, and the database silently continues in a new transaction
+ * ({@link TransactionGuard#mayRestart}). Checking that the keys are still claimed is not enough, because DDL in an
+ * earlier item commits all claims.
  */
 sealed interface BatchCompletion {
     /**
-     * The minimum number of items that are completed together. For fewer items, the check for a rollback costs more
-     * than one statement per item.
+     * The minimum number of items for which the outcomes are written together at the end of the batch. Writing them
+     * together needs an extra check for a rollback, which in a smaller batch costs more than one statement per item.
      */
     int FEWEST_DEFERRED = 3;
 
@@ -44,8 +45,8 @@ sealed interface BatchCompletion {
     void finish();
 
     /**
-     * Chooses how the items of a batch are completed. Returns empty if each item can write its own record, and no
-     * further check is needed.
+     * Chooses whether the outcomes of a batch's items are written one by one or together at the end. Returns empty if
+     * each item can write its own record, and the batch needs no check for an unnoticed rollback.
      */
     static Optional<BatchCompletion> begin(Transaction transaction, Call call, int newItems) {
         if (newItems < 2 || !(LayeredStore.innermost(call.configuredStore()) instanceof BatchStore store)) {
@@ -72,8 +73,9 @@ sealed interface BatchCompletion {
     }
 
     /**
-     * Lets each item write its own completion. A rollback during an item is detected because it undoes the completion
-     * of the previous item, or the {@link BatchMarker} that is written if that item leaves no record.
+     * Lets each item of the batch write its own outcome when it ends. If the database rolls back during an item, the
+     * outcome of the previous item disappears, which reveals the rollback. If the previous item leaves no record, a
+     * temporary row ({@link BatchMarker}) serves that purpose.
      */
     record OneByOne(
             GuardedTransaction guarded,
@@ -108,7 +110,10 @@ sealed interface BatchCompletion {
         }
     }
 
-    /** Writes the completions of all items together after the last item. Until then, their claims stay provisional. */
+    /**
+     * Writes the outcomes of all items together after the last item has run. Until then, the record of each item holds
+     * a placeholder that means "still running".
+     */
     record Deferred(GuardedTransaction guarded, Call call, BatchStore.Completer completer, List<Attempt> items)
             implements BatchCompletion {
         private static final String ROLLED_BACK =
@@ -134,7 +139,8 @@ sealed interface BatchCompletion {
                 throw new TransactionLostException(call.operation().name(), ROLLED_BACK + ".", null);
             }
             BatchMarker.requireApplied(call.operation().name(), reply);
-            // A later rollback undoes all of these completions or none, so it is enough to watch the first.
+            // If the database rolls back later, it erases all of these outcomes or none. So only the first record needs
+            // to be checked before the commit.
             items.stream().findFirst().ifPresent(guarded::completed);
         }
     }

@@ -42,9 +42,9 @@ import io.idempotent.spi.Digest;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Drives the calls of one batch in one transaction. It first acquires all keys in the order of their digests, so that
- * of two overlapping batches, the one that gets the first common key gets them all. Each call that is not a duplicate
- * then runs as an ordinary attempt that joins the transaction. An instance is used once, by one thread.
+ * Runs the calls of one batch in one transaction. All keys are acquired first, sorted by digest, so that two batches
+ * with common keys cannot each get a part of them. Each call that is not a duplicate then runs as an ordinary attempt
+ * in the batch's transaction. An instance is used once, by one thread.
  */
 public final class BatchDriver {
     private final Supplier<Optional<Transaction>> transactions;
@@ -101,7 +101,7 @@ public final class BatchDriver {
      * Runs the items that are not duplicates, in one transaction.
      *
      * @param items the items, which all belong to one operation
-     * @param joins whether the boundary joins the caller's transaction, if there is one
+     * @param joins whether the batch runs in the caller's transaction, if there is one
      * @param eventDelivery fires the events of the items
      * @return the indexes of the items that ran, in their order
      */
@@ -135,13 +135,17 @@ public final class BatchDriver {
         return Objects.requireNonNull(current.get());
     }
 
-    /** Returns the call whose callback was running when the transaction manager rolled back the failed batch. */
+    /**
+     * Returns the call of the item that was running when the transaction manager rolled the batch back, for example
+     * after a timeout. Returns empty if that did not happen.
+     */
     public Optional<Call> timedOutCall() {
         return Optional.ofNullable(timedOut.get());
     }
 
     /**
-     * Returns an "in progress" rejection if another transaction holds the call's key, so that a claim would only wait.
+     * Returns an "in progress" rejection if another transaction is known to hold the call's key. The batch can then
+     * reject the item at once, instead of waiting for that transaction's lock.
      */
     public Optional<IdempotencyException> rejectionIfHeld(Call call) {
         return LayeredStore.innermost(call.operation().store()) instanceof BatchStore store
@@ -157,8 +161,8 @@ public final class BatchDriver {
     }
 
     /**
-     * Returns whether the transaction manager has reported a rollback of the failed batch. After a failed commit, that
-     * report can be a guess.
+     * Returns whether the transaction manager has reported that the failed batch was rolled back. If the commit itself
+     * failed, that report can be wrong.
      */
     public boolean seemsRolledBack() {
         return attempts.stream()
@@ -166,8 +170,8 @@ public final class BatchDriver {
     }
 
     /**
-     * Reads a record that the failed batch would have left in the database if it had committed. Returns empty if no
-     * item would have left a record.
+     * Reads the record of one item from the database, to find out whether a batch whose commit reported a failure has
+     * committed after all. Returns empty if no item would have left a record.
      */
     public Optional<Acquisition> inspectRecord() {
         return attempts.stream()
@@ -259,8 +263,9 @@ public final class BatchDriver {
     }
 
     /**
-     * Returns the decision for a call, or empty for a duplicate. Most calls were decided when the batch began. A call
-     * is decided only now if its key is missing, repeats within the batch, or was held by the transaction before.
+     * Returns the {@link Gate}'s decision to run a call of the batch, or empty if the call is a duplicate. Most calls
+     * were decided when the batch began. A call is decided only now if it has no key, if an earlier item has the same
+     * key, or if the transaction held the key before the batch began.
      */
     private Optional<Gate.Decision> decisionOn(Call call) throws Exception {
         if (!waiting.containsKey(call.digest())) {

@@ -11,14 +11,18 @@ import io.idempotent.spi.Hold;
 import io.idempotent.spi.Transition;
 
 /**
- * A temporary record that reveals whether the database has rolled back a batch whose items have no key, and so no
- * claim. It is needed in a database that can silently continue in a new transaction
- * ({@link TransactionGuard#mayRestart}). Otherwise a deadlock that one item catches would undo the earlier items
- * unnoticed.
+ * A temporary row that a batch inserts and later deletes. If the row is missing by then, the database has rolled the
+ * batch back. Items without a key need this check, because they write no record whose loss would show the rollback.
+ *
+ * <p>Only a database that can silently continue in a new transaction ({@link TransactionGuard#mayRestart}) needs the
+ * row. In such a database, a deadlock that one item catches would otherwise undo the earlier items unnoticed.
  */
 record BatchMarker(String operation, TransactionGuard guard, Hold hold) {
 
-    /** Writes a marker in the calling thread's transaction. Returns empty if the store needs no marker. */
+    /**
+     * Inserts the temporary row that reveals a later rollback of the calling thread's transaction. Returns empty if the
+     * store cannot roll back unnoticed, and so needs no such row.
+     */
     static Optional<BatchMarker> write(Call call) {
         return TransactionGuard.open(call.configuredStore())
                 .filter(TransactionGuard::mayRestart)
@@ -30,7 +34,7 @@ record BatchMarker(String operation, TransactionGuard guard, Hold hold) {
                 });
     }
 
-    /** Removes the marker, and throws if the database has rolled back since the marker was written. */
+    /** Deletes the temporary row. Throws if the row is missing, because the database has then rolled the batch back. */
     void remove() {
         requireApplied(operation, guard.unmark(hold));
     }

@@ -77,15 +77,18 @@ public abstract sealed class CallDriver permits SyncDriver, AsyncDriver {
         /** The caller, for example a timer, has no transaction. So the current transaction has begun for this call. */
         WITHOUT_TRANSACTION;
 
-        /** Returns whether a transaction that is already active in the outer interceptor may belong to the caller. */
+        /**
+         * Returns whether a transaction that is already active when the call reaches the library's first interceptor
+         * may belong to the caller. Otherwise the container has begun that transaction for this call.
+         */
         boolean mayOwnTransaction(Operation operation) {
             return this == UNKNOWN && operation.rules().start() != TransactionRules.Start.FOR_EACH_CALL;
         }
     }
 
     /**
-     * Runs the invocation, replays the first call's result, or rejects the call. This is the step outside the method's
-     * transaction.
+     * Runs the invocation, replays the first call's result, or rejects the call. This method is called outside the
+     * method's {@code @Transactional} interceptor.
      *
      * @throws Exception the invocation's exception, or the exception that rejects the call
      */
@@ -112,7 +115,10 @@ public abstract sealed class CallDriver permits SyncDriver, AsyncDriver {
         Callable<@Nullable Object> decide() throws Exception;
     }
 
-    /** Runs the admission, which asks the store, and then the rest of the call that the admission returns. */
+    /**
+     * Asks the store whether the call may run, and then runs the call or returns its replayed result.
+     * {@link AsyncDriver} overrides this method, so that an event loop does not wait for the store.
+     */
     @Nullable
     Object admitAndRun(Call call, Admission admission) throws Exception {
         return admission.decide().call();
@@ -191,8 +197,8 @@ public abstract sealed class CallDriver permits SyncDriver, AsyncDriver {
     }
 
     /**
-     * Wraps the invocation, so that its attempt is the innermost attempt of the thread while it runs. The wrapper first
-     * records in the attempt which transaction may belong to the caller.
+     * Wraps the invocation, so that nested calls and {@code IdempotencyContext} find its attempt on the thread while it
+     * runs. The wrapper first tells the attempt which transaction, if any, may belong to the caller.
      */
     final Callable<@Nullable Object> entering(Attempt attempt, Caller caller, Invocation invocation) {
         return () -> {
@@ -207,9 +213,9 @@ public abstract sealed class CallDriver permits SyncDriver, AsyncDriver {
     }
 
     /**
-     * Returns whether the caller's transaction may be that of the JAX-RS resource method. It does not count if an
-     * enclosing idempotent call runs outside that transaction, because that call would be stored in spite of a
-     * rollback.
+     * Returns whether the caller's transaction may be the transaction of the JAX-RS resource method. Returns false if
+     * this call is nested in an idempotent call that runs outside that transaction, because the outer call would be
+     * recorded as done in spite of a rollback.
      */
     private boolean mayBeOfResource(Transaction callers) {
         return gate.innermost().map(outer -> outer.state().isIn(callers)).orElse(true);

@@ -18,8 +18,9 @@ import io.idempotent.internal.operation.Operation;
 import io.idempotent.internal.state.Transaction;
 
 /**
- * Creates and holds the drivers of one application, which all share one {@link Gate} and one {@link OutcomeRecorder}.
- * Thread-safe.
+ * Creates and holds the objects that run one application's idempotent calls: one driver each for synchronous,
+ * asynchronous and HTTP calls, and a new one for each batch. They all share one {@link Gate} and one
+ * {@link OutcomeRecorder}. Thread-safe.
  */
 public final class Drivers {
     private final Gate gate;
@@ -87,7 +88,7 @@ public final class Drivers {
         return http;
     }
 
-    /** Creates a driver, which serves exactly one batch. */
+    /** Creates a {@link BatchDriver}. Each batch needs a new instance. */
     public BatchDriver newBatch() {
         return batches.get();
     }

@@ -13,20 +13,25 @@ import io.idempotent.spi.EarlierFingerprints.Match;
 import io.idempotent.spi.IdempotencyStore;
 
 /**
- * Recognizes a retry whose record was stored under earlier fingerprint rules ({@link EarlierFingerprints}). The record
- * is only read for this, so no method runs and no record is created under an earlier fingerprint.
+ * Recognizes a retry whose record has a fingerprint that was computed under older rules ({@link EarlierFingerprints}).
+ * Such a retry would otherwise be rejected for having another payload. This class only reads records: it runs no
+ * method, and creates no record with an old fingerprint.
  */
 final class EarlierRecords {
     private EarlierRecords() {}
 
-    /** Compares the record with the call's earlier fingerprints if the store has replied "mismatch". Returns other replies unchanged. */
+    /**
+     * Checks again if the store has replied that the record's fingerprint differs from the call's. The record may still
+     * match a fingerprint that older rules compute for this call. Any other reply is returned unchanged.
+     */
     static Acquisition recheckMismatch(IdempotencyStore store, Call call, Acquisition reply) {
         if (!reply.equals(Acquisition.Refused.MISMATCH) || call.earlier().equals(EarlierFingerprints.NONE)) {
             return reply;
         }
         AtomicReference<Match> match = new AtomicReference<>(Match.DIFFERENT);
         Acquisition found = store.inspect(call.digest(), stored -> {
-            // The record may have been replaced since the mismatch.
+            // Compare with the current fingerprint, too, because another call may have replaced the record since the
+            // store reported the mismatch.
             match.set(
                     stored.equals(call.fingerprint())
                             ? Match.SAME
@@ -37,9 +42,12 @@ final class EarlierRecords {
     }
 
     /**
-     * Returns the reply for a record whose fingerprint cannot be compared, so that it may belong to this request or to
-     * another. A replay could return the wrong response, and "use a new key" could make the client pay twice. So the
-     * request is rejected as a conflict, unless the record is certainly newer than format 1 and thus a real mismatch.
+     * Returns the reply for a record whose fingerprint cannot be compared with the request's, so that the record may
+     * belong to this request or to another. A replay could return the wrong response, and telling the client to use a
+     * new key could make it pay twice. So the request is rejected as a conflict.
+     *
+     * <p>Only the oldest fingerprint format (format 1) cannot be compared. A record that is certainly newer is
+     * therefore reported as a real mismatch.
      */
     private static Acquisition uncompared(Call call, Acquisition found) {
         if (found instanceof Acquisition.Succeeded done) {
@@ -47,7 +55,8 @@ final class EarlierRecords {
                     ? new Acquisition.Succeeded(call.operation().outcomes().gone(), done.remainingRetention())
                     : Acquisition.Refused.MISMATCH;
         }
-        // Reply "in progress" instead of "in doubt", which an operation may acknowledge with a 2xx status.
+        // Report "in progress" instead of "in doubt". With acknowledgeInDoubt, "in doubt" would get a 2xx response,
+        // although the record may belong to another request.
         return found.equals(Acquisition.Refused.IN_DOUBT) ? new Acquisition.InProgress(Duration.ofSeconds(1)) : found;
     }
 }

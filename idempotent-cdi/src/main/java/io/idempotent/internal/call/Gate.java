@@ -78,9 +78,8 @@ final class Gate {
      * The innermost attempt that runs on each thread. The field is not static, because each deployed application needs
      * its own.
      *
-     * <p>After its last attempt, a thread retains an entry with the value null, because removing the entry after every
-     * call would cost more than reading it. The entry refers to nothing of the application, and is dropped after
-     * undeployment.
+     * <p>When a thread's last attempt ends, the value is set to null instead of being removed, because that is faster.
+     * The entry refers to nothing of the application, and is dropped after undeployment.
      */
     @SuppressWarnings("ThreadLocalUsage")
     private final ThreadLocal<@Nullable Frame> running = new ThreadLocal<>();
@@ -155,9 +154,11 @@ final class Gate {
     }
 
     /**
-     * Decides whether a call runs, and takes into account whether its caller has a transaction. An EJB timer with a
-     * period reserves its key, although its transaction has already begun. A claim in that transaction would end with a
-     * transaction timeout or a DDL statement, and the next run could then overlap this run.
+     * Decides whether a call runs, gets a replay or is rejected, given what is known about its caller's transaction.
+     *
+     * <p>A periodic job that an EJB timer calls reserves its key with a lease, instead of claiming it in the timer's
+     * transaction. A transaction timeout or a DDL statement would end such a claim, and the next run could then overlap
+     * this run.
      */
     Decision admit(Call call, CallDriver.Caller caller, long begin) {
         boolean reserves = call.definition().hasPeriod()
@@ -168,17 +169,19 @@ final class Gate {
     }
 
     /**
-     * Decides whether the call of an HTTP request runs. The key is reserved, and never claimed in a transaction,
-     * because the attempt ends with the response, which is later than the method's transaction.
+     * Decides whether the call of an HTTP request runs. Its key is always reserved with a lease, and never claimed in a
+     * transaction, because the key must stay held after the transaction until the response is known.
      */
     Decision admitRequest(Call call, long begin) {
         return reported(call, () -> decide(call, false), begin);
     }
 
     /**
-     * Returns one admission for each call of a batch. The calls must belong to one operation and have different keys,
-     * and {@link #isHeldHere} must be false for each. The caller runs the admissions in order. If one of them rejects
-     * its call, the caller must stop and roll the transaction back.
+     * Returns one supplier for each call of a batch, which decides whether that call runs or throws its rejection. The
+     * caller must invoke the suppliers in order. After a rejection, it must stop and roll the transaction back.
+     *
+     * <p>The calls must belong to one operation and have different keys, and {@link #isHeldHere} must be false for
+     * each.
      */
     List<Supplier<Decision>> admitAll(List<Call> calls, long begin) {
         List<Supplier<Decision>> admissions = new ArrayList<>();
@@ -231,11 +234,11 @@ final class Gate {
         Optional<Attempt> held = transaction
                 .flatMap(found -> found.get(call.digest()))
                 .map(Attempt.class::cast)
-                // Skip an attempt that has ended: a failed asynchronous call releases its key before the transaction
-                // ends.
+                // Ignore an attempt that has already ended. A failed asynchronous call releases its key while its
+                // transaction is still open.
                 .filter(attempt -> attempt.state().store() instanceof StoreState.Open);
-        // A nested call with the same key joins the enclosing attempt only until that has written its outcome. A later
-        // call, for example from an observer before the commit, is a duplicate.
+        // A nested call with the same key runs as a part of the enclosing call, until the enclosing call has written
+        // its outcome. After that it is a duplicate, for example if an observer makes it just before the commit.
         Optional<Attempt> around = running(call.digest())
                 .filter(attempt ->
                         attempt.completion().flatMap(Completion::outcome).isEmpty())
@@ -255,8 +258,8 @@ final class Gate {
             return fromOwnTransaction(
                     call, held.get(), joins || call.operation().isAsync());
         }
-        // If this transaction has held and released the key, use the same owner again. The key belongs to the
-        // transaction until that ends, also in a cache in front of the database.
+        // If an earlier attempt in this transaction held and released the key, reuse that attempt's owner id. The key
+        // stays locked for that id until the transaction ends, also in a cache in front of the database.
         Owner owner = held.map(attempt -> attempt.hold().owner()).orElseGet(Owner::fresh);
         long askedAt = ticker.getAsLong();
         return joins && mayClaim && call.operation().recordsInTransaction()
@@ -275,8 +278,9 @@ final class Gate {
         }
         Acquisition reply;
         if (SkipCheck.appliesTo(call)) {
-            // Wait for a pending release of this key, because a provisional claim that is about to be released has no
-            // holder. Only calls that may be skipped wait here: other calls retry, and need not block their connection.
+            // A failed attempt may have left a claim that a background thread is about to release. Wait for that
+            // release, or this call would be skipped although nothing runs. Calls without whenInProgress = SKIP are
+            // retried by their callers, so they do not block their connection by waiting here.
             recorder.awaitEnd(call);
             reply = SkipCheck.ask(call, recorder.unreleased(), store -> claimIn(store, call, owner));
         } else {
@@ -303,8 +307,8 @@ final class Gate {
             return new Decision.Run(attempt, acquired.tookOver());
         }
         if (reply instanceof Acquisition.Refused rejected && reply.isUnavailable()) {
-            // The claim failed inside this transaction, and some databases then continue the transaction without its
-            // earlier work.
+            // The statement that claims the key has failed. After such an error, some databases silently drop the
+            // transaction's earlier work and continue, so the transaction must not commit.
             transaction.setRollbackOnly();
             throw new TransactionLostException(
                     call.operation().name(),
@@ -336,8 +340,9 @@ final class Gate {
     }
 
     /**
-     * Returns how long a duplicate waits for the first call, or empty if it does not wait. Even without {@code WAIT},
-     * it waits for a response that has yet to be stored, if it would get a replay whether or not that response arrives.
+     * Returns how long a duplicate waits for the first call, or empty if it does not wait. It waits if
+     * {@code whenInProgress} is {@code WAIT}. It also waits if the first call has committed and only its HTTP response
+     * has yet to be stored, provided that the outcome can be replayed even if that response never arrives.
      */
     private Optional<Duration> waitLimit(Call call, Acquisition reply) {
         if (call.definition().whenInProgress() == WhenInProgress.WAIT
@@ -359,8 +364,8 @@ final class Gate {
     }
 
     /**
-     * Returns the outcome if the HTTP response that was sent for it has yet to be stored. Until then, the request
-     * counts as in progress.
+     * Returns the parsed outcome if the first call has committed but its HTTP response has yet to be stored, and
+     * otherwise empty. Until the response is stored, duplicates treat the first call as in progress.
      */
     private Optional<FilteredOutcome> awaited(Call call, Bytes outcome) {
         return call.operation()
@@ -374,8 +379,9 @@ final class Gate {
     }
 
     /**
-     * Asks the store again for a duplicate that is waiting. Each try has a new owner, so that the duplicate is not
-     * mistaken for its own earlier try. If the try acquires the key, the lease counts from this try.
+     * Asks the store again for the key on behalf of a waiting duplicate. Each request uses a new owner id, so that the
+     * store does not mistake it for a repetition of an earlier request. If the key is acquired, its lease counts from
+     * this request, and not from the start of the wait.
      */
     private Acquisition askAgain(Call call, long askedAt) {
         Duration waited = Duration.ofNanos(ticker.getAsLong() - askedAt);
@@ -414,8 +420,8 @@ final class Gate {
             return succeeded(call, done.outcome());
         }
         if (reply instanceof Acquisition.Refused rejected && rejected.lapsedNow()) {
-            // This call has just put an earlier attempt in doubt, whose end was never reported. Fire that attempt's
-            // event.
+            // The lease of an earlier attempt had expired, and the store has just marked that attempt as in doubt (its
+            // outcome is unknown). That attempt never reported its end, so fire its event here.
             events.publish(call, Outcome.IN_DOUBT, askedAt);
         }
         throw rejectionOf(call, reply);
@@ -428,8 +434,8 @@ final class Gate {
         }
         Acquisition.Refused rejected = (Acquisition.Refused) reply;
         return switch (rejected.why()) {
-            // A nested call gets no acknowledging status. That status would also acknowledge the enclosing call, which
-            // fails with this exception.
+            // The success status of acknowledgeInDoubt is not used for a nested call. The enclosing call fails with
+            // this exception, and its client would get that status, too.
             case IN_DOUBT ->
                 new InDoubtException(
                         operation,
@@ -468,9 +474,11 @@ final class Gate {
     }
 
     /**
-     * Returns whether a one-time token has expired by this node's clock, for stores that do not check that themselves.
-     * It is called after the store has replied: if the token is still valid then, the record of an earlier use cannot
-     * have expired before the store looked for it.
+     * Returns whether the call's key is a one-time token that has expired by this node's clock. Not all stores check
+     * that themselves.
+     *
+     * <p>Call this method after the store has replied. The record of a used token lasts at least as long as the token
+     * is valid. So if the token is still valid now, the store would have found any earlier use.
      */
     private boolean isExpired(Call call) {
         return call.usableUntil()
@@ -479,8 +487,9 @@ final class Gate {
     }
 
     /**
-     * Replays or rejects a call whose key has a completed record. This also applies under {@code RUN_AGAIN}, whose own
-     * successes leave no record: a record that was stored under an earlier setting still prevents a second run.
+     * Replays or rejects a call whose key has the record of a finished call. This also applies with
+     * {@code whenSucceeded = RUN_AGAIN}. That setting leaves no records itself, but a record from before it was chosen
+     * still prevents a second run.
      */
     private Decision succeeded(Call call, Bytes outcome) {
         Optional<Instant> unfinishedSince = ProvisionalClaim.timeOf(outcome);

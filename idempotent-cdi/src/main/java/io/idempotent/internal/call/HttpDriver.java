@@ -24,8 +24,8 @@ import io.idempotent.spi.ServedRequest;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Drives the calls that serve HTTP requests. Usually a filter begins the attempt, the method's interceptor joins the
- * attempt, and the response ends it.
+ * Runs the idempotent calls that serve HTTP requests. Usually a JAX-RS filter begins the attempt, the interceptor of
+ * the resource method continues it, and the attempt ends when the response is known.
  */
 public final class HttpDriver {
     private final Supplier<Optional<Transaction>> transactions;
@@ -60,8 +60,9 @@ public final class HttpDriver {
     }
 
     /**
-     * Returns what is known about the caller's transaction. Call this method from a filter, because the container
-     * begins the transaction of an EJB after the filters and before the interceptors.
+     * Returns whether the caller of a resource method may have a transaction of its own. Call this method from a JAX-RS
+     * filter. An interceptor cannot tell, because the container begins the transaction of an EJB before the
+     * interceptors run.
      */
     public Caller caller(Operation operation) {
         boolean getsOwnTransaction = operation.rules().start() == TransactionRules.Start.UNLESS_CALLER_HAS_ONE
@@ -139,21 +140,22 @@ public final class HttpDriver {
     }
 
     /**
-     * Creates the rollback rules for a request without a key, or for a direct Java call of its resource method. The
-     * outer interceptor calls this method.
+     * Creates the object that applies the library's rollback rules to a call without a key. That is an HTTP request
+     * without the optional key header, or a direct Java call of the resource method. The library's outer interceptor
+     * calls this method.
      */
     public KeylessRollback keyless(Operation operation, Caller caller, boolean isRequest) {
         return new KeylessRollback(transactions, operation, caller, isRequest);
     }
 
-    /** Runs the method that has joined the attempt of its request. */
+    /** Runs the resource method under the attempt that the request filter has begun. */
     public @Nullable Object run(RequestAttempt request, Invocation invocation) throws Exception {
         return driver(request.attempt().call().operation()).run(request.attempt(), request.caller(), invocation);
     }
 
     /**
-     * Runs a method that has joined the attempt of its request, returns {@code void}, and responds later through an
-     * {@code AsyncResponse}.
+     * Runs a {@code void} resource method that responds later through an {@code AsyncResponse}, under the attempt that
+     * the request filter has begun.
      *
      * @param response completes with the method's response
      * @return a stage that completes with that response once it is recorded

@@ -19,8 +19,9 @@ import io.idempotent.spi.PendingAnswer.Kind;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies the library's rollback rules to a call under {@code OPTIONAL_HEADER} that has no key, so that what commits
- * does not depend on the header. Such a call has no attempt, and {@code IdempotencyContext} is not active in it.
+ * Applies the library's rollback rules to a call whose key header is optional ({@code OPTIONAL_HEADER}) and missing.
+ * The method's transaction then commits or rolls back in the same cases as with a key. Such a call has no attempt, and
+ * {@code IdempotencyContext} is not active in it.
  */
 public final class KeylessRollback {
     private final Supplier<Optional<Transaction>> transactions;
@@ -76,8 +77,9 @@ public final class KeylessRollback {
     }
 
     /**
-     * Marks the transaction for rollback if the result has an error status. The transaction of a Java caller is left
-     * alone, because that caller would lose its own work without getting an exception.
+     * Marks the transaction for rollback if the result has an HTTP error status. If Java code has called the method
+     * within its own transaction, nothing is marked, because that code would lose its work without getting an
+     * exception.
      */
     private void returned(Transaction transaction, @Nullable Object result) {
         if (result != null
@@ -101,8 +103,8 @@ public final class KeylessRollback {
     }
 
     /**
-     * Classifies the HTTP status of a result or exception. With a key, a 400 releases the key only to protect it from a
-     * forged request. There is no key here, so a 400 counts as a final result.
+     * Classifies the HTTP status of a result or exception. Status 400 is classified as a final result here. In a call
+     * with a key it counts as "not done", but only so that a forged request cannot use up the key.
      */
     private Kind status(Object outcome) {
         Set<Integer> finalStatuses = new HashSet<>(operation.definition().replayStatuses());

@@ -63,9 +63,9 @@ public final class RequestAttempt implements PendingAnswer {
     }
 
     /**
-     * Hands the attempt to the method that serves the request.
+     * Lets the interceptor of the resource method take over the attempt that the request filter has begun.
      *
-     * @return false if a method has joined before, or the request has ended
+     * @return false if the attempt has been taken over before, or the request has ended
      */
     public boolean join() {
         return attempt.report(AttemptState::joined).response() instanceof ResponseState.Unjoined;
@@ -91,8 +91,9 @@ public final class RequestAttempt implements PendingAnswer {
     }
 
     /**
-     * Delays the recording of the response until the given stage completes. A response that is reported before the
-     * attempt has ended would be mistaken for the response to a timeout.
+     * Delays the recording of the HTTP response until the given stage completes. The attempt would ignore a response
+     * that arrives before the asynchronous method has ended, because it would take it for the server's timeout
+     * response.
      */
     void holdResponseUntil(CompletionStage<?> end) {
         recorded.set(end);
@@ -105,8 +106,9 @@ public final class RequestAttempt implements PendingAnswer {
     }
 
     /**
-     * Records the response. The request of an asynchronous method can end on an event loop, which must not block, so a
-     * worker records it then. Such a method reports a lost lease to its caller through its stage.
+     * Reports the HTTP response to the attempt, which may store it. The request of an asynchronous method can end on an
+     * event loop, which must not block, so a worker thread does the work in that case. If such a method has lost its
+     * lease, its {@code CompletionStage} reports that to the caller.
      */
     private void responded(Response response) {
         Optional<CallersLoop> loop = respondsLater() ? CallersLoop.current() : Optional.empty();

@@ -15,9 +15,9 @@ import io.idempotent.spi.AnswerFormat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Passes on the value with which a method resumes its {@code AsyncResponse}. The attempt cannot end before the method
- * has returned. But JAX-RS providers may depend on the state of the resuming thread, so the response cannot always be
- * postponed until then.
+ * Decides when to pass on the value that a resource method gives to {@code AsyncResponse.resume}. The method may resume
+ * before it has returned, but its attempt cannot end until it has. The response cannot always wait that long, because
+ * JAX-RS filters and writers may need the thread-local state of the resuming thread.
  */
 public final class Resumption {
     /**
@@ -47,7 +47,10 @@ public final class Resumption {
         this.client = client;
     }
 
-    /** Returns the stage whose completion ends the attempt. It completes with the outcome of the given stage. */
+    /**
+     * Returns the stage that passes the resumed value or exception to the attempt, and so ends the attempt. The given
+     * stage completes when the application resumes its {@code AsyncResponse}.
+     */
     public CompletionStage<@Nullable Object> after(CompletionStage<@Nullable Object> given) {
         given.whenComplete((value, failure) -> {
             try {
@@ -73,8 +76,8 @@ public final class Resumption {
             end.run();
             return;
         }
-        // Send the response before the attempt ends only without a transaction. A transaction that can still roll back
-        // must not be reported as a success.
+        // The response may be sent before the attempt ends only if the method has no transaction. Otherwise the client
+        // could see a success for work that is then rolled back.
         boolean isSentFirst = outcome != null
                 && request.attempt().state().start() instanceof TransactionState.None
                 && format.awaitsResponse(outcome);

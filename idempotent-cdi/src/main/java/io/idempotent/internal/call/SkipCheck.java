@@ -17,9 +17,10 @@ import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.IdempotencyStore;
 
 /**
- * Verifies a reply of "in progress" before a call is skipped, since nobody retries a skipped call. The reply can
- * mislead: a cached record can outlive its call, a lock can be held only for a moment, and this node may know that the
- * key's holder has ended.
+ * Verifies that another call really holds the key before a call is skipped under {@code whenInProgress = SKIP}. Nobody
+ * retries a skipped call, so a wrong "in progress" from the store would lose it. That reply can be wrong if a cache
+ * entry has outlived its call, if a row is locked only for a moment, or if the attempt that holds the key has already
+ * ended on this node.
  */
 final class SkipCheck {
     private static final int TRIES = 4;
@@ -33,12 +34,13 @@ final class SkipCheck {
     }
 
     /**
-     * Tries to acquire the key of a call under {@code SKIP}. The reply is "in progress" only if the authoritative store
-     * confirms that another call holds the key.
+     * Tries to acquire the key of a call that would be skipped if the key is in progress. Returns "in progress" only if
+     * the store behind any cache confirms that another call holds the key.
      */
     static Acquisition ask(Call call, UnreleasedKeys unreleased, Function<IdempotencyStore, Acquisition> step) {
         IdempotencyStore store = call.operation().store();
-        // Unlock before the store is asked, since the first read of a claim can fix its transaction's snapshot.
+        // Retry a pending release of the key before claiming it. The claim's first read can fix the transaction's
+        // snapshot, which would not show a later release.
         boolean isUnlocked = unreleased.unlock(call.digest());
         Acquisition first = step.apply(store);
         if (mayBeReleased(call, first)) {
@@ -71,8 +73,8 @@ final class SkipCheck {
     }
 
     /**
-     * Returns whether the reply shows a provisional claim that may have been released since. The snapshot of the
-     * caller's transaction can still contain such a claim.
+     * Returns whether the store has found an unfinished claim ({@link ProvisionalClaim}) that may no longer exist. The
+     * caller's transaction reads from a snapshot, which can still show a claim that has since been released.
      */
     private static boolean mayBeReleased(Call call, Acquisition reply) {
         return reply instanceof Acquisition.Succeeded found

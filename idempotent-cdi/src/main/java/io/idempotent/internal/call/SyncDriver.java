@@ -97,8 +97,9 @@ public final class SyncDriver extends CallDriver {
     }
 
     /**
-     * Returns whether the operation relies on a transaction, but the calling thread has none. A durable, transactional
-     * operation relies on its transaction if it does not set {@code recovery}.
+     * Returns whether the operation needs a transaction, but the calling thread has none. It needs one if it is
+     * declared transactional, stores its records in the database, and has no {@code recovery} attribute that says what
+     * to do after a failure.
      */
     public boolean missesTransaction(Operation operation) {
         return operation.definition().recovery() == Recovery.UNSPECIFIED
@@ -124,11 +125,13 @@ public final class SyncDriver extends CallDriver {
     }
 
     /**
-     * Runs the transaction of a call that claims its key in that transaction. Afterwards it asks the policy again
-     * whether the caller may get the result, because only then is it known whether the transaction has committed.
+     * Runs a call that claims its key inside the method's own transaction, together with that transaction. Only after
+     * the transaction has ended is it known whether it committed. So this method then checks again whether the caller
+     * may get the result, and throws if not.
      *
      * @param transaction begins the transaction, makes the call in it, and ends it
-     * @param last returns the attempt of the last transaction, if that transaction had an attempt
+     * @param last returns the attempt that ran in the transaction, if any; the last attempt if an interceptor retried
+     *     the transaction
      */
     public @Nullable Object aroundOwnClaim(
             Callable<? extends @Nullable Object> transaction, Supplier<Optional<Attempt>> last) throws Exception {
@@ -151,8 +154,8 @@ public final class SyncDriver extends CallDriver {
     }
 
     /**
-     * Records that a transaction which still seems active has ended with an unknown outcome. If it had committed, its
-     * callback would have reported that by now.
+     * If the state still shows an active transaction, records that it has ended with an unknown outcome. The
+     * transaction is over by now, and the transaction manager would have reported a commit.
      */
     private static AttemptState withEndedTransaction(AttemptState state) {
         return state.transaction() instanceof TransactionState.Active active
