@@ -11,15 +11,19 @@ import io.idempotent.spi.Reservation;
  * Decides whether the reservations of one operation commit without waiting for the disk. A crash of the database can
  * lose such a reservation. The method's transaction then finds no row to mark as done, so it cannot commit.
  *
- * <p>The database can reuse the fencing token of a lost reservation. So all calls wait for the disk if a bean injects
- * {@code IdempotencyContext}, which exposes the token. To protect code that looks the context up instead, calls also
- * wait until the operation has committed once, and again after any call has read its token. Thread-safe.
+ * <p>After such a crash, the database can also issue a fencing token (the number of a reservation) a second time. So
+ * reservations always wait for the disk if any bean injects {@code IdempotencyContext}, which exposes that token. Code
+ * can also look the context up without injection. To protect such code, reservations wait for the disk until the
+ * operation's first commit, and permanently once any call has read its token. Thread-safe.
  */
 public final class AsyncCommit {
     private volatile boolean isAllowed;
     private volatile boolean hasCommitted;
 
-    /** A store that may honour {@link Reservation#commitsAsync}. Stores without this interface ignore that flag. */
+    /**
+     * A store that may be able to commit a reservation without waiting for the disk, as
+     * {@link Reservation#commitsAsync} requests. Stores without this interface ignore that request.
+     */
     public interface Store {
         boolean hasAsyncCommit();
     }
@@ -29,9 +33,10 @@ public final class AsyncCommit {
     }
 
     /**
-     * Creates the instance for an operation. Asynchronous commits are allowed only if a rollback undoes the operation,
-     * the key does not serve as a lock between runs, and no bean injects {@code IdempotencyContext}, which exposes the
-     * fencing token.
+     * Creates the instance for an operation. Its reservations may commit without waiting for the disk only if losing
+     * one in a crash is harmless. That requires three things: a rollback undoes all of the method's work, the key is
+     * not a lock between repeated runs, and no bean injects {@code IdempotencyContext}, which exposes the fencing
+     * token.
      */
     public static AsyncCommit of(Definition definition, TransactionBoundary transaction, boolean readsNoFences) {
         return new AsyncCommit(definition.isDurable()

@@ -103,7 +103,7 @@ public record Call(
                 eventDelivery);
     }
 
-    /** Returns a copy of this call that also matches a record with one of the given fingerprints. */
+    /** Returns a copy of this call that also matches a record whose fingerprint was computed under older rules. */
     public Call with(EarlierFingerprints others) {
         return new Call(
                 operation,
@@ -189,12 +189,15 @@ public record Call(
 
     // The following methods build what the store records for this call.
 
-    /** Returns the completion to store after the method has returned normally. */
+    /** Returns what the store records after the method has returned this result. */
     public Completion success(@Nullable Object result) {
         return hasKey() ? completion(operation.outcomes().returned(result), Optional.empty()) : Completion.FREE;
     }
 
-    /** Returns the completion to store after an exception that commits, or that {@code replayOn} lists. */
+    /**
+     * Returns what the store records after the method has thrown an exception that commits, or that {@code replayOn}
+     * lists.
+     */
     public Completion failure(Throwable failure) {
         return hasKey()
                 ? completion(operation.outcomes().thrown(failure), OutcomeFormat.note(failure))
@@ -202,8 +205,9 @@ public record Call(
     }
 
     /**
-     * Returns the completion that a claim writes before the method runs. Unless the claim is provisional, it records a
-     * success in advance, so a method without a result needs no second write.
+     * Returns the outcome that is written with a claim, before the method runs. Usually this is a success, so that a
+     * {@code void} method needs no second write. A database that may commit the claim too early gets a placeholder
+     * instead ({@link ProvisionalClaim}).
      */
     public Completion completionAtClaim(Clock clock) {
         if (claimsProvisionally()) {
@@ -218,17 +222,20 @@ public record Call(
                 .isPresent();
     }
 
-    /** Returns the completion for a call that ended with an error response which is not replayed to duplicates. */
+    /**
+     * Returns what the store records for a call that ended with an HTTP error response, if that response is not
+     * replayed to duplicates.
+     */
     public Completion rejected() {
         return completion(operation.outcomes().rejected(), Optional.empty());
     }
 
-    /** Returns the completion for a call that succeeded, but whose result cannot be stored. */
+    /** Returns what the store records for a call that succeeded, but whose result cannot be stored. */
     public Completion successWithoutStoredResult() {
         return completion(operation.outcomes().gone(), Optional.empty());
     }
 
-    /** Returns the completion that replays the given HTTP response to duplicates. */
+    /** Returns what the store records so that duplicates get the given HTTP response. */
     public Completion answered(Bytes content) {
         return completion(operation.outcomes().answered(content), Optional.empty());
     }

@@ -76,8 +76,8 @@ public record Definition(
     private static final int LONGEST_NAME = 200;
 
     /**
-     * The default of {@code maximumHold} for operations without a period. If the lease is longer, the lease is the
-     * default.
+     * The default of {@code maximumHold}, the time after which the lease of a running call is no longer renewed.
+     * Periodic jobs have another default. If the lease is longer than this value, the lease is the default.
      */
     private static final Duration MAXIMUM_HOLD = Duration.ofMinutes(10);
 
@@ -181,7 +181,8 @@ public record Definition(
             Duration retryAfter = duration(
                     "retryAfter", declared.retryAfter(), defaults.retryAfter().orElse(SECOND), SECOND, DAY, "");
             WhenSucceeded whenSucceeded = choice("whenSucceeded", declared.whenSucceeded());
-            // Under RUN_AGAIN, duplicates do not wait by default, because they would run the method after the wait.
+            // With whenSucceeded = RUN_AGAIN, a duplicate does not wait for the first call by default, because after
+            // the wait it would run the method again.
             Optional<Duration> headerWait = Optional.of(settings.waiting().headerLimit())
                     .filter(limit -> !limit.isZero() && whenSucceeded != WhenSucceeded.RUN_AGAIN)
                     .filter(limit -> declared.type() == KeyType.HEADER || declared.type() == KeyType.OPTIONAL_HEADER);
@@ -242,8 +243,9 @@ public record Definition(
         }
 
         /**
-         * Replaces {@code REJECT} with the default that suits the operation. An annotation does not reveal whether
-         * {@code REJECT} was written or is its default value, so it counts as not chosen.
+         * Returns the effective {@code whenInProgress}. {@code REJECT} is the annotation's default, and reflection
+         * cannot tell whether the application wrote it. So it is treated as unset, and replaced by {@code SKIP} or
+         * {@code WAIT} if the operation has that as its default.
          */
         private static WhenInProgress resolved(WhenInProgress declared, boolean skips, boolean waits) {
             if (declared != WhenInProgress.REJECT) {

@@ -86,8 +86,9 @@ public record Operation(
     }
 
     /**
-     * Returns a copy for the items of a batch, which join the batch's transaction. The copy bypasses any cache, because
-     * the database decides anyway, and each key would cost two more round trips.
+     * Returns a copy of this operation for the items of a batch, which run in the batch's transaction. The copy uses
+     * the database without any cache in front of it. The database has the last word anyway, and the cache would cost
+     * two more round trips per key.
      */
     Operation inBatch() {
         IdempotencyStore authoritative = LayeredStore.innermost(store);
@@ -129,7 +130,10 @@ public record Operation(
         return store.completesInTransaction();
     }
 
-    /** Returns whether an attempt that did not succeed is left in doubt until a reconciler decides its outcome. */
+    /**
+     * Returns whether the operation has {@code recovery = RECONCILE}. The key of an attempt that did not succeed then
+     * stays locked until the application's reconciler has found out whether the call took effect.
+     */
     public boolean reconciles() {
         return definition.recovery() == Recovery.RECONCILE;
     }

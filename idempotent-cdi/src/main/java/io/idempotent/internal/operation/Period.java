@@ -15,19 +15,23 @@ public record Period(Duration length) {
     private static final int TOLERANCE_SHARE = 10;
 
     /**
-     * The longest time by which a run may start early. It exceeds the margin that a database may add to a retention.
+     * The maximum time by which a job's run may start before its period is over. A database may retain a record
+     * slightly longer than requested, and this value is larger than that excess.
      */
     private static final Duration MAX_TOLERANCE = Duration.ofSeconds(15);
 
     /** The amount by which a switch of daylight saving time lengthens or shortens a day. */
     private static final Duration CLOCK_CHANGE = Duration.ofHours(1);
 
-    /** Returns the minimum time between the starts of two punctual runs: the period minus a tolerance. */
+    /**
+     * Returns the minimum time between the starts of two runs that are on time. It is slightly shorter than the period,
+     * so that a timer that fires a little early is not blocked.
+     */
     public Duration spacing() {
         return Definition.longer(length.minus(length.dividedBy(TOLERANCE_SHARE)), length.minus(MAX_TOLERANCE));
     }
 
-    /** Returns how early a run may start. */
+    /** Returns how long before the end of the period the job's next run may start. */
     public Duration tolerance() {
         return length.minus(spacing());
     }
@@ -38,8 +42,8 @@ public record Period(Duration length) {
     }
 
     /**
-     * Returns whether the time until a calendar timer fires next can be one period that the end of daylight saving time
-     * has lengthened.
+     * Returns whether the time until a calendar timer fires next is longer than the period only because daylight saving
+     * time ends in between, which adds an hour.
      */
     public boolean isLongDay(Duration untilNext) {
         return isWholeDays()
@@ -59,8 +63,9 @@ public record Period(Duration length) {
     }
 
     /**
-     * Shortens the retention of a completion by the time since the run started, because stores count a retention from
-     * the completion. Stores need whole milliseconds, and at least one.
+     * Shortens the retention of a job's outcome by the time that the run has taken. A store counts the retention from
+     * the moment of storing, but the job's period counts from the start of the run. The result is in whole milliseconds
+     * and at least one, as stores require.
      */
     public Completion remainder(Completion completion, Duration sinceStart) {
         Duration left = Duration.ofMillis(Math.max(1, completion.retention().toMillis() - sinceStart.toMillis()));

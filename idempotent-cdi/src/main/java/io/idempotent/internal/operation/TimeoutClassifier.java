@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
  * Finds out whether work may still be running after an exception, because something stopped waiting for the method, or
  * the method stopped waiting for a remote system. The whole chain of causes is examined.
  *
- * <p>Each library has its own timeout exceptions, so a class name is enough to suspect a timeout: at worst, a key stays
- * locked for one lease. Missing a timeout can charge a customer twice, so only the classes listed here prove that
- * nothing is running.
+ * <p>Each library has its own timeout exceptions, so any class whose name suggests a timeout is taken for one. A wrong
+ * guess only keeps a key locked until its lease expires, whereas a missed timeout can charge a customer twice. A
+ * timeout is therefore considered harmless only if an exception listed in this class proves that nothing is running.
  */
 public final class TimeoutClassifier {
     private static final List<String> TIMEOUT_WORDS = List.of("timeout", "timedout", "deadlineexceeded");
@@ -35,21 +35,22 @@ public final class TimeoutClassifier {
             "java.sql.SQLException",
             "jakarta.persistence.LockTimeoutException",
             "jakarta.persistence.QueryTimeoutException",
-            // No connection was made.
+            // These exceptions mean that no connection was made, so no request was sent.
             "java.net.ConnectException",
             "java.net.http.HttpConnectTimeoutException",
             "org.apache.http.conn.ConnectTimeoutException",
             "org.apache.hc.client5.http.ConnectTimeoutException",
-            // No connection or bean was available.
+            // These exceptions mean that a pooled connection or an EJB was not available in time, so the work never
+            // started.
             "org.apache.hc.core5.http.ConnectionRequestTimeoutException",
             "reactor.netty.internal.shaded.reactor.pool.PoolAcquireTimeoutException",
             "jakarta.ejb.ConcurrentAccessTimeoutException",
-            // The library rejected a nested call.
+            // This exception means that the library rejected a nested idempotent call.
             IdempotencyException.class.getName());
 
     /**
-     * Maps exceptions that can be thrown both before and after a request is sent to the message prefixes which show
-     * that nothing was sent. The prefixes are those of the JDK, OkHttp and Redisson.
+     * The exceptions that can be thrown either before or after a request is sent. Each is mapped to the message
+     * prefixes which show that nothing was sent. The prefixes are those of the JDK, OkHttp and Redisson.
      */
     private static final Map<String, List<String>> NOT_SENT = Map.of(
             "java.net.SocketTimeoutException", List.of("connect timed out", "failed to connect"),

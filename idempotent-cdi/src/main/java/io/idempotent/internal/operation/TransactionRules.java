@@ -53,8 +53,8 @@ public record TransactionRules(
     /** When the container begins a method's transaction. */
     public enum Start {
         /**
-         * The transaction, if any, begins between the library's interceptors. A transaction that exists before them is
-         * the caller's.
+         * The transaction, if any, begins after the library's outer interceptor, as with {@code @Transactional}. So a
+         * transaction that is already active in that interceptor belongs to the caller.
          */
         BETWEEN_INTERCEPTORS,
         /**
@@ -88,8 +88,9 @@ public record TransactionRules(
     }
 
     /**
-     * Returns {@code Error} as a type to roll back on if the boundary is transactional. Jakarta Transactions does not
-     * mention errors, and some containers commit after one.
+     * Returns a list with {@code Error.class} if the method is transactional, and otherwise an empty list. The library
+     * rolls back after an {@code Error} itself, because Jakarta Transactions does not require that, and some containers
+     * commit.
      */
     public static List<Class<?>> errors(TransactionBoundary boundary) {
         return boundary.isTransactional() ? List.of(Error.class) : List.of();
