@@ -27,8 +27,8 @@ public interface BatchStore extends IdempotencyStore {
     List<Acquisition> claimAll(List<Reservation> reservations, Completion presumed);
 
     /**
-     * Returns a {@link Completer} that stores the completions of a whole batch at once, and begins to watch the calling
-     * thread's transaction for a rollback. Returns empty if each item must be completed by itself.
+     * Returns a {@link Completer}, which writes the outcomes of all items of a batch at once, and starts to watch the
+     * calling thread's transaction for a rollback. Returns empty if each item must write its own outcome.
      *
      * @throws IllegalStateException if the database fails, which must fail the batch
      */
@@ -43,12 +43,12 @@ public interface BatchStore extends IdempotencyStore {
      */
     Optional<BooleanSupplier> setSavepoint();
 
-    /** Completes the claims of a batch after its last item. */
+    /** Records all items of a batch as done, after the last item has run. */
     @FunctionalInterface
     interface Completer {
         /**
-         * Stores the successful completions of the batch. Returns {@code NOT_OWNER} if the database may have rolled an
-         * item back.
+         * Writes the outcome of each successful item to its record. Returns {@code NOT_OWNER} if the database may have
+         * rolled an item back.
          */
         Transition complete(Map<Hold, Completion> completions);
     }

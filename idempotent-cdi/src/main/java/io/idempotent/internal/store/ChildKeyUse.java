@@ -27,19 +27,19 @@ public record ChildKeyUse(boolean isCertain, Fingerprint fingerprint, Optional<F
     private static final int LONG = SHORT + Fingerprint.LENGTH;
 
     /**
-     * A store that retains a record after a failed attempt, so that it can tell the retry whether that attempt may have
-     * sent a child key to another system.
+     * A store that retains the record of a failed attempt. It can then tell a retry whether that attempt may have sent
+     * a derived idempotency key (a child key) to another system.
      */
     public interface Store {
         /**
-         * Returns the {@link ChildKeyUse} that an earlier, failed attempt left in the record that the current attempt
-         * has acquired. The value is returned only once.
+         * Returns the note that an earlier, failed attempt may have sent a derived key to another system, if the record
+         * that was just acquired has such a note. A second call returns empty.
          */
         Optional<ChildKeyUse> takeEarlierUse(Hold hold);
 
         /**
-         * Writes a {@link ChildKeyUse} into a record that the hold's owner has released, and retains that record for
-         * the given time.
+         * Notes in a released record that its failed attempt may have sent a derived key to another system. The record
+         * is then retained for the given time, so that a retry finds the note.
          */
         Transition recordUse(Hold hold, ChildKeyUse use, Duration retention);
     }

@@ -9,8 +9,8 @@ import io.idempotent.spi.Digest;
 import io.idempotent.spi.Hold;
 
 /**
- * A store that can inspect and end the retention of a periodic job's record. {@code Ticks} needs both if a timer fires
- * late. Neither method throws.
+ * A store that can report when the record of a periodic job expired, and can expire such a record early. {@code Ticks}
+ * needs both, so that a late run of the job does not block the next one. Neither method throws.
  */
 public interface JobStore {
     /**
@@ -20,8 +20,8 @@ public interface JobStore {
     Optional<Duration> sinceExpiry(Digest digest);
 
     /**
-     * Makes the record of a successful call expire now, if the hold's owner still owns that record. Returns false if
-     * the store failed.
+     * Makes the record of a successful call expire now, unless another attempt has taken the record over. Returns false
+     * if the store failed.
      */
     boolean expire(Hold hold);
 }

@@ -12,8 +12,8 @@ public enum KeyHint {
     UNKNOWN,
     /** The call is probably a duplicate, because this node has recently seen the key or other duplicates. */
     REPEATED,
-    /** The cache has marked the key as completed. */
+    /** The cache reports that a call with this key has already finished. */
     COMPLETED,
-    /** The key belongs to a periodic job. All nodes claim it repeatedly, often at the same moment. */
+    /** The key belongs to a periodic job. All nodes claim that key in every period, often at the same moment. */
     RECURRING
 }

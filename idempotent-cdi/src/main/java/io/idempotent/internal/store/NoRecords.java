@@ -57,8 +57,9 @@ public record NoRecords(IdempotencyStore replaced) implements IdempotencyStore {
     }
 
     /**
-     * Makes the commit fail if an SQL error that the method caught has aborted the transaction. A call with a key
-     * notices the abort when it writes its record before the commit, but a call without a key writes no record.
+     * Makes the commit fail if the method has caught an SQL error that aborted the transaction. A call with a key
+     * notices such an abort when it writes its record before the commit. A call without a key writes no record, and so
+     * needs this check.
      */
     public Transition preventSilentRollback(String operation) {
         try {

@@ -12,8 +12,9 @@ import io.idempotent.internal.settings.Warnings;
 import io.idempotent.spi.Bytes;
 
 /**
- * Encodes the placeholder outcome that a claim stores until its method has returned. It is needed on databases that
- * commit the transaction before DDL, and so can commit the claim too early.
+ * Encodes a placeholder outcome that means "still running". A claim stores it until the method has returned. Some
+ * databases commit the transaction before a DDL statement, and without the placeholder such an early commit would
+ * record the call as done.
  *
  * <p>The placeholder is an outcome of kind {@link OutcomeKind#GONE} in envelope version 1. Its content is the time of
  * the claim, as 8 bytes of epoch milliseconds. Earlier releases ignore that content.
@@ -29,7 +30,10 @@ public final class ProvisionalClaim {
                 ByteBuffer.allocate(Long.BYTES).putLong(time.toEpochMilli()).array());
     }
 
-    /** Returns the time of the claim, or empty if the outcome is not a provisional claim. */
+    /**
+     * Returns the time at which the key was claimed if the stored outcome is the placeholder for a running method.
+     * Returns empty for any other outcome.
+     */
     public static Optional<Instant> timeOf(Bytes outcome) {
         return outcome.length() == HEADER.length() + Long.BYTES
                         && Bytes.of(outcome.toArray(0, HEADER.length())).equals(HEADER)

@@ -8,8 +8,8 @@ import io.idempotent.spi.Hold;
 import io.idempotent.spi.Transition;
 
 /**
- * Removes or replaces entries in the cache in front of a database. Such an entry is a marker of a completed call, or a
- * copy of a result that an earlier release wrote.
+ * Removes or replaces entries in the cache in front of a database. An entry says only that a call has finished or, if
+ * an earlier release of the library wrote it, also holds a copy of the result.
  *
  * <p>Unlike the methods of a store, these methods ignore who owns a record. They must therefore never be used on a
  * record that exists only in the cache. Both return {@code APPLIED}, or report that the cache is unavailable.
@@ -32,9 +32,9 @@ public interface RecordCache {
     Transition evict(Hold record);
 
     /**
-     * Replaces the key's cache entry, whatever its state, with a marker that has no result. The marker prevents a node
-     * of an earlier release from caching an outcome that it has just read from the database. An eviction would not
-     * prevent that.
+     * Overwrites the key's cache entry, whatever its state, with an entry that says the call has finished but holds no
+     * result. Deleting the entry would not be enough: a node that runs an earlier release could then cache an outcome
+     * that it has just read from the database.
      */
     Transition overwrite(Hold record, Duration retention);
 }

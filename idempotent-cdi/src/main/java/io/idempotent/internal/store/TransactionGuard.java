@@ -30,8 +30,9 @@ public interface TransactionGuard {
     boolean mayRestart();
 
     /**
-     * Makes the commit of the calling thread's transaction fail if an SQL error aborts that transaction. Use this
-     * method if {@link #mayRestart} is false.
+     * Makes the commit of the calling thread's transaction fail if an SQL error aborts that transaction. Otherwise the
+     * commit would roll back without an exception. Use this method for databases for which {@link #mayRestart} is
+     * false.
      */
     void preventSilentRollback();
 
@@ -41,7 +42,10 @@ public interface TransactionGuard {
      */
     boolean requireNotAborted();
 
-    /** Returns whether other threads reach the same database as the calling one. */
+    /**
+     * Returns whether the datasource leads to the same database on every thread. Only then can a check on another
+     * thread say anything about the calling thread's transaction.
+     */
     boolean hasFixedRoute();
 
     /**
@@ -51,10 +55,16 @@ public interface TransactionGuard {
      */
     boolean hasNoAbortedTransaction();
 
-    /** The result of checking whether a transaction still sees the completion that it wrote to a record. */
+    /**
+     * The result of checking whether the outcome that a transaction wrote to a record is still there. If it is not, the
+     * database has rolled it back.
+     */
     enum Written {
         PRESENT,
-        /** The completion is lost, and the record holds only its {@link ProvisionalClaim}. */
+        /**
+         * The written outcome was rolled back. The record again holds the placeholder for a running method
+         * ({@link ProvisionalClaim}).
+         */
         PROVISIONAL,
         ABSENT,
         /**
@@ -64,34 +74,39 @@ public interface TransactionGuard {
         UNREACHABLE;
 
         /**
-         * Returns {@link #PROVISIONAL} if a row's outcome is a {@link ProvisionalClaim}, and {@link #PRESENT}
-         * otherwise. The row must belong to the expected owner, and be completed or claimed.
+         * Returns {@link #PROVISIONAL} if a row still holds the placeholder for a running method
+         * ({@link ProvisionalClaim}), and {@link #PRESENT} otherwise. The caller must have checked that the row belongs
+         * to the expected attempt, and is completed or claimed.
          */
         public static Written of(Optional<Bytes> outcome) {
             return outcome.flatMap(ProvisionalClaim::timeOf).isPresent() ? PROVISIONAL : PRESENT;
         }
     }
 
-    /** Checks whether the calling thread's transaction still sees the completion that it wrote for a hold. */
+    /**
+     * Checks whether the outcome that the calling thread's transaction wrote to the given record is still there, or has
+     * been rolled back.
+     */
     Written find(Hold hold);
 
     /** Returns whether the database commits a transaction before DDL. */
     boolean commitsBeforeDdl();
 
     /**
-     * Returns true if any of these records has lost its completion, so that the calling thread's transaction sees only
-     * its {@link ProvisionalClaim}.
+     * Returns true if a rollback has erased the outcome of any of these records, and left only the placeholder for a
+     * running method ({@link ProvisionalClaim}). The records are read in the calling thread's transaction.
      */
     boolean hasProvisional(List<Hold> completed);
 
     /**
-     * Returns true only if the hold's completion is not committed yet, which means that another connection does not see
-     * it.
+     * Returns true only if the outcome that was written to this record is not committed yet, which means that another
+     * connection does not see it.
      */
     boolean isUncommitted(Hold hold);
 
     /**
-     * Returns true only if the record's claim or completion is committed, which means that another connection sees it.
+     * Returns true only if the record with this digest is committed, as a claim or with its outcome, which means that
+     * another connection sees it.
      */
     boolean isCommitted(Digest digest);
 
@@ -105,8 +120,8 @@ public interface TransactionGuard {
     boolean isStillIn(String transactionId);
 
     /**
-     * Describes what to do if the database has committed a claim early, and the claim is still provisional after its
-     * transaction has ended.
+     * Describes how to clean up a claim that the database committed early, for example before DDL, and whose call never
+     * recorded its outcome.
      *
      * @param claim the claim to check
      * @param released the records to release, in this order
@@ -115,15 +130,19 @@ public interface TransactionGuard {
     record Cleanup(Hold claim, List<Hold> released, Runnable warning) {}
 
     /**
-     * Finds the records that still hold a {@link ProvisionalClaim} after their transaction has ended, and runs their
-     * cleanups.
+     * Cleans up after a transaction that has ended. For each claim whose record still holds the placeholder for a
+     * running method ({@link ProvisionalClaim}), it releases the records that the {@link Cleanup} lists. It also warns
+     * of the early commit.
      *
      * @param claims the claims of one transaction that has ended, in the order in which it made them
      * @return {@code APPLIED}, or a reply that the database is unavailable
      */
     Transition releaseProvisional(List<Cleanup> claims);
 
-    /** Creates a marker for {@link #mark}: a hold with a random digest, which no record has. */
+    /**
+     * Creates the identity of a temporary row for {@link #mark}. Its digest is random, so that it collides with no real
+     * record.
+     */
     static Hold newMarker() {
         byte[] digest = new byte[Digest.LENGTH];
         ThreadLocalRandom.current().nextBytes(digest);
@@ -131,27 +150,30 @@ public interface TransactionGuard {
     }
 
     /**
-     * Inserts a marker row in the calling thread's transaction. If the work in that transaction writes no record, a
-     * missing marker is the only sign that the database has rolled back.
+     * Inserts a temporary row in the calling thread's transaction, so that {@link #unmark} can later detect a rollback
+     * by the row's absence. This is needed if the transaction writes no record whose loss would show the rollback.
      *
-     * @param marker a hold whose digest no record has
+     * @param marker identifies the row; no real record may have its digest
      * @return {@code APPLIED}, or a reply that the database is unavailable
      */
     Transition mark(Hold marker);
 
     /**
-     * Deletes the marker row that {@link #mark} inserted. Returns {@code NOT_OWNER} if the row is missing, which means
-     * that the database has rolled back.
+     * Deletes the temporary row that {@link #mark} inserted. Returns {@code NOT_OWNER} if the row is missing, which
+     * means that the database has rolled back.
      */
     Transition unmark(Hold marker);
 
-    /** A store that has its records in the application's database, and provides the guard for that database. */
+    /**
+     * A store that has its records in the application's database, and provides the {@link TransactionGuard} for that
+     * database.
+     */
     interface Source {
         TransactionGuard guard();
     }
 
     /**
-     * Returns the guard of the store's database, or empty if the store has no database. Throws
+     * Returns the {@link TransactionGuard} for the store's database, or empty if the store has no database. Throws
      * {@link StoreUnavailableException} if the database cannot be opened.
      */
     static Optional<TransactionGuard> open(IdempotencyStore store) {
@@ -159,8 +181,9 @@ public interface TransactionGuard {
     }
 
     /**
-     * Returns the guard of the store's database, or empty if the store has no database or the database cannot be
-     * opened. The call's next use of the store reports that failure.
+     * Returns the {@link TransactionGuard} for the store's database, or empty if the store has no database or the
+     * database cannot be opened. A failure to open it is not reported here, because the call's next use of the store
+     * reports it.
      */
     static Optional<TransactionGuard> of(IdempotencyStore store) {
         try {
