@@ -52,8 +52,9 @@ final class Batch<E> {
     private final SortedMap<Integer, CallResult<E>> results = new TreeMap<>();
 
     /**
-     * The keys whose callback was running when the transaction timed out. They are not run again, since a pool may have
-     * committed what the callback wrote after the rollback.
+     * The keys of the items that were running when the batch's transaction timed out, each with the exception to
+     * report. These items are not run again, because a connection pool may have committed what they wrote after the
+     * rollback.
      */
     private final Map<Digest, IdempotencyException> timedOut = new HashMap<>();
 
@@ -100,8 +101,8 @@ final class Batch<E> {
     }
 
     /**
-     * Adds the item's index to the exception as a suppressed exception, unless it is already there. An application may
-     * throw the same instance repeatedly, which must not grow each time.
+     * Tells the application which item failed, by adding a suppressed exception with the item's index. It is not added
+     * twice, because an application may throw the same exception instance repeatedly.
      */
     private static void nameItem(Throwable failure, int index) {
         if (Stream.of(failure.getSuppressed())
@@ -132,9 +133,12 @@ final class Batch<E> {
     }
 
     /**
-     * Tries to run all items in one transaction. Returns false if that transaction has rolled back, and then drops its
-     * events, since each item runs again and fires a new event. In a runtime without transactions nothing could roll
-     * back, so this method returns false without running an item.
+     * Tries to run all items in one transaction, and returns whether that succeeded. If it did not, the caller runs
+     * each item alone. The {@code IdempotencyEvent}s of the failed transaction are then dropped, because each item
+     * fires a new one.
+     *
+     * <p>In a runtime without transactions, a failure could not be rolled back, so this method returns false without
+     * running an item.
      */
     private boolean tryTogether(Boundary boundary) throws Exception {
         Queue<Runnable> events = new ConcurrentLinkedQueue<>();

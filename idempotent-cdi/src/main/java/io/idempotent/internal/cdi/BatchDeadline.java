@@ -10,8 +10,9 @@ import java.util.function.Supplier;
 import io.idempotent.KeyedCall;
 
 /**
- * Aborts the shared transaction of a batch between two items if its timeout is near. All items can then safely run
- * again, which is not true of an item that the timeout interrupts. One thread uses an instance, for one transaction.
+ * Aborts the transaction of a batch between two items if the transaction timeout is near. After such an abort, all
+ * items can safely run again. An item that the timeout interrupts could not. One thread uses an instance, for one
+ * transaction.
  */
 final class BatchDeadline {
     /** The shortest possible transaction timeout. A batch that finishes sooner need not look up its actual timeout. */
@@ -30,8 +31,8 @@ final class BatchDeadline {
     }
 
     /**
-     * Runs an item, or throws if too little time is left before the timeout. The remaining time must cover twice the
-     * slowest item so far, and a tenth of the time that has passed.
+     * Runs an item, or throws if the transaction may time out before the item ends. As a safety margin, the item is
+     * assumed to take twice as long as the slowest item so far, or a tenth of the elapsed time if that is longer.
      */
     void run(KeyedCall.Action item) throws Exception {
         long start = ticker.getAsLong();

@@ -20,8 +20,9 @@ import io.idempotent.internal.sql.SqlFailures;
 import io.idempotent.spi.Acquisition;
 
 /**
- * Distinguishes the failure of one item from a failure that ends the whole batch. The methods throw for the second
- * kind. A message consumer gives up on a failed item, so an outage must not count as the failure of an item.
+ * Distinguishes the failure of one item from a failure that ends the whole batch, such as an outage of the store. The
+ * methods throw for the second kind. An outage must not be reported as a failed item, because a message consumer would
+ * give up on that item's message.
  */
 record BatchFailures(Operation operation) {
     private static final Set<Refusal> OF_NO_ITEM =
@@ -33,8 +34,9 @@ record BatchFailures(Operation operation) {
                     + " transaction timeout";
 
     /**
-     * Logs a warning, and returns the exception to report for an item whose transaction timed out. The timeout may
-     * close the connection, so only a separate probe of the store can show an outage.
+     * Logs a warning, and returns the exception to report for an item whose transaction timed out. Throws instead if
+     * the store is down. That takes a separate query, because the timeout may have closed the connection, which looks
+     * like an outage.
      */
     IdempotencyException ofTimedOutItem(BatchDriver batch, Exception failure) throws Exception {
         operation.warnings().each(Message.ITEM_TIMED_OUT, TIMED_OUT);
@@ -77,7 +79,8 @@ record BatchFailures(Operation operation) {
             }
             return failure instanceof OperationInProgressException ? Status.IN_PROGRESS : Status.FAILED;
         }
-        // The callback may have hidden an outage behind its own exception, so probe the store.
+        // The item's code may have caught an outage of the store and thrown its own exception, so check whether the
+        // store is available.
         if (batch.phase() == Phase.RUNNING && batch.isStoreUnavailable()) {
             throw unavailable(failure);
         }
@@ -100,8 +103,9 @@ record BatchFailures(Operation operation) {
     }
 
     /**
-     * Returns whether a {@code LEASE_LOST} rejection means that the item lost its claim. A claim has no lease, so only
-     * a rollback inside the callback loses it, for example after a deadlock that the callback has caught.
+     * Returns whether a {@code LEASE_LOST} rejection is the fault of the item itself. An item claims its key in the
+     * transaction, and has no lease that could expire. So it can lose the key only through a rollback while its code
+     * runs, for example after a deadlock that this code has caught.
      */
     private boolean isLostClaim(IdempotencyException rejection) {
         return rejection.refusal() == Refusal.LEASE_LOST

@@ -211,7 +211,8 @@ record Bootstrap(
                 .map(doubts -> new ReconciliationJob(
                         doubts, operations.reconciled(), server::reconcile, events, settings.reconcile()));
         reconciliation.ifPresent(job -> {
-            // The job is closed before the background executor, so that no reconciler is called from then on.
+            // Close the reconciliation job before the background executor, so that no reconciler is called once that
+            // executor is closing.
             resources.add(0, job);
             job.startOn(background);
         });

@@ -92,8 +92,8 @@ final class CallFactory {
                 ? Optional.of(principal(name))
                 : Optional.empty();
         if (key.isMissing()) {
-            // A call without a key gets a random digest, so that no other call shares its child keys or counts as the
-            // same call on this thread.
+            // A call without a key gets a random digest. Otherwise two such calls would derive the same keys for
+            // downstream systems, and a nested call would be taken for a part of the enclosing call.
             Digest random = DigestEncoder.digest(
                     tenant,
                     principal,
@@ -111,8 +111,9 @@ final class CallFactory {
     }
 
     /**
-     * Creates the call for an HTTP request. A token may be used for any operation, but only once, so the operation's
-     * name is part of a token's fingerprint and not of its digest.
+     * Creates the call for an HTTP request. If the key is a one-time token, it may be used once in total, for any
+     * operation. So the operation's name is left out of the digest, which identifies the record, and is a part of the
+     * fingerprint instead.
      */
     Call call(Operation operation, KeyedRequest request) {
         String name = operation.name();

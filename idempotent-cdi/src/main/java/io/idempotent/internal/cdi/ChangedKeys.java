@@ -37,8 +37,8 @@ final class ChangedKeys {
     }
 
     /**
-     * Describes what determines an operation's keys and store. The hash of this string is stored, so its wording must
-     * not change.
+     * Returns a description of everything that determines an operation's keys and its store. Its hash is stored and
+     * compared at the next startup to detect a change, so the wording must stay the same.
      */
     private static String shape(Operation operation, boolean hasTenants) {
         Definition definition = operation.definition();

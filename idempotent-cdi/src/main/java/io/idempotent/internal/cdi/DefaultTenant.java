@@ -29,8 +29,8 @@ final class DefaultTenant {
     private sealed interface Knowledge {}
 
     /**
-     * The default is not known yet. If {@code seen} is present, the calling thread and a new thread both had that
-     * tenant, so either it is the default, or all threads share their tenant.
+     * The default tenant is not known yet. {@code seen} is a tenant that the resolver returned both on a calling thread
+     * and on a new thread. That is no proof: it may be the default, or all threads may share one current tenant.
      */
     private record Undecided(Optional<String> seen) implements Knowledge {}
 

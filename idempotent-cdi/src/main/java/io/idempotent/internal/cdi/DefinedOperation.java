@@ -81,7 +81,8 @@ final class DefinedOperation<T> implements IdempotentOperation<T> {
         }
 
         @Override
-        // The codec builds the type that the operation was defined with. NullAway ignores nullable type arguments.
+        // The cast is safe, because the result is deserialized as the operation's declared type. NullAway is suppressed
+        // because it ignores nullable type arguments.
         @SuppressWarnings({"unchecked", "NullAway"})
         public CallResult<@Nullable T> callWithStatus(Callable<? extends @Nullable T> work) throws Exception {
             AtomicBoolean ran = new AtomicBoolean();
@@ -126,7 +127,8 @@ final class DefinedOperation<T> implements IdempotentOperation<T> {
                     .call(
                             operation,
                             KeyTemplate.ofValues(name(), operation.definition().type(), key, payload));
-            // Only a missing tenant is checked, because one KeyedCall may be run for each tenant in turn.
+            // Compare with the tenant under which key(...) was called only if the call has no tenant now. A different
+            // tenant is allowed, because an application may run one KeyedCall for each tenant in turn.
             if (call.origin().tenant().isEmpty()) {
                 namedAs.ifPresent(tenant -> tenantCheck().requireSame(call, Set.of(tenant)));
             }
@@ -220,7 +222,8 @@ final class DefinedOperation<T> implements IdempotentOperation<T> {
 
     private @Nullable Object inContainer(TransactionBoundary boundary, Callable<@Nullable Object> work)
             throws Exception {
-        // CALLERS must not look up the transactions bean, which a runtime without transactions does not have.
+        // With the boundary CALLERS, the library begins no transaction. Do not look up the bean that manages
+        // transactions then, because a runtime without transactions does not have it.
         return boundary == TransactionBoundary.CALLERS
                 ? work.call()
                 : new OwnTransactions(runtime.transactions()).within(boundary, work);

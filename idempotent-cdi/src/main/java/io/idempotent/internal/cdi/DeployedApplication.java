@@ -57,13 +57,17 @@ record DeployedApplication(CdiLookup server, Optional<IdempotentClasses> checked
     }
 
     /**
-     * Returns whether the container has a bean with one of the methods. Quarkus removes unused beans after the checks.
+     * Returns whether any of the methods belongs to a bean that exists at runtime. There may be none, because Quarkus
+     * removes unused beans after the library's build-time checks have found their methods.
      */
     boolean hasBeanOf(List<BeanMethod> methods) {
         return methods.stream().map(BeanMethod::beanClass).anyMatch(components().intercepted()::contains);
     }
 
-    /** Checks a class at its first call, if the server hid it during deployment. Quarkus hides no classes. */
+    /**
+     * Runs the deployment checks for a bean class at its first call, if the server did not show that class to the
+     * library during deployment. This is never needed on Quarkus.
+     */
     void checkLate(Class<?> beanClass, Findings findings) {
         discovered
                 .filter(all -> !all.intercepted().contains(beanClass))
@@ -133,7 +137,8 @@ record DeployedApplication(CdiLookup server, Optional<IdempotentClasses> checked
             problems.addAll(InterceptionCheck.run(components, checkedNames(), findings));
         }
         problems.addAll(new SharedOperations(components, server.container(), settings).problems(methods, findings));
-        // In the lib directory of an EAR the library serves all modules, and sees no beans of a web module.
+        // Report beans that the application provides for the library, but that the library cannot see. In the lib
+        // directory of an EAR, the library serves all modules, but sees no beans of a web module.
         DeploymentChecks.PROVIDED.stream()
                 .filter(type -> checked.filter(known -> known.provides(type)).isPresent()
                         || components.beansOf(type).findAny().isPresent())

@@ -82,7 +82,8 @@ public class Discovery implements Extension {
             return;
         }
         if (discovered.stream().map(Class::getName).anyMatch(OutsideInterceptor.class.getName()::equals)) {
-            // A WAR has its own copy, and the container would mix up the proxy classes of the two.
+            // The library's classes were found in another class loader, so a WAR has its own copy of the library. The
+            // container would mix up the proxy classes of the two copies.
             Bootstrap.failDeployment(discovered.stream()
                     .filter(type -> !BeanClassCheck.idempotentMethods(type).isEmpty())
                     .map(InterceptionCheck::secondCopy)

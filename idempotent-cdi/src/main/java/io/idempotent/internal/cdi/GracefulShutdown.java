@@ -17,9 +17,11 @@ import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.settings.Warnings;
 
 /**
- * Waits for running calls and their HTTP requests at each step of a shutdown. All steps share one timeout. This class
- * releases no key. Nor does it reject new calls, because a consumer would send a rejected message to its dead letter
- * queue. Thread-safe.
+ * Waits for running calls and their HTTP requests while the application shuts down. The library waits at several points
+ * of the shutdown, and all of these waits share one timeout. Thread-safe.
+ *
+ * <p>This class releases no key. It also does not reject new calls, because a message consumer would send a rejected
+ * message to its dead letter queue.
  */
 final class GracefulShutdown implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger("io.idempotent");
@@ -38,16 +40,16 @@ final class GracefulShutdown implements AutoCloseable {
     }
 
     /**
-     * Waits for the HTTP requests that are running now. It does not wait for jobs, which may not end before the
-     * application is notified of the shutdown.
+     * Waits for the HTTP requests that are running now. It does not wait for jobs, because a job may keep running until
+     * the application is notified of the shutdown, which happens later.
      */
     void awaitRequests() {
         await(requests().begunSoFar());
     }
 
     /**
-     * Waits for the HTTP requests and the calls that are running now, except for periodic jobs. Calls count, too,
-     * because a call may serve a request that no filter or listener has reported.
+     * Waits for the HTTP requests and the idempotent calls that are running now, except for periodic jobs. The calls
+     * are included because a call may serve an HTTP request that the library does not know of.
      */
     void awaitBegunExceptJobs() {
         await(running.begunSoFarExceptJobs(), requests().begunSoFar());

@@ -50,8 +50,8 @@ public class HttpBridge implements Attempts {
     private volatile @Nullable Boolean rejectsSuccessAfterRollback;
 
     /**
-     * This flag is set by the first request of a transactional resource method. Until then, calls do not look into the
-     * request scope, which throws an exception if it is not active.
+     * True once any transactional resource method has received a request. Until then, idempotent calls skip a lookup in
+     * the request scope, which throws an exception if that scope is not active.
      */
     private volatile boolean hasTransactionalRequests;
 
@@ -119,8 +119,8 @@ public class HttpBridge implements Attempts {
     }
 
     /**
-     * Returns the idempotent calls of the current request, if {@link #watchTransaction} has been called for that
-     * request.
+     * Returns the collection of the idempotent calls that run in the transaction of the current HTTP request. Returns
+     * empty unless {@link #watchTransaction} has been called for that request.
      */
     Optional<JoinedCalls> joinedCalls() {
         try {

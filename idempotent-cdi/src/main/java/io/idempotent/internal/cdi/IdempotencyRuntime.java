@@ -104,14 +104,18 @@ public class IdempotencyRuntime {
         }
     }
 
-    /** Starts the library if the earlier event has not done so, because the server had no datasource at that time. */
+    /**
+     * Starts the library on CDI's {@code Startup} event, unless it has already started with the application scope. On
+     * some runtimes that is too early, because no datasource exists yet.
+     */
     void startUp(@Observes @Priority(Interceptor.Priority.LIBRARY_BEFORE) Startup event) {
         startOnce();
     }
 
     /**
-     * Checks the database after the application's own observers, which may migrate it. If {@link ServletStartup} will
-     * report the start, the check waits for that report.
+     * Checks the library's database after the application's own startup observers have run, because they may migrate
+     * it. In a web application that {@link ServletStartup} watches, the check is postponed until the servlet listeners
+     * have run, too.
      */
     void afterStartup(@Observes @Priority(Integer.MAX_VALUE) Startup event) {
         if (awaitsServlets) {
@@ -129,7 +133,8 @@ public class IdempotencyRuntime {
     /**
      * Checks the database when {@link ServletStartup} reports that the web application has started. A failure does not
      * stop the library, because some servers continue without the failed servlet, and the checks are then repeated.
-     * This method is public for the same reason as {@link #deliver}.
+     * Like {@link #deliver}, this method must be public, or Weld may skip the interceptors of calls that are made
+     * within it.
      */
     public void servletsInitialized() {
         startOnce().ifPresent(Bootstrap::applicationStarted);
@@ -159,8 +164,9 @@ public class IdempotencyRuntime {
     }
 
     /**
-     * Runs the notification of an idempotent observer method. {@link InterceptedObservers} calls this method through
-     * the client proxy, so that Weld intercepts the observer. Weld's proxy has that effect only for public methods.
+     * Delivers an event to an idempotent observer method. {@link InterceptedObservers} calls this method through the
+     * client proxy, because Weld may skip the observer's interceptors unless a client proxy lies in between. That works
+     * only if this method is public.
      */
     public void deliver(Runnable notification) {
         notification.run();
@@ -180,9 +186,9 @@ public class IdempotencyRuntime {
     }
 
     /**
-     * Runs a call separated from the transaction state that its caller has left on the thread. For example, Narayana
-     * would let {@code REQUIRED} join a transaction that has committed, so the call of an {@code AFTER_SUCCESS}
-     * observer would run without a transaction.
+     * Runs a call so that transaction state which its caller has left on the thread does not affect it. For example,
+     * the transaction of an {@code AFTER_SUCCESS} observer has already committed. Narayana would let a {@code REQUIRED}
+     * call join it, so that the call would run without a transaction. Such a transaction is suspended during the call.
      */
     <T extends @Nullable Object> T separated(Warnings warnings, TransactionBoundary boundary, Callable<T> call)
             throws Exception {
@@ -282,15 +288,17 @@ public class IdempotencyRuntime {
 
     /**
      * Waits for the calls and requests that are running now. The context listener of {@link ServletStartup} calls this
-     * method, which is public for the same reason as {@link #deliver}.
+     * method at shutdown. Like {@link #deliver}, it must be public, or Weld may skip the interceptors of calls that are
+     * made within it.
      */
     public void awaitRunningCalls() {
         shutdown().ifPresent(GracefulShutdown::awaitBegun);
     }
 
     /**
-     * Rejects new requests and waits for the running ones, before {@link Helidon} stops its server. Jobs are left to
-     * the later wait, because a job may end only after the application's observers have run.
+     * Rejects new requests and waits for the running ones, before {@link Helidon} stops its server. Periodic jobs are
+     * waited for only later in the shutdown, because a job may keep running until the application's shutdown observers
+     * stop it.
      */
     private void beforeServerStops() {
         rejectsRequests = true;

@@ -57,12 +57,13 @@ public class InterceptedObservers implements Extension {
 
     <T> void reroute(@Observes ProcessObserverMethod<T, ?> found, BeanManager beans) {
         ObserverMethod<T> observer = found.getObserverMethod();
-        // Observers that extensions add have no method.
+        // An observer that an extension has added is synthetic, and has no Java method.
         AnnotatedMethod<?> method = found instanceof ProcessSyntheticObserverMethod ? null : found.getAnnotatedMethod();
         if (method != null
                 && !observer.isAsync()
                 && Binding.find(method.getJavaMember(), observer.getBeanClass()).isPresent()) {
-            // configureObserverMethod is not used here, because it would wrap the observer's exceptions.
+            // Replace the observer with setObserverMethod. The alternative, configureObserverMethod, would wrap the
+            // observer's exceptions.
             found.setObserverMethod(new Rerouted<>(observer, () -> clientProxy(beans)));
         }
     }

@@ -85,8 +85,9 @@ final class InvocationState {
     }
 
     /**
-     * Continues an invocation that claims its key in the method's own transaction. There is no attempt yet:
-     * {@link #inside} begins one in each transaction.
+     * Continues an invocation that claims its key inside the method's own transaction. That transaction has not begun
+     * yet, so there is no attempt. {@link #inside} begins the attempt later, and a new one if an interceptor retries
+     * the transaction.
      */
     static @Nullable Object proceedToClaim(IdempotencyRuntime runtime, InvocationContext invocation, Call call)
             throws Exception {
@@ -152,8 +153,8 @@ final class InvocationState {
     }
 
     /**
-     * Passes the rest of the invocation to a driver. Drivers only know {@code CompletionStage}, so a {@code Uni} is
-     * converted.
+     * Passes the remaining interceptors and the method to the given function. That function handles only
+     * {@code CompletionStage}, so a {@code Uni} that the method returns is converted.
      */
     private static @Nullable Object around(InvocationContext invocation, Mutiny.Around driven) throws Exception {
         return Mutiny.returnsUni(invocation.getMethod())

@@ -101,14 +101,17 @@ final class Operations {
         this.production = new ProductionCheck(context, server);
     }
 
-    /** Notes that a JAX-RS filter offers the requests for this resource method to the method's interceptor. */
+    /**
+     * Notes that a JAX-RS filter passes the HTTP requests for this resource method to the method's interceptor, which
+     * reads the key from the arguments.
+     */
     void offered(Method method) {
         offered.add(method.getName());
     }
 
     /**
-     * Returns whether a filter may have offered a request to this method. Other methods can then skip the lookup in the
-     * request scope, which throws if that scope is not active.
+     * Returns whether a JAX-RS filter may have left an HTTP request in the request scope for this method's interceptor.
+     * If not, the interceptor skips the lookup in that scope, which throws if the scope is not active.
      */
     boolean isOffered(Method method) {
         return offered.contains(method.getName());
@@ -123,7 +126,10 @@ final class Operations {
         return stores.memory();
     }
 
-    /** Returns the operations with {@code recovery = RECONCILE}, whose attempts can be in doubt, by name. */
+    /**
+     * Returns the operations that have {@code recovery = RECONCILE}, by name. Only their attempts are passed to a
+     * reconciler if it is unknown whether they took effect.
+     */
     Map<String, Operation> reconciled() {
         return reconciled;
     }
@@ -164,8 +170,8 @@ final class Operations {
     }
 
     /**
-     * Resolves the methods before their first call, and returns their errors. Also arranges warnings about stored
-     * records whose operation is gone or has changed its key.
+     * Creates and checks the operations of these methods at startup, and returns the errors. Once the database is open,
+     * warnings are also logged if it has records of an operation that no longer exists or whose key has changed.
      */
     List<Problem> prepare(List<BeanMethod> idempotent) {
         List<Problem> all = new ArrayList<>();
@@ -220,8 +226,8 @@ final class Operations {
                 List.of(
                         method.beanClass().getName(),
                         method.method().getDeclaringClass().getName()));
-        // A helper method of a resource class needs no key, and may share the name of an operation that does. So it is
-        // not registered.
+        // An @Idempotent on a resource class does not apply to its helper methods. Such a method may have the same
+        // operation name as a resource method, so it is not registered under that name.
         return method.isExemptFromClassAnnotation()
                 ? operation
                 : register(new DeployedOperation(operation, method.result(), Optional.of(method)));

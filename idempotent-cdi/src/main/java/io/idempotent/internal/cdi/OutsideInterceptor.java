@@ -146,7 +146,8 @@ public class OutsideInterceptor implements Serializable {
     }
 
     /**
-     * Hands an invocation to a driver. Drivers only know {@code CompletionStage}, so a {@code Uni} needs an adapter.
+     * Passes an invocation to the driver that runs the idempotent call. A driver handles only {@code CompletionStage},
+     * so {@link #subscribingTo} adapts a method that returns a {@code Uni}.
      */
     @FunctionalInterface
     private interface Driving {
@@ -159,8 +160,8 @@ public class OutsideInterceptor implements Serializable {
     }
 
     /**
-     * Drives the call that serves a request. A request has one attempt, no matter how often its {@code Uni} is
-     * subscribed to.
+     * Runs the call that serves an HTTP request. If the method returns a {@code Uni}, the call runs once, no matter how
+     * often that {@code Uni} is subscribed to, because a request has only one attempt.
      */
     private static @Nullable Object forRequest(InvocationContext invocation, Invocation rest, Driving driving)
             throws Exception {
@@ -169,7 +170,10 @@ public class OutsideInterceptor implements Serializable {
                 : driving.drive(rest);
     }
 
-    /** Drives a call that is not tied to a request's attempt. Each subscription to a {@code Uni} is a separate call. */
+    /**
+     * Runs a call whose attempt is not tied to an HTTP request. If the method returns a {@code Uni}, each subscription
+     * to it is a separate idempotent call.
+     */
     private static @Nullable Object forCaller(InvocationContext invocation, Invocation rest, Driving driving)
             throws Exception {
         return Mutiny.returnsUni(invocation.getMethod()) ? Unis.lazy(driving.subscribingTo(rest)) : driving.drive(rest);
@@ -183,7 +187,8 @@ public class OutsideInterceptor implements Serializable {
                 ? RequestState.offered(state, invocation.getMethod())
                 : Optional.empty();
         boolean storesResponses = operation.outcomes().responseFormat().isPresent();
-        // The attempt waits for the response, except under CLAIMED: a claim ends with its transaction.
+        // If this call serves an HTTP request and stores its response, the attempt lasts until the response is known.
+        // That is impossible with durability = CLAIMED, because a claim ends with its transaction.
         if (storesResponses
                 && offer.filter(RequestState.Offer::isOpen).isPresent()
                 && operation.definition().durability() != Durability.CLAIMED) {
@@ -206,8 +211,9 @@ public class OutsideInterceptor implements Serializable {
                 ? InvocationState.proceedToClaim(runtime, invocation, call)
                 : forCaller(invocation, rest, adapted -> {
                     if (Mutiny.returnsUni(invocation.getMethod())) {
-                        // Check the tenant now: a replay skips the check at the method, and must not reach another
-                        // tenant's subscriber.
+                        // The Uni may be subscribed to under another tenant than the one in the key. Check that now:
+                        // the usual check runs just before the method, so a replay would skip it and give the result to
+                        // the wrong tenant.
                         callFactory.tenantCheck().requireSame(call);
                     }
                     warnOfReactiveTransaction(operation);

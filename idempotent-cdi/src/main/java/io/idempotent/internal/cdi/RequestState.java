@@ -31,11 +31,15 @@ public class RequestState {
     /** The resource method that serves the request. */
     private @Nullable Method serving;
 
-    /** The attempt that the interceptor will join. It is empty if the request needs no attempt. */
+    /**
+     * The attempt that the request filter has begun, and that the method's interceptor continues. It is empty if the
+     * request needs no attempt.
+     */
     private Optional<RequestAttempt> requestAttempt = Optional.empty();
 
     /**
-     * The request that a filter has offered to the interceptor. It is present if the key is in the method's arguments.
+     * The HTTP request that a JAX-RS filter has left here for the method's interceptor. It is present only if the key
+     * is in the method's arguments, because the interceptor then begins the attempt.
      */
     private volatile Optional<Offer> offer = Optional.empty();
 
@@ -49,13 +53,14 @@ public class RequestState {
      * A request whose key is in the method's arguments, so that the interceptor and not the filter begins its attempt.
      *
      * @param caller whether the method's caller may have a transaction, as the filter saw it
-     * @param isOpen whether no call has taken the offer yet. Only the first call may, since a request has one response
+     * @param isOpen whether no call has taken this request yet. Only the first call may take it, since a request has
+     *     only one response
      */
     record Offer(ServedRequest request, Caller caller, boolean isOpen) {}
 
     /**
-     * Returns the request that the called method serves, and marks the offer as taken. Returns empty if Java code calls
-     * the method outside such a request.
+     * Returns the HTTP request that a JAX-RS filter has left for the called method, and marks it as taken, so that only
+     * one call stores its response. Returns empty if Java code calls the method outside such a request.
      *
      * @param state a client proxy, whose request scope may be inactive
      */
@@ -78,14 +83,18 @@ public class RequestState {
         serving = method;
     }
 
-    /** Records the attempt that the interceptor has begun for the offered request. */
+    /**
+     * Records the attempt that the method's interceptor has begun for this HTTP request, so that the attempt can be
+     * ended when the request scope ends.
+     */
     synchronized void begun(RequestAttempt attempt) {
         requestAttempt = Optional.of(attempt);
     }
 
     /**
-     * Returns the attempt that the filter began, or empty if the call needs no key. A request that only reads needs no
-     * key, nor does a method that is annotated only through its class and serves no other requests.
+     * Lets the interceptor take over the attempt that the request filter began. Returns empty if the call needs no key.
+     * That applies to a read-only request such as a GET. It also applies to a method that has {@code @Idempotent} only
+     * from its class, and serves no requests that need a key.
      *
      * @param state a client proxy, whose request scope may be inactive
      */
@@ -123,8 +132,9 @@ public class RequestState {
     }
 
     /**
-     * Returns whether this call is the one that serves the request. If the method calls itself, the inner call is a
-     * Java call and does not count. A retry by an outer interceptor does count, because it must keep the request's key.
+     * Returns whether the JAX-RS runtime makes this call to serve the current request. Returns false if the resource
+     * method calls itself. Returns true if an outer interceptor retries the method, because that retry must keep the
+     * request's key.
      */
     synchronized boolean awaits(Method called, Optional<Attempt> running) {
         return isServedBy(called)

@@ -32,8 +32,9 @@ public final class ServletStartup {
     private ServletStartup() {}
 
     /**
-     * Adds a servlet that is initialized after all listeners. That is possible only if the payload of CDI's first event
-     * is a {@link ServletContext} that still accepts servlets.
+     * Adds a servlet whose initialization tells the library that all of the application's listeners have run. This
+     * works only if the argument, the payload of CDI's {@code @Initialized(ApplicationScoped.class)} event, is a
+     * {@link ServletContext} that still accepts servlets.
      *
      * @return whether that servlet will report the start
      */

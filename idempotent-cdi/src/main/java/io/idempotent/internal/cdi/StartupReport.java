@@ -36,8 +36,8 @@ import org.eclipse.microprofile.config.ConfigProvider;
 /** Describes the stores and the operations, for the log and the console. */
 record StartupReport(DeployedApplication application, Settings settings, Stores stores, Operations operations) {
     /**
-     * Logs the summary once the database has passed its checks. With a database per tenant the summary is logged at
-     * once, because those databases are only opened on demand.
+     * Logs the startup summary of the stores and operations once the database has passed its checks. With a database
+     * per tenant, the summary is logged at once, because those databases are only opened on demand.
      */
     void logWhenReady(Findings findings) {
         if (!(stores.databases().orElse(null) instanceof OneDatabase)) {

@@ -130,8 +130,8 @@ final class Stores {
     }
 
     /**
-     * Returns the store for secrets. This is the database if there is one, because access to Redis must not be enough
-     * to sign tokens.
+     * Returns the store for the secrets that sign one-time tokens. This is the database if there is one, because access
+     * to Redis must not be enough to forge a token.
      */
     IdempotencyStore secrets() {
         return databases
@@ -235,8 +235,8 @@ final class Stores {
         resources.add(redis);
         resources.add(backend);
         backend.connect(redis::probe);
-        // This is an error only without a database. With one, calls work without Redis, and the circuit breaker has
-        // logged the cause.
+        // A misconfigured Redis fails deployment only if there is no database. With a database, calls work without
+        // Redis, and the circuit breaker has already logged the cause.
         if (settings.datasource().isEmpty()) {
             probe.misconfiguration()
                     .ifPresent(text -> problem(Message.REDIS_CLUSTER_AS_SINGLE_SERVER, "idempotent.redis", text));

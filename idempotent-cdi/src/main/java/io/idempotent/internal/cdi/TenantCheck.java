@@ -14,8 +14,9 @@ import io.idempotent.spi.TenantResolver;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares the tenant in a call's key with the tenant under which the call's code runs. If they differ, one tenant's
- * call can count as a duplicate of another tenant's call. Code may clear its tenant when it is done. Thread-safe.
+ * Checks that a call's code runs under the same tenant that its key is scoped to. Otherwise one tenant's call could
+ * count as a duplicate of another tenant's call. The check allows code to clear its tenant when it is done.
+ * Thread-safe.
  */
 final class TenantCheck {
 
@@ -59,8 +60,8 @@ final class TenantCheck {
     }
 
     /**
-     * Runs an item of a batch, and checks the tenant afterwards. If the item has set another tenant, the batch can
-     * still be rolled back.
+     * Runs an item of a batch, and rejects it if its code has switched to another tenant. It is not too late for that,
+     * because the batch's transaction can still be rolled back.
      */
     <E> void runItem(Call call, ItemAction<E> work, E item) throws Exception {
         current().ifPresent(defaultTenant::learn);
@@ -71,8 +72,8 @@ final class TenantCheck {
     }
 
     /**
-     * Returns the tenant that the resolver reports after code has cleared its tenant. This is empty if the call's key
-     * has no tenant, which shows that the resolver has no default.
+     * Returns the default tenant, which the {@code TenantResolver} reports after code has cleared its tenant. Returns
+     * empty if the call's key has no tenant, because a resolver with a default would have supplied one.
      */
     private Optional<String> whenCleared(Call call) {
         return call.origin().tenant().flatMap(any -> defaultTenant.get());

@@ -20,8 +20,9 @@ import io.idempotent.spi.Binding;
  * Warns at startup of recent records whose operation no longer exists, for example after a rename. Retries of those
  * calls would run again.
  *
- * <p>A builder can define an operation at any time, so an unknown name proves nothing. A name is reported only if it
- * belonged to an annotated method: it has the form of a default name, or its records are marked as a method's.
+ * <p>An unknown operation name alone proves nothing, because a builder can still define that operation later. So a name
+ * is reported only if it belonged to an annotated method. Either it has the default form {@code Class#method}, or an
+ * earlier startup has noted in the database that a method had this name.
  */
 final class UndeployedOperations {
     private static final Pattern DEFAULT_NAME = Pattern.compile(

@@ -45,8 +45,9 @@ record WrongDatabaseCheck(ServerLookup server, String datasource, DatabaseLocati
     }
 
     /**
-     * Returns whether another datasource points to a different database than the records. A name that cannot be
-     * resolved here belongs to another module, and is assumed not to be an alias of the default datasource.
+     * Returns whether another datasource points to a different database than the one that holds the library's records.
+     * If its name cannot be resolved, it belongs to another module. It then counts as different only if the library
+     * uses the server's default datasource, and the other name is not that of the default.
      */
     private boolean isElsewhere(String other) {
         return DatabaseLocation.of(server, other)
