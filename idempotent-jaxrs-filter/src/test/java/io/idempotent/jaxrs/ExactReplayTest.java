@@ -253,6 +253,8 @@ class ExactReplayTest implements HiddenFieldCases.Client {
                 Map.of(
                         "idempotent.defaults",
                         "1.2",
+                        HiddenFieldCases.CLAIM_SETTING,
+                        "CLAIMED",
                         "idempotent.http.repeatable-providers",
                         HiddenFieldCases.REPEATABLE_PROVIDERS,
                         "idempotent.store",
@@ -279,7 +281,7 @@ class ExactReplayTest implements HiddenFieldCases.Client {
                                         Receipts.Cors.class,
                                         Receipts.LastFilter.class,
                                         Receipts.DeclaredCors.class,
-                                        Cuts.OuterTransaction.class,
+                                        Receipts.OuterTransaction.class,
                                         ResourceTransactionTest.Checkout.class,
                                         TestLogin.class))
                         .toArray(Class<?>[]::new));

@@ -79,6 +79,13 @@ public abstract class Receipts {
     @Retention(RetentionPolicy.RUNTIME)
     public @interface Last {}
 
+    @NameBinding
+    @Retention(RetentionPolicy.RUNTIME)
+    public @interface InTransaction {}
+
+    @InTransaction
+    public static class OuterTransaction extends Cuts.OuterTransaction {}
+
     @Last
     @Priority(-100)
     public static class LastFilter implements ContainerResponseFilter {
@@ -242,6 +249,7 @@ public abstract class Receipts {
 
         @POST
         @Path("laterHeader")
+        @InTransaction
         @Idempotent(type = KeyType.HEADER, lease = "5s", recovery = Recovery.RETRY)
         public CompletionStage<Receipt> laterHeader() {
             return CompletableFuture.completedFuture(new Receipt("1"));
@@ -249,6 +257,7 @@ public abstract class Receipts {
 
         @POST
         @Path("laterArgument")
+        @InTransaction
         @Idempotent(key = "#{id}", lease = "5s", recovery = Recovery.RETRY)
         public CompletionStage<Receipt> laterArgument(@HeaderParam("Idempotency-Key") String id) {
             return CompletableFuture.completedFuture(new Receipt("1"));

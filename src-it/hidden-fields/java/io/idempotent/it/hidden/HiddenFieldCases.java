@@ -28,6 +28,9 @@ public final class HiddenFieldCases {
     public static final String REPEATABLE_PROVIDERS =
             Hiders.OfficeOnly.class.getName() + "," + Disturbances.DisturbingFilter.class.getName();
 
+    /** The application must set this to {@code CLAIMED}. The annotation would fail the tests that have no database. */
+    public static final String CLAIM_SETTING = Hirings.HiringsByClaim.class.getName() + "/Idempotent/durability";
+
     private static final String GONE = "answer-gone";
     private static final String IN_PROGRESS = "in-progress";
 

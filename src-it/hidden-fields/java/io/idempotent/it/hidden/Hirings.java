@@ -13,7 +13,6 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Response;
 
 import io.idempotent.AnonymousAccess;
-import io.idempotent.Durability;
 import io.idempotent.Idempotent;
 import io.idempotent.KeyType;
 
@@ -164,10 +163,10 @@ public abstract class Hirings {
     @Idempotent(key = "#{id}", replayOn = Declined.class)
     public static class HiringsByArgument extends Hirings {}
 
-    /** Claims its key in the method's transaction, and so cannot replay exceptions. */
+    /** Claims its key in the method's transaction, and so cannot replay exceptions. See {@link HiddenFieldCases#CLAIM_SETTING}. */
     @Path("hirings/CLAIM")
     @ApplicationScoped
     @Transactional
-    @Idempotent(key = "#{id}", durability = Durability.CLAIMED)
+    @Idempotent(key = "#{id}")
     public static class HiringsByClaim extends Hirings {}
 }

@@ -4,6 +4,7 @@ package io.idempotent.it.matrix;
 
 import java.net.http.HttpResponse;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
@@ -57,6 +58,10 @@ class ExactReplayIT {
                     Map.of(
                             "IDEMPOTENT_DEFAULTS",
                             "1.2",
+                            HiddenFieldCases.CLAIM_SETTING
+                                    .replaceAll("\\W", "_")
+                                    .toUpperCase(Locale.ROOT),
+                            "CLAIMED",
                             "IDEMPOTENT_HTTP_REPEATABLE_PROVIDERS",
                             REPEATABLE_PROVIDERS,
                             "IDEMPOTENT_REDIS_ADDRESS",

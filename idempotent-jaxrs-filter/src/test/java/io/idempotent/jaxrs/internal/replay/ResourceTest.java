@@ -90,7 +90,9 @@ class ResourceTest {
     @CsvSource({"open, true", "two, true", "none, false"})
     void method_isTheOneThatRuns(String name, boolean declaresTypes) {
         assertThat(resource(name).method().getDeclaringClass()).isEqualTo(Desk.class);
-        assertThat(resource(name).hasPredictableContentType(List.of(MediaType.APPLICATION_JSON_TYPE), StoredResponse.Entity.OBJECT))
+        assertThat(resource(name)
+                        .hasPredictableContentType(
+                                List.of(MediaType.APPLICATION_JSON_TYPE), StoredResponse.Entity.OBJECT))
                 .isEqualTo(declaresTypes);
     }
 }
