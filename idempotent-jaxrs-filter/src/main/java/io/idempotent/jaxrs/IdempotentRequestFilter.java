@@ -105,7 +105,8 @@ final class IdempotentRequestFilter implements ContainerRequestFilter {
         }
     }
 
-    private void begin(ContainerRequestContext request, KeyedOperation operation, RequestReader.BufferedRequest read, Beans known)
+    private void begin(
+            ContainerRequestContext request, KeyedOperation operation, RequestReader.BufferedRequest read, Beans known)
             throws IOException {
         SpooledBody body = read.body();
         ResponseStatus statuses = statuses(operation, read);

@@ -27,7 +27,12 @@ final class OutcomeSerializer {
         boolean isReplaced = attempt.state().method() instanceof MethodState.Returned returned
                 && returned.wasInterrupted()
                 && !Objects.equals(returned.result(), result);
-        return of(attempt, isReplaced ? attempt.call().successWithoutStoredResult() : attempt.call().success(result), false);
+        return of(
+                attempt,
+                isReplaced
+                        ? attempt.call().successWithoutStoredResult()
+                        : attempt.call().success(result),
+                false);
     }
 
     static StoreEntry failure(Attempt attempt, CallState.Threw threw) {

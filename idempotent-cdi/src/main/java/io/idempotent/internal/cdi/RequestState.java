@@ -107,7 +107,8 @@ public class RequestState {
     }
 
     synchronized Optional<RequestAttempt> join(Operation operation, Method called) {
-        return isServedBy(called) && (requestAttempt.isEmpty() || requestAttempt.get().join())
+        return isServedBy(called)
+                        && (requestAttempt.isEmpty() || requestAttempt.get().join())
                 ? requestAttempt
                 : withoutRequest(operation, called);
     }
@@ -138,7 +139,8 @@ public class RequestState {
      */
     synchronized boolean awaits(Method called, Optional<Attempt> running) {
         return isServedBy(called)
-                && (requestAttempt.isEmpty() || running.filter(requestAttempt.get()::is).isEmpty());
+                && (requestAttempt.isEmpty()
+                        || running.filter(requestAttempt.get()::is).isEmpty());
     }
 
     /** Returns whether a method takes a header key, and may run without one. */

@@ -65,7 +65,8 @@ public final class BeanClassCheck {
     private static List<Problem> withoutRequests(String className) {
         List<BeanMethod> idempotent = idempotentMethods(className);
         return !idempotent.isEmpty()
-                        && idempotent.stream().allMatch(method -> method.isExemptFromClassAnnotation() && !method.servesRequests())
+                        && idempotent.stream()
+                                .allMatch(method -> method.isExemptFromClassAnnotation() && !method.servesRequests())
                 ? List.of(new Problem(
                         Message.NOT_A_RESOURCE_METHOD,
                         className,

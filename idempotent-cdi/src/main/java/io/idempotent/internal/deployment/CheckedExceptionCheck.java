@@ -33,7 +33,8 @@ final class CheckedExceptionCheck {
     private CheckedExceptionCheck() {}
 
     static void warn(BeanMethod method, Definition definition, Rollback rollback, DefinitionCheck check) {
-        if (!method.businessLogicTransaction().isTransactional() || definition.whenSucceeded() == WhenSucceeded.RUN_AGAIN) {
+        if (!method.businessLogicTransaction().isTransactional()
+                || definition.whenSucceeded() == WhenSucceeded.RUN_AGAIN) {
             return;
         }
         TransactionRules rules = method.transactionRules(rollback);

@@ -200,8 +200,8 @@ final class UninterceptedCalls {
 
     List<Problem> ownCalls(Class<?> beanClass) {
         List<BeanMethod> idempotent = BeanClassCheck.idempotentMethods(beanClass.getName()).stream()
-                .filter(one ->
-                        !one.isExemptFromClassAnnotation() && !Modifier.isPrivate(one.method().getModifiers()))
+                .filter(one -> !one.isExemptFromClassAnnotation()
+                        && !Modifier.isPrivate(one.method().getModifiers()))
                 .filter(UninterceptedCalls::needsInterception)
                 .toList();
         return DeclaredTypes.hierarchy(beanClass).stream()

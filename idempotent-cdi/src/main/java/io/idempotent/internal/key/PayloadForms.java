@@ -118,7 +118,9 @@ final class PayloadForms {
         if (value instanceof Optional<?> optional) {
             return bare(optional.orElse(null));
         }
-        if (value != null && (CanonicalForms.isJsonNodeUnknownToFirstRelease(value.getClass()) || DataFormats.isMoney(value.getClass()))) {
+        if (value != null
+                && (CanonicalForms.isJsonNodeUnknownToFirstRelease(value.getClass())
+                        || DataFormats.isMoney(value.getClass()))) {
             dependsOnRules = true;
             if (rules == Rules.RELEASE_1_0) {
                 return value;

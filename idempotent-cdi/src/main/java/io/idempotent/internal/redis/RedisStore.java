@@ -170,7 +170,8 @@ public final class RedisStore implements IdempotencyStore, RecordCache, AutoClos
     }
 
     private Transition transition(Step step) {
-        return execute(step, PackedRecord::transition, Transition::unavailable, unknown -> resendIfAbandoned(unknown, step));
+        return execute(
+                step, PackedRecord::transition, Transition::unavailable, unknown -> resendIfAbandoned(unknown, step));
     }
 
     /**

@@ -413,8 +413,9 @@ public final class SqlDatabase {
      */
     public void findPayaraPool() {
         try {
-            payaraPool = callInNewTransaction(() -> inCallersTransaction(session -> PayaraPool.of(registry.getTransactionKey())
-                    .filter(pool -> enlisted(pool).isPresent())));
+            payaraPool = callInNewTransaction(() ->
+                    inCallersTransaction(session -> PayaraPool.of(registry.getTransactionKey())
+                            .filter(pool -> enlisted(pool).isPresent())));
         } catch (Exception other) {
             Warnings.log(
                     new Problem(
@@ -432,9 +433,10 @@ public final class SqlDatabase {
      */
     public void findAborts() {
         try {
-            detectsAborts = callInNewTransaction(() -> inCallersTransaction(session -> dialect.watchForAbort(session.connection())
-                    .filter(isAborted -> !isAborted.getAsBoolean())
-                    .isPresent()));
+            detectsAborts = callInNewTransaction(
+                    () -> inCallersTransaction(session -> dialect.watchForAbort(session.connection())
+                            .filter(isAborted -> !isAborted.getAsBoolean())
+                            .isPresent()));
         } catch (Exception other) {
             Warnings.log(
                     new Problem(

@@ -226,7 +226,8 @@ class SharedConnectionTest {
     void connectionThatGoesOnAfterItFellOutOfStep_isCaught() throws IOException {
         CorruptReplies replies = new CorruptReplies(LOOK.multipliedBy(10), Fault.DELAY);
         try (FaultProxy wire = FaultProxy.before(REDIS, replies)) {
-            assertThatThrownBy(() -> callUntil(() -> false, wire, (node, name) -> new GoingOn().startConnecting(node, name)))
+            assertThatThrownBy(() ->
+                            callUntil(() -> false, wire, (node, name) -> new GoingOn().startConnecting(node, name)))
                     .hasCauseInstanceOf(AssertionError.class);
         }
     }

@@ -109,8 +109,8 @@ final class PostgresStatements {
             state = :state, result = :result, failure_note = :failure, handled_at = {present},
             expires_at = LEAST(GREATEST(r.expires_at, {present} + :retention), {present} + :max_retention)""";
 
-    private static final String COMPLETE =
-            upsert(":id, CAST(:owner AS BYTEA) || :owner", "id", COMPLETED + ", " + EXCLUDE_FROM_LEASE_SCAN, "r.{unfinished}");
+    private static final String COMPLETE = upsert(
+            ":id, CAST(:owner AS BYTEA) || :owner", "id", COMPLETED + ", " + EXCLUDE_FROM_LEASE_SCAN, "r.{unfinished}");
 
     private static final String COMPLETE_CLAIM = upsert("0, :digest", "digest", COMPLETED, "TRUE");
 

@@ -42,7 +42,9 @@ final class ReservationProbe {
         }
         try {
             Optional<Row> row = database.dialect().read(session, witness.digest());
-            return row.isPresent() ? checkTimeColumns(row.get()) : Optional.of(lost("rolls the whole transaction back"));
+            return row.isPresent()
+                    ? checkTimeColumns(row.get())
+                    : Optional.of(lost("rolls the whole transaction back"));
         } catch (SQLException failure) {
             if (!isOfEndedTransaction(failure)) {
                 throw failure;

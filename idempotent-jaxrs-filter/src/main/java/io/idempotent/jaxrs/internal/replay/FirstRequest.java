@@ -8,7 +8,6 @@ import jakarta.ws.rs.container.ContainerResponseContext;
 import jakarta.ws.rs.core.GenericEntity;
 import jakarta.ws.rs.core.Response;
 
-import io.idempotent.jaxrs.internal.replay.ResponseCopier.Sent;
 import io.idempotent.jaxrs.internal.replay.ReplayPolicy.Amendment;
 import io.idempotent.jaxrs.internal.replay.ReplayPolicy.Audience;
 import io.idempotent.jaxrs.internal.replay.ReplayPolicy.Code;
@@ -17,6 +16,7 @@ import io.idempotent.jaxrs.internal.replay.ReplayPolicy.Filtering;
 import io.idempotent.jaxrs.internal.replay.ReplayPolicy.Rebuild;
 import io.idempotent.jaxrs.internal.replay.ReplayPolicy.Route;
 import io.idempotent.jaxrs.internal.replay.ReplayPolicy.Storage;
+import io.idempotent.jaxrs.internal.replay.ResponseCopier.Sent;
 import io.idempotent.spi.Bytes;
 import io.idempotent.spi.PendingAnswer;
 import org.jspecify.annotations.Nullable;

@@ -84,7 +84,8 @@ final class ResponseCopier implements ResponseHooks {
      * @param listener receives the response's status and its copy, once
      * @param end runs when the request body is not needed any more, so that its buffer can be closed
      */
-    ResponseCopier(Expected expected, Optional<DirectWriters> direct, BiConsumer<Integer, Sent> listener, Runnable end) {
+    ResponseCopier(
+            Expected expected, Optional<DirectWriters> direct, BiConsumer<Integer, Sent> listener, Runnable end) {
         this.expected = expected;
         this.direct = direct;
         this.listener = listener;

@@ -344,7 +344,8 @@ public record StoredResponse(
     private static StoredResponse readVersion1(DataInputStream in) throws IOException {
         int status = in.readShort();
         int named = in.readByte();
-        Optional<Type> type = named == 0 ? Optional.empty() : Optional.of(new Type(in.readUTF(), named == TYPE_CHOSEN_BY_RUNTIME));
+        Optional<Type> type =
+                named == 0 ? Optional.empty() : Optional.of(new Type(in.readUTF(), named == TYPE_CHOSEN_BY_RUNTIME));
         List<Header> headers = HeaderLines.read(in);
         Entity entity = Entity.values()[in.readByte()];
         Bytes body = entity == Entity.NONE ? Bytes.empty() : body(in);
