@@ -9,9 +9,10 @@ import jakarta.transaction.TransactionSynchronizationRegistry;
 import io.idempotent.internal.tx.JtaTransaction;
 
 /**
- * Fails the caller's transaction if an SQL error has aborted it. Otherwise the database would roll back at the commit,
- * its driver would report success, and Redis would store a success whose effect does not exist. One instance watches
- * one connection until the transaction ends.
+ * Fails the caller's transaction if an SQL error has aborted it, so that the database can only roll it back. Without
+ * this check, the driver would report a successful commit although the database has rolled back. A store that uses
+ * Redis would then record a success whose effect does not exist. One instance watches one connection until the
+ * transaction ends.
  */
 final class AbortWatch {
     private static final String ABORTED =

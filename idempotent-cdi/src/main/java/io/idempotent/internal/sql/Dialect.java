@@ -82,15 +82,19 @@ public interface Dialect {
     String template(Sql statement);
 
     /**
-     * Returns the template of a statement for use in the caller's transaction. The text can differ from
-     * {@link #template}, because in that transaction a statement must not wait for calls with other keys.
+     * Returns the template of a statement for use in the caller's transaction. The text can differ from that of
+     * {@link #template}, which is for the library's own transactions. The reason is that a statement in the caller's
+     * transaction must not wait for calls with other keys.
      */
     String templateInCallers(Sql statement);
 
     /** Binds one parameter. The value is {@link Bytes}, a number, a string, or an empty {@link Optional} for NULL. */
     void bind(PreparedStatement statement, int index, String name, Object value) throws SQLException;
 
-    /** Returns values for the parameters that the dialect's own placeholders have added to a statement. */
+    /**
+     * Returns the values of the parameters that a statement has only in this dialect. For example, a dialect may pass
+     * the database's time as a parameter instead of using an SQL expression.
+     */
     default Parameters parameters(Session session, NamedSql sql) throws SQLException {
         return Parameters.NONE;
     }
@@ -252,8 +256,9 @@ public interface Dialect {
     }
 
     /**
-     * Returns true if the outcome that the current transaction wrote for one of these attempts has been undone. The row
-     * then still contains the placeholder outcome with which it was inserted when its key was claimed.
+     * Returns true if the outcome that the current transaction wrote for one of these attempts has been undone. A claim
+     * inserts its row with a placeholder outcome, which the real outcome later replaces. So a row that still has the
+     * placeholder shows that the write was undone.
      */
     boolean hasProvisional(Session session, List<Hold> completed) throws SQLException;
 

@@ -31,9 +31,12 @@ public final class FreshClaim {
     }
 
     /**
-     * Remembers the claims whose rows one statement has inserted, so that their updates at the end of the calls may be
-     * skipped. It remembers nothing if the driver cannot report an aborted transaction ({@link AbortWatch}). The update
-     * is then the only way to find out whether the transaction was rolled back.
+     * Remembers the claims whose rows one statement has inserted, so that the update of each row at the end of its call
+     * may be skipped.
+     *
+     * <p>That update also reveals, by failing, that an SQL error has aborted the transaction. It may be skipped only if
+     * the driver can report such an abort instead ({@link AbortWatch}). With any other driver, this method remembers
+     * nothing.
      *
      * @param sentAt {@link System#nanoTime} before the statement was sent
      */

@@ -20,8 +20,10 @@ final class RecentKeys {
     private volatile boolean lastWasDuplicate;
 
     /**
-     * Turns an unknown hint into {@code REPEATED} if this node has seen the key, or if its last reservation was a
-     * duplicate. Duplicates often come in a series, for example while a consumer reads a topic again.
+     * Predicts whether a call that reserves its key is a duplicate. If the given hint is {@code UNKNOWN}, it returns
+     * {@code REPEATED} (probably a duplicate) in two cases: this node has seen the key, or this node's previous
+     * reservation, with any key, was a duplicate. Duplicates often come one after another, for example while a consumer
+     * reads a topic again.
      */
     KeyHint forReservation(Digest digest, KeyHint hint) {
         return hint == KeyHint.UNKNOWN && (hasRow.putIfAbsent(digest, false) != null || lastWasDuplicate)
@@ -30,9 +32,12 @@ final class RecentKeys {
     }
 
     /**
-     * Returns the hint {@code REPEATED} if this node knows that the key has a committed row, and otherwise the given
-     * hint. {@code REPEATED} makes a claim read the row before it tries to insert. It is not enough that the key was
-     * seen: a read before the row is committed would give the transaction a snapshot in which the row is missing.
+     * Predicts whether a call that claims its key is a duplicate. Returns {@code REPEATED} (probably a duplicate) if
+     * this node knows that the key has a committed row, and otherwise the given hint.
+     *
+     * <p>With that hint, the claim reads the row before it tries to insert. If the row were not committed yet, the read
+     * would give the transaction a snapshot in which the row is missing. So it is not enough that this node has seen
+     * the key.
      */
     KeyHint forClaim(Digest digest, KeyHint hint) {
         return hasRow.getOrDefault(digest, false) ? KeyHint.REPEATED : hint;

@@ -123,9 +123,9 @@ public record Row(
     }
 
     /**
-     * Returns the fingerprints of the payload with which earlier attempts have sent, or may have sent, child keys. A
-     * child key is an idempotency key that an attempt derives for its own calls to another system. The attempt that
-     * takes this row over needs the fingerprints, because that system may have seen the earlier payload.
+     * Returns the payload fingerprints of earlier attempts that may have sent child keys. A child key is an idempotency
+     * key that an attempt derives from its own key, to call another system. The attempt that takes this row over
+     * derives the same child keys, so it must know whether that system may have seen them with a different payload.
      */
     Optional<ChildKeyUse> childKeyUse() {
         if (state == State.SUCCEEDED || retentionLeft <= 0 || fingerprint.equals(Fingerprint.NONE)) {
@@ -186,10 +186,13 @@ public record Row(
     /**
      * Runs a statement that updates or deletes one reservation, and returns whether it affected the row.
      *
-     * <p>A renewed lease has its own row in the lease table. If the attempt has such a row, this method first locks the
-     * reservation, and then deletes the lease row if it has expired. The deletion waits for a renewal that is under
-     * way. Every transaction must lock in that order to avoid deadlocks. Without a renewed lease both steps are
-     * skipped, because a DELETE that finds nothing can lock an index gap.
+     * <p>If the attempt's lease was renewed, the lease has a row of its own in the lease table, and two steps come
+     * first. This method locks the reservation, and then deletes the lease row if it has expired. The deletion waits
+     * for a renewal that is under way. To avoid deadlocks, every transaction must lock the reservation before the lease
+     * row.
+     *
+     * <p>If the lease was never renewed, there is no lease row. Both steps are then skipped, because a DELETE that
+     * finds nothing can lock a gap in the index.
      */
     public static boolean change(Session session, SqlStatement statement, Parameters row, boolean isRenewed)
             throws SQLException {

@@ -34,9 +34,10 @@ final class SqlAcquisition {
     private static final int ROUNDS = 5;
 
     /**
-     * The time for which a row is retained after its key has expired, if the key has an expiry time of its own, as a
-     * one-time token does. A statement can be delayed between checking that expiry and writing the row. This margin is
-     * longer than any such delay, so the key's earlier row cannot be purged in between.
+     * The time for which a row is retained after its key has expired. It applies to keys with an expiry time of their
+     * own, such as one-time tokens. A duplicate may find such a key still valid, and then be delayed before it inserts
+     * its row. If the first call's row were purged during that delay, the insert would succeed and the call would run
+     * twice. This margin is longer than any such delay.
      */
     private static final Duration EXPIRY_MARGIN = Duration.ofHours(1);
 
@@ -128,8 +129,9 @@ final class SqlAcquisition {
     }
 
     /**
-     * Checks that the key has not expired, just before its row is written. It uses the database's clock, as the purge
-     * does, so that a key whose row was purged cannot be reserved again.
+     * Checks that the key has not passed its own expiry time, if it has one, just before its row is written. The purge
+     * removes the row of such a key only after that time, by the database's clock. This check uses the same clock, so a
+     * key whose row was purged always counts as expired and cannot be reserved again.
      */
     private boolean isUsable(Session session) throws SQLException {
         Optional<Instant> until = reservation.usableUntil();
@@ -210,9 +212,10 @@ final class SqlAcquisition {
     }
 
     /**
-     * Marks a row whose lease has expired as in doubt, which means that nobody knows whether its call took effect. The
-     * reply is "in doubt" only once that change has committed. Until then the attempt that owns the row may still
-     * commit, and it counts as in progress while it locks the row.
+     * Marks a row whose lease has expired as in doubt, which means that nobody knows whether its call took effect.
+     * Returns the reply "in doubt" only after that update has committed, because until then the attempt that owns the
+     * row may still commit. While that attempt locks the row, the update cannot succeed, and the call counts as in
+     * progress.
      */
     private Optional<Acquisition> markInDoubt(Row row) throws Exception {
         if (!row.matches(reservation)) {
@@ -233,8 +236,9 @@ final class SqlAcquisition {
         wrote.compareAndSet(false, won);
         Optional<ChildKeyUse> use = row.childKeyUse();
         if (won && use.isPresent()) {
-            // The row recorded that an earlier attempt may have sent keys derived from this one to another system.
-            // Taking the row over has cleared that fact. Write it again, so that it survives a crash of this attempt.
+            // An earlier attempt may have sent child keys (idempotency keys derived from this call's key) to another
+            // system. The takeover has just erased that fact from the row. Write it again, so that the next attempt
+            // still learns it if this attempt crashes.
             session.update(
                     SqlStatement.NOTE_CHILD_KEY_USE,
                     parameters()
@@ -265,7 +269,8 @@ final class SqlAcquisition {
             return Optional.of(unavailable(failure));
         }
         if (fault == Fault.ROLLED_BACK) {
-            // Pause first: the database may have failed without waiting, because it is still allocating row ids.
+            // A database can report this kind of lock timeout at once, while it is allocating new row ids. Give it a
+            // moment to finish before the check below.
             SqlDatabase.pause(2);
         }
         try {

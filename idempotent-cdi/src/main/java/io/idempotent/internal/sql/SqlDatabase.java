@@ -342,10 +342,12 @@ public final class SqlDatabase {
     }
 
     /**
-     * Runs one of the library's checks in the calling thread's transaction, possibly during its commit. Some pools then
-     * hand out a connection outside the transaction. Unlike {@code inCallersTransaction}, this method does not log that
-     * as a mistake, because the application has not asked for the check. It returns false without running the check if
-     * the application may have switched the thread to another database.
+     * Runs one of the library's checks in the calling thread's transaction, possibly during its commit, and returns the
+     * result. During a commit, some pools hand out a connection that is outside the transaction. Unlike
+     * {@code inCallersTransaction}, this method does not log such a connection as a mistake of the application, which
+     * has not asked for the check.
+     *
+     * <p>Returns false without running the check if the application may have switched the thread to another database.
      */
     boolean checkAtCommit(SqlFunction<Session, Boolean> check) throws SQLException {
         return route.isFixed() && route.follow(() -> onConnectionOfCallers(check, IllegalStateException::new));
@@ -485,9 +487,10 @@ public final class SqlDatabase {
     }
 
     /**
-     * Makes work in the caller's transaction fail from now on if its connection is in auto-commit mode. Startup calls
-     * this method if it has found that the pool's enlisted connections never report auto-commit. With such a pool, a
-     * connection in auto-commit mode must be outside the transaction.
+     * From now on, makes work in the caller's transaction fail if its connection is in auto-commit mode, because such a
+     * connection is outside the transaction. That conclusion does not hold for every pool: some report auto-commit even
+     * for a connection inside a transaction. So startup calls this method only after it has checked that the pool does
+     * not do that.
      */
     public void rejectAutoCommit() {
         rejectsAutoCommit = true;

@@ -21,12 +21,13 @@ import io.idempotent.spi.Renewal;
  * attempts need none. A lease row that another transaction has locked is skipped, and the result of its renewal is
  * unknown.
  *
- * <p>A renewal of a lease and a takeover of its key by another attempt cannot both succeed. A takeover requires that
- * the original and the renewed lease have expired, by a database time that is not later than the data its statement
- * sees. So a renewal that the takeover does not see commits after the lease has expired, and the caller treats such a
- * late confirmation as a lost lease. If the lease row exists already, the takeover locks it too, and so sees a renewal
- * that is under way. A late first renewal may leave a lease row behind, but that row names the former owner and is
- * ignored.
+ * <p>A renewal can race with another attempt that takes the key over, but they cannot both succeed. The takeover
+ * requires that the original and the renewed lease have expired by the database's clock, and it sees every renewal that
+ * was committed before that clock reading. So a renewal that it misses commits after the lease has expired. The
+ * renewing node treats a renewal that is confirmed so late as a lost lease.
+ *
+ * <p>If the lease row exists already, the takeover locks it too, and so sees a renewal that is under way. A late first
+ * renewal may leave a lease row behind, but that row names the former owner and is ignored.
  */
 final class SqlRenewal {
     /**

@@ -38,8 +38,9 @@ public enum SqlStatement implements Sql {
             VALUES ({call_values} :state, :result, 1, {claim_times})"""),
 
     /**
-     * Inserts a marker row, with which a transaction can detect that it was rolled back. The row is deleted again
-     * before the commit. It has the state "released" and an expiry, so it is harmless if DDL commits it by accident.
+     * Inserts a dummy row, with which a transaction can detect that the database has rolled it back: the row is then
+     * gone. The transaction deletes the row again before it commits. A DDL statement may commit the row by accident.
+     * That is harmless, because the row has the state "released" and an expiry.
      */
     INSERT_MARKER(Locks.SEVERAL, """
             INSERT INTO {reservation}
@@ -85,8 +86,9 @@ public enum SqlStatement implements Sql {
             DELETE FROM {reservation} WHERE id = :id AND owner = :owner AND attempt = :attempt AND {absent}"""),
 
     /**
-     * Writes the outcome into a reserved row, at most once per attempt. A success never expires earlier than the
-     * reservation would have, because the key may be a one-time token that is still valid.
+     * Writes the outcome into a reserved row, at most once per attempt. For a success, the row's expiry never moves to
+     * an earlier time. The key may be a one-time token that is still valid, and without the row that token could be
+     * used again.
      *
      * <p>The row is found by its id, so that the index entry of its digest stays unlocked. A lock on that entry would
      * make duplicates wait, and also calls whose keys are adjacent in the index.
@@ -125,8 +127,9 @@ public enum SqlStatement implements Sql {
             WHERE id = :id AND owner = :owner AND state NOT IN ('P', 'C', 'R', 'D')"""),
 
     /**
-     * Releases the completed row of a periodic job that ran late, so that its next run is not blocked. It finds the row
-     * by digest, because a run that has claimed its key does not know the row's id.
+     * Releases the row of a periodic job after a run that was late. Otherwise the row would outlast the start of the
+     * next run, which would be skipped as a duplicate. The row is found by its digest, because a run that has claimed
+     * its key does not know the row's id.
      */
     END_PERIOD(Locks.ONE, """
             UPDATE {reservation} SET state = 'C', result = NULL, {released}
@@ -201,9 +204,9 @@ public enum SqlStatement implements Sql {
      * The condition for a row that is in progress, even if its lease has expired: the owner may still complete the row
      * until another attempt takes it over.
      *
-     * <p>It avoids <code>state = 'P'</code>, for which a planner may search the index on the state instead of the
-     * primary key. That search would pass all calls in progress, and all old row versions that a long transaction keeps
-     * alive.
+     * <p>It excludes the other states instead of testing <code>state = 'P'</code>. With that test, the query planner
+     * may use the index on the state instead of the primary key, which is slow. The database would read the index
+     * entries of all calls in progress, and those of all old row versions that a long transaction keeps alive.
      */
     public static final String UNFINISHED = "state NOT IN ('S', 'C', 'R', 'D')";
 

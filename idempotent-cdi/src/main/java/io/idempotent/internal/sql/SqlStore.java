@@ -46,9 +46,10 @@ public final class SqlStore
     private final LongAdder acquiredKeys = new LongAdder();
 
     /**
-     * Holds what earlier attempts have recorded about the keys that they sent to other systems ({@link ChildKeyUse}).
-     * An entry is added for each attempt that takes over such a row, and stays until {@link #takeEarlierUse} fetches
-     * it. The map is needed because the public {@link Acquisition} has no field for this value.
+     * Passes information from a row that was taken over to the attempt that took it over: whether earlier attempts have
+     * sent derived idempotency keys to other systems ({@link ChildKeyUse}). The map's key is the id of the new attempt,
+     * and an entry stays until {@link #takeEarlierUse} fetches it. The map is needed because the store's reply, the
+     * public {@link Acquisition}, has no field for this value.
      */
     private final Map<Owner, ChildKeyUse> earlierUses = LruMaps.create(10_000);
 
@@ -190,7 +191,7 @@ public final class SqlStore
             return inSnapshot.isPresent() ? inSnapshot : database.read(read);
         } catch (Exception noSecondConnection) {
             RedactedSqlError.log(System.Logger.Level.DEBUG, "A completed key could not be read", noSecondConnection);
-            return Optional.empty(); // the key is then claimed as usual, which yields the reply
+            return Optional.empty(); // the caller then tries to claim the key, and so learns its state
         }
     }
 
@@ -202,9 +203,10 @@ public final class SqlStore
     /**
      * Writes the call's outcome in the caller's transaction, as the last statement of that transaction.
      *
-     * <p>If the same attempt has already completed its reservation, the reply is {@code NOT_OWNER}. Statements are
-     * never retried within a transaction, so an earlier transaction of the attempt must have committed that outcome.
-     * Committing the current transaction would repeat the call's effect.
+     * <p>If the same attempt has already written an outcome into its reserved row, the reply is {@code NOT_OWNER}, so
+     * that the current transaction does not commit. This write is never retried within one transaction, so the existing
+     * outcome comes from an earlier transaction of the attempt, which has committed. A second commit would repeat the
+     * call's effect.
      */
     @Override
     public Transition complete(Hold hold, Completion completion) {
@@ -349,8 +351,9 @@ public final class SqlStore
     }
 
     /**
-     * Returns the reply for an update that affected no row. Either the attempt is already completed, or the same update
-     * was applied before, or another call has taken the key.
+     * Returns the reply for an update of an attempt's row that affected no row. There are three possible reasons. The
+     * attempt has already completed, or an earlier try of this update has succeeded, or another attempt has taken the
+     * key over. The row's current state shows which reason applies.
      */
     private static Transition endedBefore(Optional<State> state, Predicate<State> byThisStep) {
         if (state.filter(State::committed).isPresent()) {

@@ -55,8 +55,8 @@ record SqlTransactionGuard(SqlDatabase database) implements TransactionGuard {
         Optional<AbortWatch> watch =
                 ask(database::checkAtCommit, Session::watchForAbort).flatMap(found -> found);
         watch.ifPresent(AbortWatch::requireNotAborted);
-        // During a commit, a pool may hand out an auto-commit connection that is not the transaction's. Such a
-        // connection does not show whether the transaction is aborted.
+        // Trust the check above only if the connection is not in auto-commit mode. During a commit, a pool may hand out
+        // an auto-commit connection that is outside the transaction, and so cannot show whether that is aborted.
         return watch.isPresent() && !askAtCommit(Session::isAutoCommit).orElse(true);
     }
 
@@ -66,9 +66,10 @@ record SqlTransactionGuard(SqlDatabase database) implements TransactionGuard {
     }
 
     /**
-     * Returns true if the database user has no aborted transaction, or if all of them end within a short wait. The
-     * caller's transaction is waiting for this check, so an aborted transaction that ends meanwhile cannot be the
-     * caller's.
+     * Finds out from another connection whether the caller's transaction is intact, which means that no SQL error has
+     * aborted it. The database lists the aborted transactions of the database user, but does not show which one is the
+     * caller's. So this method returns true if there are none, or if all of them end within a short wait. The caller's
+     * transaction stays open during this check, so a transaction that ends meanwhile is somebody else's.
      */
     @Override
     public boolean hasNoAbortedTransaction() {
@@ -150,8 +151,8 @@ record SqlTransactionGuard(SqlDatabase database) implements TransactionGuard {
     }
 
     /**
-     * Returns the id of the current transaction. Some databases hide the id of a transaction without writes, so this
-     * method first inserts a dummy row and deletes it again.
+     * Returns the id of the current transaction. Some databases show the id only after the transaction has written
+     * something, so this method first inserts a dummy row and deletes it again.
      */
     private Optional<String> idAfterWrite(Session session) throws SQLException {
         Hold marker = TransactionGuard.newMarker();
@@ -171,9 +172,9 @@ record SqlTransactionGuard(SqlDatabase database) implements TransactionGuard {
     /**
      * Runs a check on a connection of the caller's transaction, and returns its result.
      *
-     * <p>Returns empty if the pool gives no such connection. Nothing is sent in that case, so the commit still gets any
-     * error that the database has pending. Every other failure is thrown, because Galera reports an aborted transaction
-     * only once, and the commit would not get that error again.
+     * <p>Returns empty if the pool gives no such connection. Every other failure is thrown, because it may be the only
+     * report that the database has aborted the transaction. Galera reports that only once, to the next statement, so
+     * the commit would not fail. Without a connection no statement was sent, and the commit still gets any such report.
      */
     private <T> Optional<T> ask(
             SqlFunction<SqlFunction<Session, Boolean>, Boolean> inTransaction, SqlFunction<Session, T> question) {
@@ -226,8 +227,8 @@ record SqlTransactionGuard(SqlDatabase database) implements TransactionGuard {
         for (Cleanup cleanup : claims) {
             Optional<Row> row = database.read(session -> completed(session, cleanup.claim()));
             if (row.isEmpty()) {
-                // This claim was never committed, so the later claims of the same transaction were not committed
-                // either.
+                // Another connection does not see this claim's row, so the claim was never committed. The remaining
+                // claims were made later in the same transaction, so they cannot have been committed either.
                 break;
             }
             if (Written.of(row.get().outcome()) == Written.PROVISIONAL) {

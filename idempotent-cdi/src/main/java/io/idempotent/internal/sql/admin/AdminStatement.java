@@ -14,8 +14,8 @@ import io.idempotent.internal.sql.SqlStatement;
 public enum AdminStatement implements Sql {
     /**
      * Returns a page of the attempts whose lease has expired, and whose call may not run again until somebody has found
-     * out whether it took effect. The leases that expired first come first. The query takes no lock on purpose, because
-     * it scans past the rows of running calls.
+     * out whether it took effect. The leases that expired first come first. The query takes no lock on purpose: it also
+     * reads the rows of running calls, and must not block those calls.
      */
     EXPIRED_LEASES(Locks.NONE, """
             SELECT r.id, r.attempt, r.owner, r.digest, r.fingerprint, r.recovery, r.tenant_id, r.operation, r.key_text,
@@ -82,8 +82,9 @@ public enum AdminStatement implements Sql {
             ORDER BY r.handled_at DESC, r.id DESC {limit}"""),
 
     /**
-     * Releases a completed record at an operator's request. The row gets a new owner id, so that the attempt that
-     * completed it can neither change the result afterwards nor conclude that it released the row itself.
+     * Releases a completed record at an operator's request, so that the call can run again. The row gets a new owner
+     * id, because the attempt that completed it may still be active. With the old id, that attempt could change the
+     * result afterwards, or mistake the operator's release for its own.
      */
     RUN_AGAIN(Locks.SEVERAL, """
             UPDATE {reservation}

@@ -52,8 +52,8 @@ public final class Purge {
     }
 
     /**
-     * Returns a copy of this purge that retains the last run of each periodic job among these operations. Operations
-     * may be added to the map later.
+     * Returns a copy of this purge that does not delete the row of a periodic job's last run as soon as that row
+     * expires. The copy recognises the jobs by the given map of operations, to which more may be added later.
      */
     public Purge sparingJobs(Map<String, Operation> operations) {
         return new Purge(database, batch, new SqlJobs(database, operations));

@@ -63,10 +63,12 @@ public record SqlAdmin(SqlDatabase database) {
     }
 
     /**
-     * Returns an identity that distinguishes databases which share one Redis, and is the same on every node. It
-     * combines a random id, which differs between databases that were created separately, with the server's name, which
-     * differs for a copy. The random id is stored as an extra row in the table of document numbers, under a digest that
-     * no real counter has.
+     * Returns an identity of this database that is the same on every node. It separates the entries of several
+     * databases in one Redis. The identity has two parts. A random id distinguishes databases that were created
+     * separately. The server's name distinguishes a database from its copy, which has the same random id.
+     *
+     * <p>The random id is stored as an extra row in the table of document numbers, under a digest that no real counter
+     * has.
      */
     public Digest identity() {
         try {

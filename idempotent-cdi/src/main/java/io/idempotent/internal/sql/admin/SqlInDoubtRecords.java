@@ -112,8 +112,8 @@ final class SqlInDoubtRecords implements InDoubtRecords {
     private KeysetPage<Optional<InDoubtRecord>> expired(KeysetPage<Optional<InDoubtRecord>> after, int batch)
             throws Exception {
         SqlFunction<ResultSet, InDoubtRecord> reader = row -> {
-            // The result is not needed. The call throws if this version does not know the value of the recovery column,
-            // so that the row counts as unreadable.
+            // This line only validates the recovery column. It throws for a value that this version does not know, and
+            // the row is then skipped as unreadable.
             Row.reconciles(row.getString("recovery"));
             return readLastAttempt(row);
         };

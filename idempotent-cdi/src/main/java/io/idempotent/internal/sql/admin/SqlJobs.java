@@ -32,8 +32,9 @@ public final class SqlJobs {
     private static final Duration GRACE = Duration.ofMinutes(1);
 
     /**
-     * Lists the rows of one operation. This query can read the whole table, so it is not an {@link AdminStatement}: the
-     * startup checks may run every constant of that enum.
+     * Lists the rows of one operation. Unlike the other statements for operators, it is not a constant of
+     * {@link AdminStatement}. The startup checks may run every constant of that enum, and this query would slow them
+     * down, because it can read the whole table.
      */
     private static final Sql OF_OPERATION = Sql.of(Locks.NONE, """
             SELECT {record} WHERE r.operation IN (:operation) ORDER BY r.expires_at, r.id {limit}""");

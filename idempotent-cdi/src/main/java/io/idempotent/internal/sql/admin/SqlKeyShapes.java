@@ -50,8 +50,8 @@ public final class SqlKeyShapes {
                 return changed;
             });
         } catch (Exception failure) {
-            // A duplicate key or a lock conflict only means that another node is storing the shapes, so it is not
-            // logged.
+            // Log only unexpected errors. A unique constraint violation or a lock conflict just means that another node
+            // is starting, too, and is writing the same rows.
             if (database.fault(failure) == Fault.OTHER) {
                 Warnings.log(
                         new Problem(Message.BACKGROUND_WORK_FAILED, "startup", "The check for changed keys failed."),

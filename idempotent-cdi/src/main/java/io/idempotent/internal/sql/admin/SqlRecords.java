@@ -53,8 +53,9 @@ final class SqlRecords implements IdempotencyRecords {
     private static final int MAX_KEY_VARIANTS = 64;
 
     /**
-     * The operation name under which the library stores its secrets. Lookups hide these rows, because they are not
-     * calls, and erasing one would replace the secret with a value that everybody knows.
+     * The operation name of the rows in which the library stores the secrets that all nodes share. Operators' lookups
+     * hide these rows, because they are not the application's calls. Also, if an operator erased such a row, the fixed
+     * value that marks an erased result would become the secret, and everybody knows that value.
      */
     private static final String SECRETS = "idempotent:secret";
 
@@ -115,8 +116,9 @@ final class SqlRecords implements IdempotencyRecords {
     }
 
     /**
-     * Returns the keys that an operator's input may stand for. A string part may be meant as a string or as the name of
-     * an enum constant, so the combinations of both are listed.
+     * Returns the keys that an operator may mean by the key parts typed into a search. A typed part may be a string or
+     * the name of an enum constant, which give different keys. So the result has each combination of the two readings,
+     * up to a maximum number.
      */
     private static List<List<CanonicalValue>> keyVariants(List<CanonicalValue> parts) {
         List<List<CanonicalValue>> all = List.of(List.of());
@@ -143,8 +145,9 @@ final class SqlRecords implements IdempotencyRecords {
     }
 
     /**
-     * Returns the newest failed calls. The query cannot always distinguish a failure from a replayed exception, so this
-     * filters the rows, and reads again with a higher limit if too few remain.
+     * Returns the newest failed calls. An expected exception, which {@code replayOn} lists, is not a failure, but the
+     * query cannot always exclude it. So this method filters the rows, and reads again with a higher limit if too few
+     * remain.
      */
     @Override
     public List<IdempotencyRecord> failed(int most) {
@@ -218,8 +221,9 @@ final class SqlRecords implements IdempotencyRecords {
     }
 
     /**
-     * Releases a completed call so that it can run again. This also works while the cache is down, because a success
-     * that stays in the cache is never replayed without asking the database.
+     * Releases a completed call so that it can run again. This also works while the cache is down and cannot be
+     * updated. The cache then still shows the call as succeeded, which is harmless because every replay checks the
+     * database first.
      */
     @Override
     public boolean runAgain(String id, String who, String why) {
@@ -233,8 +237,8 @@ final class SqlRecords implements IdempotencyRecords {
         });
         released.map(row -> row.attempt().hold()).ifPresent(hold -> {
             cache.evict(hold);
-            // The cache may still show the call as in progress, if its node died after the commit but before it updated
-            // the cache.
+            // Also remove any "in progress" entry from the cache. Such an entry is left over if the node that ran the
+            // call crashed after its commit, before it updated the cache.
             durable.rolledBack(hold);
         });
         return released.isPresent();
@@ -319,9 +323,10 @@ final class SqlRecords implements IdempotencyRecords {
     }
 
     /**
-     * Makes the library ask the reconciler again, as soon as possible, whether a call in doubt took effect. If the
-     * reconciler was never asked about the call, nothing changes: the first question is either due already, or is
-     * delayed because the call may still be running.
+     * Makes the library ask the application's reconciler again, as soon as possible, whether a call in doubt took
+     * effect. If the reconciler has not been asked about the call yet, this method leaves the time of the first
+     * question unchanged. That question is either due already, or is delayed on purpose because the call may still be
+     * running.
      */
     @Override
     public boolean askAgain(String id, String who, String why) {
@@ -335,9 +340,9 @@ final class SqlRecords implements IdempotencyRecords {
     }
 
     /**
-     * Applies an operator's decision about a call in doubt (nobody knew whether it took effect). The update misses the
-     * row if the reconciler was asked about the call after the row was read. This method then tries again, because to
-     * an operator the record is still unchanged.
+     * Applies an operator's decision about a call in doubt (nobody knew whether it took effect). The update changes
+     * nothing if the row has changed since it was read, which includes its count of questions to the reconciler. If
+     * only that count has grown, the operator's decision is still valid, so this method tries again.
      */
     private boolean settle(RecordRow seen, ReconciliationDecision decision) {
         InDoubtRecord doubt = seen.inDoubt();

@@ -24,10 +24,12 @@ import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Digest;
 
 /**
- * Claims the keys of one chunk of a batch on MariaDB or MySQL. It first tries to insert all keys together. It does not
- * read before that, because the transaction's first read determines the snapshot that the batch's items see. If there
- * are duplicates, one query reads their rows, and the keys without a row are then inserted together. Only the remaining
+ * Claims the keys of one chunk of a batch on MariaDB or MySQL. It first tries to insert all keys together. If there are
+ * duplicates, one query reads their rows, and the keys without a row are then inserted together. Only the remaining
  * keys are claimed one by one.
+ *
+ * <p>It avoids a read before the first insert, because a transaction's first read establishes its snapshot. The batch's
+ * items would then not see what other transactions commit after that read.
  */
 abstract class InnoDbBatch {
     /**
@@ -74,8 +76,9 @@ abstract class InnoDbBatch {
     }
 
     /**
-     * Inserts the keys in the given order, and returns their statuses. A key without a status was not inserted, because
-     * it is a duplicate or was rolled back together with another key.
+     * Inserts the rows of the keys in the given order, and returns what that has shown about each key. A key that is
+     * missing from the result was not inserted. Either it already has a row, or its insert was undone because the
+     * statement failed for another key.
      */
     abstract Map<Digest, Status> insert(List<Claim> claims) throws SQLException;
 
@@ -115,7 +118,8 @@ abstract class InnoDbBatch {
             return;
         }
         if (session.connection().getTransactionIsolation() == Connection.TRANSACTION_SERIALIZABLE) {
-            // At SERIALIZABLE the query would lock the index gap of each new key, so the keys are claimed one by one.
+            // Skip the query below, and let each key be claimed on its own. At SERIALIZABLE, the query would lock a gap
+            // in the index for each key that has no row.
             known.putAll(undecided(claims));
             return;
         }
@@ -126,8 +130,9 @@ abstract class InnoDbBatch {
     }
 
     /**
-     * Inserts the next keys of the batch that have no row. It stops before a key whose claim may be rejected. If it
-     * inserted the keys after that one, two batches with overlapping keys could each block the other.
+     * Inserts the next keys of the batch that have no row, all together. It stops before the first key that may be
+     * rejected, for example because another call holds it. The batch ends at a rejected key, so it must not lock the
+     * keys after it. Otherwise two batches with overlapping keys could each block the other.
      */
     private void insertNext(List<Claim> rest) throws SQLException {
         List<Claim> next = rest.stream()

@@ -22,9 +22,11 @@ import io.idempotent.spi.Hold;
 
 /**
  * Writes the outcomes of all items of a batch with one statement per chunk, provided that the database has rolled no
- * item back. That is usually proved by a savepoint that was set before the first item and still exists. DDL also
- * removes the savepoint, so without it the proof is that the session's rollback counter is unchanged. That counter also
- * counts failed statements.
+ * item back.
+ *
+ * <p>Either of two checks proves that nothing was rolled back. The first is that a savepoint from before the first item
+ * still exists; but DDL in an item removes the savepoint, too. The second is that the session's rollback counter is
+ * unchanged; but a failed statement increases the counter, too. The counter is checked only if the savepoint is gone.
  *
  * @param rollbacks the session's rollback counter before the first item
  */

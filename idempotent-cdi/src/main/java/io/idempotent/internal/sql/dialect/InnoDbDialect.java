@@ -68,16 +68,17 @@ abstract class InnoDbDialect extends StandardDialect {
             UPDATE {reservation} SET {completed} WHERE id = :id AND owner = :owner""");
 
     /**
-     * Completes a claim in the usual case, in which the row lacks only its result. The statement changes no index, and
-     * is kept short because driver and server parse it at every call.
+     * Writes a call's result into its claimed row. It serves the usual case, in which the row was inserted with the
+     * right state and expiry already. The statement changes no index, and is kept short because driver and server parse
+     * it at every call.
      */
     private static final Sql SET_RESULT = Sql.of(Locks.SEVERAL, """
             UPDATE {reservation} SET result = :result, handled_at = {present} WHERE id = :id AND owner = :owner""");
 
     /**
-     * Inserts an already expired row into the lease table for an attempt that has no row there. A later search for the
-     * attempt's lease then locks only that row. A search that finds nothing would lock an index gap, and block other
-     * calls from inserting their leases.
+     * Inserts an already expired row into the lease table for an attempt that has no row there. This prepares the
+     * takeover of the attempt's key, whose statement looks up the lease row with a lock. If that lookup found no row,
+     * it would lock a gap in the index instead, and block other calls from inserting their leases.
      */
     static final Sql ADD_EXPIRED_LEASE = Sql.of(Locks.SEVERAL, """
             INSERT IGNORE INTO {lease} (reservation_id, owner, lease_until) VALUES (:id, :owner, 0)""");
@@ -416,7 +417,8 @@ abstract class InnoDbDialect extends StandardDialect {
 
     @Override
     public Optional<String> compatibleProduct(Session session) throws SQLException {
-        // Check both versions: Vitess may pass the query on to MySQL, but names itself in the handshake.
+        // Search both the version that the query returns and the one from the connection handshake. Vitess may forward
+        // the query to the MySQL server behind it, and then only the handshake contains the name Vitess.
         Connection connection = session.connection();
         String versions = version(connection) + " " + connection.getMetaData().getDatabaseProductVersion();
         return Stream.of("TiDB", "Vitess")

@@ -19,9 +19,11 @@ import io.idempotent.spi.Owner;
 
 /**
  * Finds out whether a statement timed out because its key is locked, or because the table is locked or the database is
- * slow. Without this probe a stalled disk would look like another call in progress. A job would then skip its run,
- * although no other node is running it. The key counts as locked only if a write with another key succeeds, and the
- * next write with this key times out again. The probe leaves no row behind.
+ * slow. Without this probe a stalled disk would look like another call in progress. A periodic job would then skip its
+ * run, although no other node is running it.
+ *
+ * <p>The probe first writes a row with a random key, which shows that the database works. It then writes with the key
+ * in question, which counts as locked only if that write times out. The probe leaves no row behind.
  */
 final class LockProbe {
     /**

@@ -37,8 +37,9 @@ final class MariaDbDialect extends InnoDbDialect {
     }
 
     /**
-     * Prefixes the statement with its own timeouts. Returns empty for a statement that takes several locks, because its
-     * transaction also needs the idle timeout, which is a session setting.
+     * Prefixes the statement with a clause that sets its lock timeout and statement timeout. Returns empty for a
+     * statement that can take several locks. The transaction of such a statement also needs a timeout for being idle,
+     * which only a session setting can provide.
      */
     @Override
     public Optional<String> withTimeouts(Locks locks, String template) {
@@ -54,9 +55,9 @@ final class MariaDbDialect extends InnoDbDialect {
     }
 
     /**
-     * Prefixes a statement with a lock timeout and a statement timeout. The driver implements the JDBC query timeout
-     * with a SET STATEMENT prefix of its own, which this prefix overrides. So the prefix must set max_statement_time,
-     * or the statement would wait a day for a locked table.
+     * Prefixes a statement with a SET STATEMENT clause that sets a lock timeout and a statement timeout. The JDBC query
+     * timeout has no effect on such a statement: the driver implements it with its own SET STATEMENT clause, which this
+     * one overrides. Without max_statement_time here, the statement would therefore wait a day for a locked table.
      */
     private static String waiting(String seconds, String template) {
         return "SET STATEMENT innodb_lock_wait_timeout = " + seconds + ", max_statement_time = {statement_seconds} FOR "

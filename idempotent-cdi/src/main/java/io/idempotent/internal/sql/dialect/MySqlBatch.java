@@ -36,10 +36,13 @@ final class MySqlBatch extends InnoDbBatch {
             Sql.of(Locks.NONE, "SELECT LAST_INSERT_ID(), @@SESSION.auto_increment_increment");
 
     /**
-     * Gives the rows that were inserted under temporary digests their real digests, and skips the keys that exist
-     * already. Without IGNORE, one duplicate would undo the updates of the rows before it, and leave a gap lock in
-     * place of each. If IGNORE hides another error, that error still appears later, when the skipped key is claimed on
-     * its own. After a lock timeout, LAST_INSERT_ID() is the id of the row that waited.
+     * Gives the rows that were inserted under temporary digests their real digests. IGNORE skips a row whose real
+     * digest exists already. Without IGNORE, one duplicate would undo the updates of the rows before it, and leave a
+     * gap lock in place of each. If IGNORE hides another error, that error still appears later, when the skipped key is
+     * claimed on its own.
+     *
+     * <p>{@code LAST_INSERT_ID(id)} makes the server remember the id of the row that it is updating. After a lock
+     * timeout, that id shows which key is locked.
      */
     private static final Sql SET_DIGESTS = Sql.of(
             Locks.SEVERAL,

@@ -18,14 +18,16 @@ import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Digest;
 
 /**
- * Claims a key on MySQL without ever having an insert rejected as a duplicate. At REPEATABLE READ, a rejected insert
- * leaves a lock at the end of the primary key, which blocks the inserts of all new keys. Reading before the insert
- * would avoid that only for committed rows, and would establish the snapshot that the method then sees.
+ * Claims a key on MySQL without ever letting an insert violate the unique index on the digest. At REPEATABLE READ, such
+ * a failed insert leaves a lock at the end of the primary key, which blocks the inserts of all new keys. Reading before
+ * the insert would avoid that only for committed rows, and would establish the snapshot that the method then sees.
  *
- * <p>So the row is inserted under a temporary digest, and an update gives it the real digest. If the update is
- * rejected, the row is deleted. That rejection also locks the index gap before the real digest. The temporary digest
- * sorts just before the real one, so no other key lies in that gap. Temporary digests decrease over time, so the
- * temporary digest of a later duplicate lies outside the gap, too.
+ * <p>So the row is inserted under a unique temporary digest, and an update then gives it the real digest. For a
+ * duplicate call it is the update that fails, and the row is deleted.
+ *
+ * <p>The failed update locks the index gap between the temporary and the real digest. Two rules keep that lock from
+ * blocking other calls. The temporary digest sorts just before the real one, so no other key lies in the gap. And a
+ * newer temporary digest sorts before an older one, so the row of a later duplicate lies outside the gap, too.
  */
 final class MySqlClaim extends InnoDbDialect.InnoDbClaim {
     private static final int PREFIX_LENGTH = 16;
@@ -46,8 +48,8 @@ final class MySqlClaim extends InnoDbDialect.InnoDbClaim {
     }
 
     /**
-     * Tries the insert only once. A retry is not needed, because a statement that meets a lock has already waited for a
-     * second.
+     * Tries the insert only once. The superclass retries in order to outlast short locks. That is not needed on MySQL,
+     * where the insert itself waits up to one second for a lock.
      */
     @Override
     Insert insert() throws SQLException {
@@ -99,8 +101,8 @@ final class MySqlClaim extends InnoDbDialect.InnoDbClaim {
     }
 
     /**
-     * Returns the first half of the digest minus one, so that a temporary digest with this prefix sorts just before the
-     * real one.
+     * Returns the first half of a digest, read as a number and reduced by one. A claim inserts its row under a
+     * temporary digest that begins with these bytes, so that the row sorts just before the real digest in the index.
      */
     private static Bytes precedingPrefix(Digest digest) {
         byte[] prefix = digest.value().toArray(0, PREFIX_LENGTH);

@@ -43,9 +43,9 @@ final class MySqlDialect extends InnoDbDialect {
     }
 
     /**
-     * Returns true if claiming the key would wait, which is the case if its row is locked and no valid record of the
-     * key is visible. A lock alone is not enough, because duplicates also lock the row of a completed call, and that
-     * does not make a claim wait.
+     * Returns true if claiming the key would wait for another transaction. That is so if the key's row is locked,
+     * unless a plain read finds a committed row that still blocks the key. In that case the claim gets its reply
+     * without waiting, and the lock may just belong to another duplicate of a completed call.
      */
     @Override
     public boolean claimWouldWait(Session session, Digest digest) throws SQLException {

@@ -60,8 +60,8 @@ final class PortableClaim {
             if (fault == Fault.LOCKED && dialect.isLockedByCall(session, digest)) {
                 return IN_PROGRESS;
             }
-            // Do not retry: isLockedByCall may have locked the key's row, and only the caller's rollback releases that
-            // lock.
+            // Fail instead of trying the claim again. The check above may have locked the key's row, and that lock is
+            // released only when the caller's transaction rolls back.
             throw failure;
         }
     }

@@ -159,8 +159,8 @@ final class PortableDialect extends StandardDialect {
     }
 
     /**
-     * Reads the database's time in milliseconds. The time is read before the statement that uses it, so it is never
-     * later than the data that the statement sees.
+     * Reads the database's time in milliseconds, which the next statement gets as a parameter. The time is read first
+     * so that the statement sees everything that was committed up to that time, for example the renewal of a lease.
      */
     private static long now(Session session) throws SQLException {
         return session.first(CLOCK, PortableDialect::millis, Parameters.NONE).orElseThrow();
@@ -198,9 +198,9 @@ final class PortableDialect extends StandardDialect {
     // Algorithms
 
     /**
-     * Returns true for every claim, so that the key's row is read before the insert is tried. A rejected insert can
-     * lock the row until the caller's transaction ends. The read does no harm, because at READ COMMITTED it does not
-     * affect what later statements see.
+     * Returns true for every claim, so that the key's row is read before the insert is tried. That avoids the failing
+     * insert of a duplicate, which can lock the existing row until the caller's transaction ends. The read does no
+     * harm, because at READ COMMITTED it does not affect what later statements see.
      */
     @Override
     public boolean readsFirst(KeyHint hint, boolean isClaim, Callable<Boolean> isSerializable) throws Exception {
@@ -326,9 +326,9 @@ final class PortableDialect extends StandardDialect {
     }
 
     /**
-     * Returns the vendor's unsafe settings, and reports any isolation level other than READ COMMITTED. At a higher
-     * level, an old snapshot could miss the first renewal of a lease, and lasting read locks would make duplicates
-     * deadlock.
+     * Returns one sentence for each database setting that makes idempotent calls unsafe. Any isolation level other than
+     * READ COMMITTED is such a setting. At a higher level, a transaction could miss that a lease was renewed after its
+     * snapshot. Read locks could also last until the commit, and duplicates would then deadlock.
      */
     @Override
     public List<String> unsafeSettings(Session session) throws SQLException {

@@ -26,9 +26,9 @@ final class PostgresAborts {
     private static final String STATE_GETTER = "getTransactionState";
 
     /**
-     * Lists the aborted transactions of this database user, plus a row "own" for the current session, which proves that
-     * the list is complete. A replica or a YugabyteDB node shows only its local sessions, so the query returns nothing
-     * there.
+     * Lists the transactions of this database user that an SQL error has aborted. The query also returns a row "own"
+     * for the current session; if that row is missing, the list must not be trusted. On a replica or a YugabyteDB node
+     * the query deliberately returns no row at all, because such a server shows only its local sessions.
      */
     private static final Sql ABORTED = Sql.of(Locks.NONE, """
             SELECT CASE WHEN state = 'active' THEN 'own' ELSE concat(pid, '/', EXTRACT(EPOCH FROM state_change)) END
@@ -71,8 +71,9 @@ final class PostgresAborts {
             return connection.getMethod(STATE_GETTER);
         } catch (NoSuchMethodException wrapper) {
             try {
-                // The connection belongs to a driver that wraps pgJDBC, so use its class loader. A server may hide
-                // pgJDBC from the application, but not from the wrapping driver.
+                // The connection is not pgJDBC's own, but belongs to a driver that wraps pgJDBC. Load pgJDBC's
+                // interface with that driver's class loader, because a server may hide pgJDBC from the application's
+                // class loader.
                 return Class.forName(DRIVERS_CONNECTION, false, connection.getClassLoader())
                         .getMethod(STATE_GETTER);
             } catch (ReflectiveOperationException other) {

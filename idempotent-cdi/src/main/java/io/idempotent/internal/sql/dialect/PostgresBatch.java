@@ -73,9 +73,9 @@ final class PostgresBatch {
                                WHERE reservation_id = r.id AND owner = r.owner OFFSET 0) AS l ON TRUE""");
 
     /**
-     * Reads the rows of the keys that are duplicates, to count the keys for which the insert takes no advisory lock.
-     * The query returns nothing at SERIALIZABLE, because at that level the insert locks duplicates, too; see
-     * {@link PostgresClaim#isDuplicate}.
+     * Reads the existing rows of a batch's keys, to count the duplicates. A duplicate needs no advisory lock, so it
+     * does not count against the limit on those locks. At SERIALIZABLE, however, duplicates take advisory locks, too
+     * (see {@link PostgresClaim#isDuplicate}), so the query returns nothing at that level.
      */
     static final Sql READ_UNLESS_SERIALIZABLE =
             Sql.of(Locks.NONE, READ.template() + " WHERE current_setting('transaction_isolation') <> 'serializable'");
@@ -85,8 +85,8 @@ final class PostgresBatch {
     /**
      * Claims the keys in their order, and returns their replies up to and including the first rejection.
      *
-     * @param alone claims a single key that the statements for the whole batch have neither inserted nor found a valid
-     *     record for
+     * @param alone claims one key on its own. It is used if the statements for the whole batch have neither inserted
+     *     the key's row nor found a row that still blocks the key
      */
     static List<Acquisition> claim(
             Session session, List<Claim> claims, PostgresLockBudget locks, SqlFunction<Claim, Acquisition> alone)

@@ -63,9 +63,10 @@ final class PostgresClaim extends StandardClaim {
     }
 
     /**
-     * Returns an SQL condition that is true if the key has a row that is neither released nor an expired success. Such
-     * a duplicate needs no advisory lock. The condition is always false at SERIALIZABLE, where the read would conflict
-     * with the inserts of other transactions.
+     * Returns an SQL condition that is true if the call is a duplicate: its key has a row that is neither released nor
+     * an expired success. A claim skips the advisory locks in that case, because it will insert nothing. At
+     * SERIALIZABLE the condition is always false and reads nothing, because the read would conflict with the inserts of
+     * other transactions.
      */
     static String isDuplicate(String digest, String now) {
         return "CASE WHEN current_setting('transaction_isolation') = 'serializable' THEN FALSE"
@@ -102,8 +103,9 @@ final class PostgresClaim extends StandardClaim {
     }
 
     /**
-     * Tries to take the key's advisory locks, which must happen before an old row of the key is locked. Otherwise one
-     * call could get the advisory locks and another the row's lock, and neither would run.
+     * Tries to take the key's advisory locks. To replace a released or expired row, a claim needs both these locks and
+     * the lock of that row, and must take the advisory locks first. Otherwise two concurrent calls could each get one
+     * kind of lock and give up on the other, and neither would run.
      */
     @Override
     boolean lockKey() throws SQLException {
@@ -116,9 +118,10 @@ final class PostgresClaim extends StandardClaim {
     }
 
     /**
-     * Returns whether another transaction's lock on an old row means that a call holds the key. That is so only if the
-     * row is in progress, because its attempt can still commit after the lease has expired. The lock cannot be another
-     * claim's, because this claim has the key's advisory lock.
+     * Returns whether a call holds the key, given that the key's row is released or expired but locked by another
+     * transaction. That transaction cannot be another claim, because this claim has the key's advisory lock. It can be
+     * the attempt that reserved the row, which may still commit after its lease has expired. So the key counts as held
+     * only if the row is in progress.
      */
     @Override
     boolean countsAsHeld(Row row) {

@@ -12,11 +12,13 @@ import io.idempotent.internal.sql.Sql.Locks;
 import io.idempotent.internal.sql.SqlStatement;
 
 /**
- * Completes a call in the method's transaction on PostgreSQL. A plain UPDATE is cheapest, but at SERIALIZABLE its
- * search would make calls with different keys conflict. Each transaction can choose its isolation level, so the UPDATE
- * checks the level itself, and reads and changes nothing at SERIALIZABLE. An INSERT … ON CONFLICT DO UPDATE from
- * {@link PostgresStatements}, which causes no such conflicts, then completes the call. Once that has been needed, all
- * later calls use it without trying the UPDATE. Thread-safe.
+ * Writes a call's outcome in the method's transaction on PostgreSQL, by one of two statements. A plain UPDATE is
+ * cheapest, but at SERIALIZABLE its index search would make calls with different keys conflict. The INSERT … ON
+ * CONFLICT DO UPDATE from {@link PostgresStatements} causes no such conflicts.
+ *
+ * <p>Each transaction can choose its isolation level, so the UPDATE is tried first, with a condition that makes it do
+ * nothing at SERIALIZABLE. The other statement then completes the call. After that has happened once, all later calls
+ * skip the UPDATE. Thread-safe.
  */
 final class PostgresCompletion {
     private static final String UNLESS_SERIALIZABLE = " AND current_setting('transaction_isolation') <> 'serializable'";

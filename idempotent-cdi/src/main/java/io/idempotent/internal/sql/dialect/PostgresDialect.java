@@ -187,16 +187,19 @@ final class PostgresDialect extends StandardDialect {
         return StatementTimer.SHARED.watch(statement, Duration.ofSeconds(options.statementSeconds()));
     }
 
-    /** Changes nothing, because the advisory locks already keep claims from waiting for each other. */
+    /**
+     * Changes no setting, because a claim on PostgreSQL does not wait for another claim anyway. It first tries to take
+     * an advisory lock on the key, and gives up at once if another transaction has that lock.
+     */
     @Override
     Undo disableLockWaits(Connection connection) {
         return Undo.NOTHING;
     }
 
     /**
-     * Adds a small {@link RetentionMargin} to the retention, so that completing a short call need not update the
-     * indexed expiry. Operations with {@code Recovery.RECONCILE} get no margin, because completing their rows changes
-     * an indexed column anyway.
+     * Adds a small {@link RetentionMargin} to the retention of a new row. A call that completes within that margin can
+     * leave the row's expiry unchanged, which saves an index update. Operations with {@code Recovery.RECONCILE} get no
+     * margin, because completing their rows updates an index anyway.
      */
     @Override
     public Duration initialRetention(Reservation reservation) {
@@ -220,9 +223,12 @@ final class PostgresDialect extends StandardDialect {
     }
 
     /**
-     * Returns whether a call holds the key, and throws if a whole table is locked. PostgreSQL has no gap locks, so any
-     * other wait was for this key. If the key's row is released or past its retention, it counts as held only if a
-     * claim has the key's advisory lock.
+     * Finds out, after a lock timeout, whether a call with the same key holds the lock. Throws if a whole table is
+     * locked. Otherwise the lock was on this key's row, because PostgreSQL does not lock index gaps, and the result is
+     * normally true.
+     *
+     * <p>The exception is a row that is released or past its retention, which no attempt owns. For such a row, the
+     * result is true only if another claim has the key's advisory lock.
      */
     @Override
     public boolean isLockedByCall(Session session, Digest digest) throws SQLException {

@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps claims from filling PostgreSQL's lock table, which all applications on a server share. A claim holds two
- * entries until its transaction ends. One transaction may take half of the table, and one node may take four fifths.
- * Thread-safe.
+ * advisory locks until its transaction ends, and each takes an entry in that table. The claims of one transaction may
+ * take half of the entries, and all claims of one node may take four fifths. Thread-safe.
  */
 final class PostgresLockBudget {
     static final Sql LOCK_TABLE = Sql.of(Locks.NONE, """
@@ -28,8 +28,9 @@ final class PostgresLockBudget {
                    concat_ws('/', inet_server_addr(), inet_server_port())""");
 
     /**
-     * The number of claims that each transaction may make without being counted against the limits on locks. Single
-     * calls therefore still work while large batches use up the node's share of the lock table.
+     * The number of claims that each transaction may always make, even if this node has reached its limit on advisory
+     * locks. It keeps calls with a single key working while large batches use up the node's share of PostgreSQL's lock
+     * table.
      */
     private static final int UNCOUNTED = 4;
 
@@ -88,9 +89,9 @@ final class PostgresLockBudget {
     }
 
     /**
-     * Counts a duplicate call against the limits on advisory locks if it may hold such locks, which it does only at
-     * SERIALIZABLE. Reading the isolation level costs a round trip, so the first few claims of a transaction are
-     * counted without reading it.
+     * Counts the claim of a duplicate call against the limits on advisory locks, if it may hold such locks. A duplicate
+     * holds them only at SERIALIZABLE, but reading the isolation level costs a round trip. So for the first few claims
+     * of a transaction, which the limits always allow, this method simply assumes that locks are held.
      */
     void takeForDuplicate(Session session) throws SQLException {
         if (taken(session) < UNCOUNTED || isSerializable(session)) {

@@ -12,9 +12,10 @@ import io.idempotent.internal.sql.admin.AdminStatement;
 /** The statements and expressions that have their own text on PostgreSQL. */
 final class PostgresStatements {
     /**
-     * The start time of the transaction, in epoch milliseconds. At every isolation level it is not later than the data
-     * that a statement sees. So if a statement finds a lease expired, any renewal that it cannot see was committed
-     * after the expiry. It uses date_part, because EXTRACT computes with slow decimals.
+     * The start time of the transaction, in epoch milliseconds. At every isolation level, a statement sees everything
+     * that was committed before this time. So if a lease has expired by this time, a renewal that the statement does
+     * not see was committed too late to count. The expression uses date_part, because EXTRACT computes with slow
+     * decimals.
      */
     static final String NOW = "CAST(FLOOR(date_part('epoch', now()) * 1000) AS BIGINT)";
 
@@ -28,8 +29,9 @@ final class PostgresStatements {
             ":digest, :tenant, :operation, :key, :new_owner, :fingerprint, :recovery, <<2:CAST(:second_fingerprint AS BYTEA), :of_method,>>";
 
     /**
-     * Inserts a reservation. OFFSET 0 keeps the planner from copying the clock expression into each column, because
-     * every copy would be set up again at each execution.
+     * Inserts a reservation. The subquery reads the clock once for all time columns. OFFSET 0 keeps the planner from
+     * inlining the subquery, which would repeat the clock expression in each column. That would be slower, because
+     * PostgreSQL initialises every expression again at each execution.
      */
     private static final String RESERVE = """
             INSERT INTO {reservation}
@@ -90,10 +92,11 @@ final class PostgresStatements {
             {limit}""";
 
     /**
-     * The assignment that moves {@code lease_until} into the future when a call completes, so that the periodic scan
-     * for expired leases does not read the row. That is needed for rows with {@code Recovery.RECONCILE}, because after
-     * {@code migration-3.sql} the scan's index contains them in every state. All other rows keep their value, so that
-     * their update writes no index (a heap-only update).
+     * The assignment that moves {@code lease_until} into the future when a call with {@code Recovery.RECONCILE}
+     * completes. A periodic scan looks for the expired leases of such calls. After {@code migration-3.sql}, its index
+     * also contains their completed rows, so without this assignment the scan would read those rows again and again.
+     *
+     * <p>The rows of all other calls keep their value, so that their update writes no index (a heap-only update).
      */
     private static final String EXCLUDE_FROM_LEASE_SCAN =
             "lease_until = CASE r.recovery WHEN 'A' THEN r.lease_until ELSE r.expires_at END";
@@ -153,10 +156,12 @@ final class PostgresStatements {
     private PostgresStatements() {}
 
     /**
-     * Builds an upsert that changes one existing row in the method's transaction, at any isolation level. A plain
-     * UPDATE does not work at SERIALIZABLE: its search counts as a read of the index, so calls with different keys
-     * would fail with serialization errors. If the row is gone, the upsert inserts a released row but reports zero
-     * changed rows, so that the transaction is rolled back.
+     * Builds an INSERT … ON CONFLICT DO UPDATE whose only purpose is to update one existing row in the method's
+     * transaction. A plain UPDATE does not work at SERIALIZABLE: its search counts as a read of the index, so calls
+     * with different keys would fail with serialization errors.
+     *
+     * <p>If the row is gone, the statement inserts a dummy row in the state "released". It then reports that it changed
+     * no row, which makes the library roll the transaction back.
      */
     private static String upsert(String idAndDigest, String uniqueColumn, String assignments, String condition) {
         return """

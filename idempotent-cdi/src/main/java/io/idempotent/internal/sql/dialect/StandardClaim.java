@@ -40,8 +40,8 @@ class StandardClaim {
     enum Insert {
         DONE,
         /**
-         * The insert was not tried, or changed nothing. The key may have a row, or another claim that has yet to
-         * commit.
+         * The insert was not tried, or inserted nothing without an error. Either the key may already have a row, or
+         * another transaction may have claimed the key and not yet committed.
          */
         SKIPPED,
         /** The insert was rejected, because the key has a committed row. */
@@ -103,8 +103,8 @@ class StandardClaim {
             } else if (row.isPresent() && isSafeFromPurge(row.get()) && countsAsHeld(row.get())) {
                 return IN_PROGRESS;
             } else if (row.isPresent()) {
-                // A purge may have locked or removed the row. Wait briefly; the next insert shows whether a call holds
-                // the key instead.
+                // The old row could not be deleted, possibly because the purge has locked or removed it. Wait briefly
+                // and try again. If a call holds the key instead, the next insert shows that.
                 SqlDatabase.pause(round);
             }
         }
@@ -116,8 +116,9 @@ class StandardClaim {
     }
 
     /**
-     * Returns whether another transaction's lock on a released or expired row means that a call holds the key. The
-     * default is true, because most databases cannot distinguish a claim's lock from any other.
+     * Returns whether a call holds the key, given that the key's row is released or expired but locked by another
+     * transaction. The lock may belong to a claim that is replacing the row. The default is true, because most
+     * databases do not show whether a lock belongs to a claim.
      */
     boolean countsAsHeld(Row row) {
         return true;

@@ -82,7 +82,7 @@ final class StatementTimer {
         } finally {
             hasThread.set(false);
             if (!running.isEmpty()) {
-                // A statement began while this thread was ending, and needs a new thread.
+                // A statement was registered just as this timer thread was ending. Start a new thread to watch it.
                 startUnlessRunning();
             }
         }

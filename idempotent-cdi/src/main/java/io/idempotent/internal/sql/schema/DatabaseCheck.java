@@ -173,8 +173,9 @@ final class DatabaseCheck {
 
     /**
      * Makes the database parse every statement, and returns a sentence about the first one that it rejects as invalid
-     * or forbidden. Other errors cause only a warning, because a server may not allow parsing without running. So do
-     * errors in the statements for document numbers, which an application may never use.
+     * or forbidden. Any other error causes only a warning, because a server may not allow parsing without running. A
+     * rejected statement for document numbers also causes only a warning, because an application may never use that
+     * feature.
      */
     private Optional<String> rejectedStatement(Session session) {
         Optional<String> unchecked = Optional.empty();

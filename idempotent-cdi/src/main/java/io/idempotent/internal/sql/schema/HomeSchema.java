@@ -108,8 +108,8 @@ public final class HomeSchema {
 
     /**
      * Looks for the one schema that has the library's tables, and returns unqualified names if there is no such schema.
-     * It detects nothing if the product treats schemas as databases, because a routing datasource may then lead to
-     * other servers.
+     * It does not search on a product whose schemas are whole databases. There, a routing datasource may lead to other
+     * servers, on which the detected name could be wrong.
      */
     private TableNames detected(Connection connection) throws SQLException {
         DatabaseMetaData metadata = connection.getMetaData();

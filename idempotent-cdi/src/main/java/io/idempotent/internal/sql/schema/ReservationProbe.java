@@ -15,9 +15,10 @@ import io.idempotent.internal.sql.TableNames;
 import io.idempotent.spi.Reservation;
 
 /**
- * Checks at startup that the database rejects a duplicate key without ending the transaction. The probe inserts one key
- * twice, reads the first row, and rolls back. If the duplicate undid that row, a replay in the caller's transaction
- * would let the caller commit only a part of its work.
+ * Checks at startup that an insert which violates the unique constraint fails alone, and does not roll its whole
+ * transaction back. The probe inserts one key twice, checks that the first row still exists, and rolls back. The
+ * library relies on this when a duplicate call tries to claim its key in the caller's transaction. Otherwise the caller
+ * would lose its earlier work unnoticed, and commit only the rest.
  */
 final class ReservationProbe {
     private static final Duration LONG_AGO = Duration.ofDays(365);
@@ -55,8 +56,8 @@ final class ReservationProbe {
 
     /**
      * Returns a problem if a row that was just inserted appears to have expired long ago. That shows that its time
-     * columns are too small: some databases silently store a column's largest value in place of one that does not fit,
-     * and as a time that value lies in 1970.
+     * columns are too small for milliseconds since 1970. Some databases then silently store the largest value that
+     * fits, and the largest 32-bit value means a day in January 1970.
      */
     private static Optional<String> checkTimeColumns(Row row) {
         return Math.min(row.leaseLeft(), row.retentionLeft()) > -LONG_AGO.toMillis()

@@ -161,8 +161,9 @@ public final class Schema {
             return;
         }
         if (!connection.getAutoCommit()) {
-            // The lock that lets only one node change the tables is a row, and without auto-commit nothing would commit
-            // that row. So take no lock, and run only the CREATE statements, which some databases commit by themselves.
+            // Nodes normally take a lock before they change the tables, by inserting a row. Without auto-commit,
+            // nothing would commit that row, so the lock cannot be used. Run only the CREATE statements, which some
+            // databases commit by themselves.
             run(
                     connection,
                     pending.stream()
@@ -189,9 +190,10 @@ public final class Schema {
     }
 
     /**
-     * Returns the DDL statements for the tables, indexes, functions and migrations that are missing. IF NOT EXISTS is
-     * not enough, because such a statement still waits for all open transactions. It also looks only in the current
-     * schema, where a new table would hide the existing one that has the records.
+     * Returns the DDL statements for the tables, indexes, functions and migrations that are missing. Running all
+     * statements with IF NOT EXISTS would be simpler, but has two drawbacks. Such a statement waits for all open
+     * transactions even if nothing is missing. It also checks only the current schema, so it could create an empty
+     * table that hides the real one in another schema.
      */
     private List<String> pending(Connection connection, Tables tables) throws SQLException {
         List<String> pending = new ArrayList<>();
@@ -241,9 +243,10 @@ public final class Schema {
     }
 
     /**
-     * Returns the path of the dialect's original schema script, against which existing tables are checked. The current
-     * script has other indexes, which must not be added to existing tables. Building an index blocks writers, and older
-     * nodes may need the original indexes.
+     * Returns the path of the schema script from which missing objects are added to a database that already has the
+     * tables. That is the dialect's script as it was first released, because the current script has different indexes.
+     * Existing tables must not get those automatically: building an index blocks writers, and nodes of an older release
+     * may need the original indexes.
      */
     private String originalScript() {
         String original = "io/idempotent/internal/sql/" + database.dialect().name() + "/" + FIRST_SCRIPT;

@@ -15,9 +15,9 @@ import io.idempotent.internal.sql.TableNames;
 import io.idempotent.spi.Digest;
 
 /**
- * Lets one node at a time change the tables. The lock is a committed row in the table of document numbers, under a
- * digest that no real counter has. A row lock would not work, because some databases commit around DDL, which would
- * release it.
+ * Lets one node at a time change the tables. A node takes the lock by committing a special row in the table of document
+ * numbers, and releases it by deleting that row. The row has a digest that no real counter has. An ordinary database
+ * lock would not work: it ends with its transaction, and some databases commit at every DDL statement.
  */
 final class SchemaLock implements AutoCloseable {
     private static final Duration POLL = Duration.ofMillis(50);
@@ -58,8 +58,9 @@ final class SchemaLock implements AutoCloseable {
                 return lock;
             } catch (SQLException failure) {
                 OptionalLong holder = lock.holder();
-                // The insert has failed. If nobody holds the lock, another node may just have released it, so try
-                // again. If that happens twice in a row, the insert fails for another reason.
+                // The insert of the lock's row has failed, usually because another node holds the lock. If nobody holds
+                // it now, it may just have been released, so try again. If nobody holds it after two consecutive
+                // failures, the error has another cause.
                 if (holder.isEmpty() && wasUnlocked) {
                     throw failure;
                 }

@@ -86,8 +86,9 @@ final class SingleDatabase implements Route {
     }
 
     /**
-     * Returns the URL and catalog of a connection, or empty if they cannot be read. The catalog is ignored if a schema
-     * is configured, because some databases call a schema a catalog, and tenants may then switch it.
+     * Returns the URL and catalog of a connection, or empty if they cannot be read. The catalog is ignored if the
+     * schema of the library's tables is configured. Some databases call a schema a catalog, and an application may
+     * switch it for each tenant. That is harmless then, because the statements name the configured schema.
      */
     private Optional<Address> address(Connection connection) throws SQLException {
         try {
@@ -99,8 +100,9 @@ final class SingleDatabase implements Route {
             return Optional.of(new Address(
                     url.substring(0, end), isSchemaConfigured ? "" : String.valueOf(connection.getCatalog())));
         } catch (SQLException broken) {
-            // A driver may ask the server for the catalog. The server reports a rollback or a failover only once, so
-            // such an error must not be swallowed.
+            // Reading the catalog may have sent a query, which may have received the error for a rollback or a
+            // failover. The server sends such an error only once, so rethrow it; otherwise the transaction would not
+            // learn of it.
             if (SqlFailures.isLockConflict(broken) || SqlFailures.isOutage(broken)) {
                 throw broken;
             }

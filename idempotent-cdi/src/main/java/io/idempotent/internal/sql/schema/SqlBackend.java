@@ -178,8 +178,9 @@ public final class SqlBackend {
         int overhead = OutcomeCipher.overhead(settings.encryption());
         List<String> problems = problems(database, settings.schema(), settings.maxResult(), overhead, warnings);
         if (problems.isEmpty()) {
-            // This must come after the checks above, which test the pool's own connections. After findPayaraPool(), the
-            // library reuses the transaction's connection instead of asking the pool.
+            // This must come after the checks above, which test the connections that the pool hands out. After
+            // findPayaraPool(), the library reuses the transaction's connection, so those checks would not reach the
+            // pool.
             if (PayaraPool.isBehind(database.source())) {
                 database.findPayaraPool();
             }
@@ -249,8 +250,9 @@ public final class SqlBackend {
     }
 
     /**
-     * Returns whether connections report auto-commit mode although they are enlisted in a transaction. Some pools do
-     * that for the first connection of a transaction and others for a later one, so two are checked.
+     * Returns whether the pool's connections report auto-commit mode although they take part in a transaction. Some
+     * pools do that only for the first connection that a transaction obtains, and others only for later ones. So this
+     * method obtains two connections in one transaction.
      */
     private static boolean reportsAutoCommit(SqlDatabase database) throws Exception {
         return database.callInNewTransaction(() -> {
