@@ -68,8 +68,8 @@ public final class AsyncDriver extends CallDriver {
 
     /**
      * Returns whether this call is nested in a call with the same key that runs on this thread without a transaction.
-     * Such a call is not handed to a worker thread: the worker could not see the enclosing call, and no store needs to
-     * be asked.
+     * The nested call then runs as a part of the enclosing call, without asking the store. It must stay on this thread,
+     * because a worker thread could not see the enclosing call.
      */
     private boolean isPartOfRunning(Call call) {
         return gate.innermost()

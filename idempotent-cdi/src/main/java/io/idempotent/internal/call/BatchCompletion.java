@@ -28,8 +28,10 @@ import io.idempotent.spi.Transition;
 /**
  * Records the items of one batch as done, and fails the batch if the database has rolled it back unnoticed. That
  * happens if an item catches an error such as a deadlock, and the database silently continues in a new transaction
- * ({@link TransactionGuard#mayRestart}). Checking that the keys are still claimed is not enough, because DDL in an
- * earlier item commits all claims.
+ * ({@link TransactionGuard#mayRestart}).
+ *
+ * <p>The rows that claim the items' keys cannot prove that no rollback has happened. A DDL statement in an earlier item
+ * commits all of those rows, and they then survive a rollback.
  */
 sealed interface BatchCompletion {
     /**
@@ -74,8 +76,8 @@ sealed interface BatchCompletion {
 
     /**
      * Lets each item of the batch write its own outcome when it ends. If the database rolls back during an item, the
-     * outcome of the previous item disappears, which reveals the rollback. If the previous item leaves no record, a
-     * temporary row ({@link BatchMarker}) serves that purpose.
+     * outcome of the previous item disappears, which reveals the rollback. If the previous item writes no record, a
+     * temporary row ({@link BatchMarker}) is inserted, whose disappearance reveals the rollback instead.
      */
     record OneByOne(
             GuardedTransaction guarded,
@@ -139,8 +141,8 @@ sealed interface BatchCompletion {
                 throw new TransactionLostException(call.operation().name(), ROLLED_BACK + ".", null);
             }
             BatchMarker.requireApplied(call.operation().name(), reply);
-            // If the database rolls back later, it erases all of these outcomes or none. So only the first record needs
-            // to be checked before the commit.
+            // These outcomes were written together, so a later rollback erases either all of them or none. It is
+            // therefore enough to check the first item's record before the commit.
             items.stream().findFirst().ifPresent(guarded::completed);
         }
     }

@@ -42,9 +42,9 @@ import io.idempotent.spi.Digest;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the calls of one batch in one transaction. All keys are acquired first, sorted by digest, so that two batches
- * with common keys cannot each get a part of them. Each call that is not a duplicate then runs as an ordinary attempt
- * in the batch's transaction. An instance is used once, by one thread.
+ * Runs the calls of one batch in one transaction. All keys are acquired first, in the order of their digests. The fixed
+ * order prevents two batches with common keys from each locking a key that the other needs. Each call that is not a
+ * duplicate then runs as an ordinary attempt in the batch's transaction. An instance is used once, by one thread.
  */
 public final class BatchDriver {
     private final Supplier<Optional<Transaction>> transactions;

@@ -213,9 +213,11 @@ public abstract sealed class CallDriver permits SyncDriver, AsyncDriver {
     }
 
     /**
-     * Returns whether the caller's transaction may be the transaction of the JAX-RS resource method. Returns false if
-     * this call is nested in an idempotent call that runs outside that transaction, because the outer call would be
-     * recorded as done in spite of a rollback.
+     * Returns whether the caller's transaction may be the one in which the JAX-RS resource method runs. If so, its
+     * rollback can be checked against the HTTP response.
+     *
+     * <p>Returns false if this call is nested in another idempotent call that does not run in the caller's transaction.
+     * A rollback of that transaction would not prevent the outer call from being recorded as done.
      */
     private boolean mayBeOfResource(Transaction callers) {
         return gate.innermost().map(outer -> outer.state().isIn(callers)).orElse(true);

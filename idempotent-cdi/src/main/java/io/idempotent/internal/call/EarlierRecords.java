@@ -30,8 +30,8 @@ final class EarlierRecords {
         }
         AtomicReference<Match> match = new AtomicReference<>(Match.DIFFERENT);
         Acquisition found = store.inspect(call.digest(), stored -> {
-            // Compare with the current fingerprint, too, because another call may have replaced the record since the
-            // store reported the mismatch.
+            // Compare the stored fingerprint with this call's own fingerprint, too, and not only with those from older
+            // rules. Another call may have replaced the record since the store reported the mismatch.
             match.set(
                     stored.equals(call.fingerprint())
                             ? Match.SAME
@@ -42,12 +42,13 @@ final class EarlierRecords {
     }
 
     /**
-     * Returns the reply for a record whose fingerprint cannot be compared with the request's, so that the record may
-     * belong to this request or to another. A replay could return the wrong response, and telling the client to use a
-     * new key could make it pay twice. So the request is rejected as a conflict.
+     * Returns the reply for a record whose fingerprint has an old format that cannot be compared with this call's
+     * fingerprint. The record may be from the same request or from a different one. A replay could thus return the
+     * wrong response, and telling the client to use a new key could make it pay twice. So the call is rejected as a
+     * conflict.
      *
-     * <p>Only the oldest fingerprint format (format 1) cannot be compared. A record that is certainly newer is
-     * therefore reported as a real mismatch.
+     * <p>Only the oldest fingerprint format (format 1) has this problem. If the record's outcome shows that the record
+     * is newer, the fingerprints really differ, and the reply is a mismatch.
      */
     private static Acquisition uncompared(Call call, Acquisition found) {
         if (found instanceof Acquisition.Succeeded done) {

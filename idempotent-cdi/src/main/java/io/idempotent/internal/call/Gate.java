@@ -234,11 +234,12 @@ final class Gate {
         Optional<Attempt> held = transaction
                 .flatMap(found -> found.get(call.digest()))
                 .map(Attempt.class::cast)
-                // Ignore an attempt that has already ended. A failed asynchronous call releases its key while its
-                // transaction is still open.
+                // Ignore an attempt that has already ended. The transaction can still refer to one, because a failed
+                // asynchronous call releases its key before the transaction ends.
                 .filter(attempt -> attempt.state().store() instanceof StoreState.Open);
         // A nested call with the same key runs as a part of the enclosing call, until the enclosing call has written
-        // its outcome. After that it is a duplicate, for example if an observer makes it just before the commit.
+        // its outcome. A nested call that comes later is a duplicate. For example, a CDI observer can make such a call
+        // just before the commit.
         Optional<Attempt> around = running(call.digest())
                 .filter(attempt ->
                         attempt.completion().flatMap(Completion::outcome).isEmpty())
@@ -258,8 +259,9 @@ final class Gate {
             return fromOwnTransaction(
                     call, held.get(), joins || call.operation().isAsync());
         }
-        // If an earlier attempt in this transaction held and released the key, reuse that attempt's owner id. The key
-        // stays locked for that id until the transaction ends, also in a cache in front of the database.
+        // If an earlier attempt in this transaction held and released the key, reuse that attempt's owner id. Until the
+        // transaction ends, the database and any cache in front of it still lock the key for that id, so a new id could
+        // not acquire the key.
         Owner owner = held.map(attempt -> attempt.hold().owner()).orElseGet(Owner::fresh);
         long askedAt = ticker.getAsLong();
         return joins && mayClaim && call.operation().recordsInTransaction()
@@ -279,8 +281,9 @@ final class Gate {
         Acquisition reply;
         if (SkipCheck.appliesTo(call)) {
             // A failed attempt may have left a claim that a background thread is about to release. Wait for that
-            // release, or this call would be skipped although nothing runs. Calls without whenInProgress = SKIP are
-            // retried by their callers, so they do not block their connection by waiting here.
+            // release, or this call would be skipped as "in progress" although nothing runs. Only calls with
+            // whenInProgress = SKIP wait, because waiting occupies a connection. Other calls are rejected, and their
+            // callers retry them.
             recorder.awaitEnd(call);
             reply = SkipCheck.ask(call, recorder.unreleased(), store -> claimIn(store, call, owner));
         } else {
@@ -341,8 +344,10 @@ final class Gate {
 
     /**
      * Returns how long a duplicate waits for the first call, or empty if it does not wait. It waits if
-     * {@code whenInProgress} is {@code WAIT}. It also waits if the first call has committed and only its HTTP response
-     * has yet to be stored, provided that the outcome can be replayed even if that response never arrives.
+     * {@code whenInProgress} is {@code WAIT}.
+     *
+     * <p>With any other setting, it waits in one case: the first call has committed, and only its HTTP response has yet
+     * to be stored. This requires an outcome that can still be replayed if that response is never stored.
      */
     private Optional<Duration> waitLimit(Call call, Acquisition reply) {
         if (call.definition().whenInProgress() == WhenInProgress.WAIT
@@ -379,9 +384,9 @@ final class Gate {
     }
 
     /**
-     * Asks the store again for the key on behalf of a waiting duplicate. Each request uses a new owner id, so that the
-     * store does not mistake it for a repetition of an earlier request. If the key is acquired, its lease counts from
-     * this request, and not from the start of the wait.
+     * Asks the store again for the key on behalf of a waiting duplicate. Each try uses a new owner id, so that the
+     * store does not mistake it for a repetition of an earlier try. If the key is acquired, the lease counts from this
+     * try, and not from the start of the wait.
      */
     private Acquisition askAgain(Call call, long askedAt) {
         Duration waited = Duration.ofNanos(ticker.getAsLong() - askedAt);
@@ -434,8 +439,8 @@ final class Gate {
         }
         Acquisition.Refused rejected = (Acquisition.Refused) reply;
         return switch (rejected.why()) {
-            // The success status of acknowledgeInDoubt is not used for a nested call. The enclosing call fails with
-            // this exception, and its client would get that status, too.
+            // With acknowledgeInDoubt, this exception is mapped to a success status. Leave that status out for a nested
+            // call: the exception also fails the enclosing call, whose client must not get a success.
             case IN_DOUBT ->
                 new InDoubtException(
                         operation,

@@ -77,9 +77,9 @@ public final class KeylessRollback {
     }
 
     /**
-     * Marks the transaction for rollback if the result has an HTTP error status. If Java code has called the method
-     * within its own transaction, nothing is marked, because that code would lose its work without getting an
-     * exception.
+     * Marks the transaction for rollback if the result has an HTTP error status. Nothing is marked if Java code has
+     * called the method and the transaction belongs to that caller, because the caller would lose its work without
+     * getting an exception.
      */
     private void returned(Transaction transaction, @Nullable Object result) {
         if (result != null
@@ -103,8 +103,9 @@ public final class KeylessRollback {
     }
 
     /**
-     * Classifies the HTTP status of a result or exception. Status 400 is classified as a final result here. In a call
-     * with a key it counts as "not done", but only so that a forged request cannot use up the key.
+     * Classifies the HTTP status of a result or exception, to decide whether the transaction rolls back. Status 400 is
+     * treated like a status that {@code replayStatuses} lists. A call with a key treats 400 as "not done", but only so
+     * that a forged request cannot use up the key. Without a key, that reason does not apply.
      */
     private Kind status(Object outcome) {
         Set<Integer> finalStatuses = new HashSet<>(operation.definition().replayStatuses());

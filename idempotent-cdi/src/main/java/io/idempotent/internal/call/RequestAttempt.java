@@ -91,9 +91,9 @@ public final class RequestAttempt implements PendingAnswer {
     }
 
     /**
-     * Delays the recording of the HTTP response until the given stage completes. The attempt would ignore a response
-     * that arrives before the asynchronous method has ended, because it would take it for the server's timeout
-     * response.
+     * Delays the recording of the HTTP response until the given stage completes. A response must not be reported before
+     * the asynchronous method has ended. The attempt would assume that the server had sent it after a timeout, and
+     * would ignore it.
      */
     void holdResponseUntil(CompletionStage<?> end) {
         recorded.set(end);

@@ -15,9 +15,10 @@ import io.idempotent.spi.AnswerFormat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when to pass on the value that a resource method gives to {@code AsyncResponse.resume}. The method may resume
- * before it has returned, but its attempt cannot end until it has. The response cannot always wait that long, because
- * JAX-RS filters and writers may need the thread-local state of the resuming thread.
+ * Decides when the value that a resource method gives to {@code AsyncResponse.resume} is reported to the attempt and
+ * sent to the client. The application may call {@code resume} before the method has returned, but the attempt cannot
+ * end until the method has returned. The response cannot always be delayed until then, because JAX-RS filters and
+ * writers may need the thread-local state of the thread that called {@code resume}.
  */
 public final class Resumption {
     /**

@@ -39,8 +39,8 @@ final class SkipCheck {
      */
     static Acquisition ask(Call call, UnreleasedKeys unreleased, Function<IdempotencyStore, Acquisition> step) {
         IdempotencyStore store = call.operation().store();
-        // Retry a pending release of the key before claiming it. The claim's first read can fix the transaction's
-        // snapshot, which would not show a later release.
+        // If an earlier release of the key has failed, retry it before claiming the key. Afterwards it could be too
+        // late: from its first read on, the transaction may see a snapshot that does not show the release.
         boolean isUnlocked = unreleased.unlock(call.digest());
         Acquisition first = step.apply(store);
         if (mayBeReleased(call, first)) {

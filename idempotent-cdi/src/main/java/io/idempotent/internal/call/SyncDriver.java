@@ -125,9 +125,9 @@ public final class SyncDriver extends CallDriver {
     }
 
     /**
-     * Runs a call that claims its key inside the method's own transaction, together with that transaction. Only after
-     * the transaction has ended is it known whether it committed. So this method then checks again whether the caller
-     * may get the result, and throws if not.
+     * Runs the whole transaction of a call that claims its key inside the method's own transaction. The call ends
+     * before the commit, when nobody knows yet whether the commit will succeed. So this method checks again after the
+     * transaction has ended, and throws if the caller must not get the result.
      *
      * @param transaction begins the transaction, makes the call in it, and ends it
      * @param last returns the attempt that ran in the transaction, if any; the last attempt if an interceptor retried
@@ -154,8 +154,9 @@ public final class SyncDriver extends CallDriver {
     }
 
     /**
-     * If the state still shows an active transaction, records that it has ended with an unknown outcome. The
-     * transaction is over by now, and the transaction manager would have reported a commit.
+     * Records that the transaction has ended with an unknown outcome, if the state still shows it as active. This
+     * method is called after the transaction is over. So an active state means that the transaction manager never
+     * reported the end, which it would have done after a commit.
      */
     private static AttemptState withEndedTransaction(AttemptState state) {
         return state.transaction() instanceof TransactionState.Active active

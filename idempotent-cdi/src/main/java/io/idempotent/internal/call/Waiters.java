@@ -45,8 +45,8 @@ public final class Waiters {
     }
 
     /**
-     * Polls the store until its reply is not "in progress" or the time limit is reached, and returns the last reply.
-     * Returns the first reply at once if too many calls are already waiting.
+     * Polls the store until its reply is not "in progress" or the time limit is reached, and returns the last reply. If
+     * too many calls are already waiting, returns the reply {@code first} at once.
      */
     Acquisition until(Duration limit, Acquisition first, Supplier<Acquisition> again) {
         if (!places.tryAcquire()) {
