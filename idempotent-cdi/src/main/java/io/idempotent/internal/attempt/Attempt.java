@@ -44,8 +44,8 @@ public final class Attempt {
     private final long startedAt;
 
     /**
-     * The time at which the key was acquired. The period of a scheduled job counts from this time. The clock is read
-     * after the store has replied, so that the period never ends too early.
+     * The time at which the key was acquired. For a job that may run once per period, the period starts at this time.
+     * The time is read after the store has replied, and not before, so that the period never ends too early.
      */
     private final long acquiredAt;
 
@@ -223,8 +223,9 @@ public final class Attempt {
                 rules.rollsBackAsAnyException(failure)
                         || rules.rollsBackAsInfrastructure(failure)
                         || call.definition().hasPeriod();
-            // Whether an unchecked exception rolls back is left to the container. Only for an asynchronous method does
-            // the library decide, because the container does not see a failure inside a CompletionStage.
+            // For an exception that replayOn lists, the library decides on the rollback only if the exception is
+            // checked or the method is asynchronous. The container handles unchecked exceptions itself, but does not
+            // see one that fails a CompletionStage.
             case REPLAYED, REPLAYED_TIMEOUT ->
                 rules.rollsBackAsAnyException(failure)
                         && (TransactionRules.isChecked(failure.getClass())

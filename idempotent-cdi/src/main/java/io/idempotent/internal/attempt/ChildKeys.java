@@ -22,8 +22,9 @@ import io.idempotent.spi.Transition;
  * downstream systems. Thread-safe.
  *
  * <p>This class also detects a retry that reuses child keys with a changed payload. A child key does not depend on the
- * payload, so the downstream system would treat that retry as a duplicate of the failed attempt. For example, it would
- * confirm the earlier charge of 10 while the method credits 500.
+ * payload, so the downstream system would treat that retry as a duplicate of the failed attempt. For example, the
+ * failed attempt charged 10, and the retry asks for 500. The payment provider would only confirm the earlier charge,
+ * but the method would credit 500.
  */
 public final class ChildKeys {
     private final Call call;
@@ -43,9 +44,10 @@ public final class ChildKeys {
     }
 
     /**
-     * Returns the store that remembers whether a failed attempt sent keys to downstream systems, or empty if that is
-     * not tracked for this call. It is not tracked for a claim, which leaves no record if it fails. Nor is it tracked
-     * for a key that is meant to run repeatedly, because each run may have a new payload.
+     * Returns the store that remembers whether a failed attempt sent derived idempotency keys to downstream systems, or
+     * empty if that is not tracked for this call. It is not tracked if the call claims its key, because the rollback of
+     * a failed call then leaves no record. Nor is it tracked for a key that is meant to run repeatedly, such as a
+     * periodic job's, because each run may have a new payload.
      */
     private static Optional<ChildKeyUse.Store> storeOf(Call call, Hold hold) {
         boolean isBound = hold.fence().isPresent()
@@ -63,9 +65,9 @@ public final class ChildKeys {
     }
 
     /**
-     * Returns false if the call must be rejected, because an earlier attempt sent the same keys to downstream systems
-     * with another payload. An attempt that crashed could not record what it sent. It is assumed to have sent such keys
-     * if the operation lists any in its {@code childKeys} attribute.
+     * Returns false if the call must be rejected, because an earlier attempt sent the same derived idempotency keys to
+     * downstream systems with another payload. An attempt that crashed could not record whether it sent any. It is
+     * assumed to have done so if the operation's {@code childKeys} attribute is not empty.
      */
     public boolean admit() {
         boolean wereUsed = earlier.filter(ChildKeyUse::isCertain).isPresent()
@@ -107,8 +109,9 @@ public final class ChildKeys {
     }
 
     /**
-     * Returns whether the record must note, after the key is released, that keys may have been sent to downstream
-     * systems. The next attempt needs that note to detect a changed payload.
+     * Returns whether the released record must note that idempotency keys derived from this call's key may have been
+     * sent to downstream systems. The note lets the next attempt detect that it would send the same keys with a changed
+     * payload.
      */
     boolean mustRecordUse() {
         return store.isPresent() && (areUsed.get() || earlier.isPresent());

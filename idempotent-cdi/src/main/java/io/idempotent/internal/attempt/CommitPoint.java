@@ -55,8 +55,8 @@ public final class CommitPoint {
     public @Nullable Object around(Attempt attempt, Callable<? extends @Nullable Object> rest) throws Exception {
         AttemptState state = attempt.state();
         if (state.transaction().endedAs(End.COMMITTED)) {
-            // An interceptor is retrying the whole transaction, but the failed run has committed, so no further run may
-            // start.
+            // An interceptor is retrying the whole transaction after an exception. But the transaction of the earlier
+            // run committed in spite of that exception, so the method must not run again.
             throw IdempotencyException.of(Refusal.FAILED, attempt.operationName());
         }
         if (!state.isInProgress()) {
@@ -126,9 +126,11 @@ public final class CommitPoint {
     }
 
     /**
-     * Prevents a claim from reporting a wrong outcome if its transaction commits before the method has ended. A claim
-     * writes an outcome in advance: a success for a {@code void} method, or a placeholder that means "still running".
-     * After such an early commit neither is true, so it is replaced by an outcome that means "no result is available".
+     * Prevents a wrong outcome from being stored if the transaction commits before the method has ended.
+     *
+     * <p>A call that claims its key writes an outcome before the method runs: a success for a {@code void} method, or a
+     * placeholder that means "still running". Neither may become the final outcome of an unfinished method. So just
+     * before such an early commit, the outcome is replaced by one that means "no result is available".
      */
     public void guardPresumedSuccess(Attempt attempt) {
         AttemptState state = attempt.state();

@@ -98,8 +98,8 @@ public sealed interface CompletionSteps {
      */
     record External() implements CompletionSteps {
         /**
-         * Checks that the attempt still holds its key, and acquires the key again if the lease may have expired. This
-         * is the last chance for such a store to prevent the commit.
+         * Checks that the attempt still holds its key, and acquires the key again if the lease may have expired. The
+         * store takes no part in the method's transaction, so this check is its last chance to prevent the commit.
          */
         @Override
         public Transition write(Attempt attempt, Completion completion) {

@@ -110,10 +110,11 @@ final class EndingWarnings {
     }
 
     /**
-     * Returns whether an exception that {@code replayOn} lists was not stored, because the library rolled back the
-     * transaction that had claimed the key. This deserves a warning, because it changes behavior: without
-     * {@code idempotent.rollback-on-any-exception}, an EJB commits after such an exception, and duplicates get the
-     * exception replayed.
+     * Returns whether an exception that {@code replayOn} lists was lost: the library rolled back the transaction that
+     * had claimed the key, so the exception was not stored.
+     *
+     * <p>The setting {@code idempotent.rollback-on-any-exception} causes that rollback. Without the setting, an EJB
+     * would commit, and duplicates would get the exception replayed. The application is warned of this difference.
      */
     private static boolean losesReplayedException(AttemptState state) {
         return state.key() == Ownership.CLAIMED

@@ -51,7 +51,8 @@ public final class EventPublisher {
     }
 
     /**
-     * Returns the current time as the start of a call. The value is only meaningful as an argument to this publisher.
+     * Returns the current time, which the caller later passes to this publisher as the start time of a call. The value
+     * has no meaning elsewhere.
      */
     public long begin() {
         return observer.isPresent() ? ticker.getAsLong() : 0;

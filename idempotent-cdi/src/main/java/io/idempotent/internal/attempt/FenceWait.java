@@ -16,9 +16,10 @@ import io.idempotent.internal.state.Transaction.End;
 import io.idempotent.internal.store.LayeredStore;
 
 /**
- * Makes a method wait until its key's reservation is on disk before it gets its fencing token, the number that grows
- * with each reservation of the key. A reservation may commit without waiting for the disk ({@link AsyncCommit}). After
- * a crash, the database could then issue the same number again.
+ * Makes a method that asks for its fencing token wait until the reservation of its key is on disk. The token is a
+ * number that grows with each reservation of the key. A reservation may commit without waiting for the disk
+ * ({@link AsyncCommit}). A crash of the database could then lose the reservation, and the next attempt would get the
+ * same number.
  */
 final class FenceWait {
     private static final Duration DISK_TIMEOUT = Duration.ofSeconds(5);

@@ -116,24 +116,26 @@ public final class GuardedTransaction {
     }
 
     /**
-     * Notes that {@code next} runs directly after {@code item} in a batch, with no application code in between. If a
-     * rollback undoes the record of {@code item}, the key of {@code next} must be released as well.
+     * Notes that {@code next} runs directly after {@code item} in a batch, with no application code in between. A
+     * rollback that undoes the record of {@code item} may then have happened while {@code next} ran, so the key of
+     * {@code next} must be released as well.
      */
     public void follows(Attempt item, Attempt next) {
         nextItems.put(item, next.hold());
     }
 
     /**
-     * Returns whether a rollback has erased the recorded outcome of a call, but left the claim on its key in place.
-     * That happens if DDL has committed the claim, or after a rollback to a savepoint.
+     * Returns whether a rollback has erased the outcome of a call, although the row with which the call claimed its key
+     * still exists. The row survives if a DDL statement committed it before the rollback, or if the rollback only went
+     * back to a savepoint.
      */
     public boolean hasUndoneCompletion() {
         List<Hold> holds = List.copyOf(unchecked);
         if (holds.isEmpty()) {
             return false;
         }
-        // From now on, only the last of these records needs checking: a later rollback that erases any of their
-        // outcomes also erases the last one.
+        // The records are checked below. The next check need only repeat the newest of them, because a later rollback
+        // that erases any of their outcomes also erases the newest outcome.
         unchecked.clear();
         unchecked.add(holds.get(holds.size() - 1));
         return guard.hasProvisional(holds);
@@ -168,8 +170,8 @@ public final class GuardedTransaction {
             return new Cleanup(
                     claim.hold(), List.of(), () -> warnings.each(Message.BATCH_PARTLY_COMMITTED, LEFT_TO_OPERATOR));
         }
-        // Also release the key of the batch's next item. That item can only be recorded as done if it caught the
-        // exception of the rollback, and later DDL then committed its record.
+        // Release the key of the batch's next item, too. The rollback that undid this item happened while the next item
+        // ran. If that item caught the exception and later DDL committed its record, it is wrongly recorded as done.
         List<Hold> released = Stream.concat(Stream.ofNullable(nextItems.get(claim)), Stream.of(claim.hold()))
                 .toList();
         return new Cleanup(claim.hold(), released, () -> ProvisionalClaim.warn(warnings));
@@ -188,10 +190,11 @@ public final class GuardedTransaction {
     }
 
     /**
-     * Registers a call that has been recorded as done in its caller's transaction, which now continues. Before the
-     * commit, a check fails the transaction if the database has silently rolled the call back. The check reads the
-     * records of the first and the last such call: a rollback erases the first one, or the last one if DDL has already
-     * committed the first.
+     * Registers a call that has been recorded as done in its caller's transaction, which continues after the call.
+     * Before the commit, a check fails the transaction if the database has silently rolled the call back.
+     *
+     * <p>The check reads the records of the first and the last registered call. A rollback normally erases the first
+     * record. If a DDL statement has committed that record, it survives, and only a later record can show the rollback.
      */
     public void completed(Attempt attempt) {
         unchecked.add(attempt.hold());
@@ -209,9 +212,11 @@ public final class GuardedTransaction {
 
     /**
      * Returns whether the database may have rolled back and silently continued in a new transaction. The sign of that
-     * is a call whose recorded outcome is missing. A rollback to a savepoint leaves the same sign, but is harmless. So
-     * a missing outcome is tolerated if the transaction is provably still the same: its id is unchanged, or the first
-     * call's outcome is still present and uncommitted.
+     * is a call whose recorded outcome is missing.
+     *
+     * <p>An outcome is also missing after a rollback to a savepoint, which is harmless. So a missing outcome is
+     * tolerated if the transaction is provably still the same. Either its id is unchanged, or the outcome of its first
+     * idempotent call is still present and uncommitted.
      */
     private boolean mayHaveRestarted(Hold first, Optional<String> id) {
         Hold last = Objects.requireNonNull(lastCompleted.get());
@@ -226,8 +231,9 @@ public final class GuardedTransaction {
     }
 
     /**
-     * Rolls back and throws if an earlier call with this key in the same transaction has been undone, so that its
-     * result is not replayed. This check applies to every database.
+     * Rolls back and throws if the database has undone an earlier call with the same key in this transaction. Otherwise
+     * the result of that undone call would be replayed. Unlike the other checks of this class, this one applies to
+     * every database.
      */
     public static void requireNotUndone(Transaction transaction, Attempt held) {
         if (held.state().key() != AttemptState.Ownership.CLAIMED

@@ -39,9 +39,11 @@ public final class JoinedCalls {
     }
 
     /**
-     * Checks the collected calls just before the request responds with a success status.
+     * Checks the idempotent calls that ran in the resource method's transaction, just before the HTTP request responds
+     * with a success status.
      *
-     * @throws TransactionLostException if that response would hide a rollback from the client
+     * @throws TransactionLostException if the transaction was rolled back, and the success status would hide that from
+     *     the client
      */
     public void beforeSuccess() {
         List<Attempt> joined = List.copyOf(attempts.values());

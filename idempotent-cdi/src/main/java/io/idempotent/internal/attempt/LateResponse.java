@@ -83,12 +83,16 @@ public final class LateResponse implements PendingAnswer {
         if (latest.equals(before)) {
             return true;
         }
-        // The record cannot be updated while the transaction is open, because the transaction locks it.
+        // The response cannot be added while the method's transaction is open, because that transaction locks the
+        // record.
         return !(attempt.state().transaction() instanceof TransactionState.Active)
                 && (!describes(before) || attempt.awaitedResponse().store(latest) == Transition.APPLIED);
     }
 
-    /** Returns whether the response was built from the stored outcome, and not from the error of a failed commit. */
+    /**
+     * Returns whether the HTTP response reflects the stored outcome of the call. It does not if, for example, the
+     * commit failed and the response shows that error.
+     */
     private boolean describes(Bytes stored) {
         AttemptState state = attempt.state();
         if (state.call() instanceof CallState.Threw) {

@@ -6,9 +6,9 @@ import java.time.Duration;
 import java.util.function.LongSupplier;
 
 /**
- * Tracks on this node when the lease of one attempt expires. The lease is counted on a monotonic clock from just before
- * the store was asked, so this node never believes in a lease that has expired in the store. A renewal that is
- * confirmed after the expiry does not revive the lease. Thread-safe.
+ * Tracks on this node when the lease of one attempt expires. This node counts the lease on a monotonic clock, from just
+ * before it asked the store. The store starts counting later, so the lease never expires there while this node still
+ * relies on it. A renewal that is confirmed after the expiry does not revive the lease. Thread-safe.
  */
 final class Lease {
     private final LongSupplier ticker;

@@ -90,7 +90,8 @@ public final class OutcomeRecorder {
      */
     public CompletionDecision responded(Attempt attempt, ResponseState.Response response) {
         UnaryOperator<AttemptState> event = state -> state.responded(response);
-        // The request scope of an asynchronous method can end before the response arrives, so keep waiting for it.
+        // The request scope has ended without a response, but an asynchronous method can still produce one later. So
+        // report the event, but let duplicates keep waiting for the response.
         if (response.status().isEmpty() && attempt.state().response() instanceof ResponseState.Deferred) {
             return report(attempt, event);
         }
@@ -286,8 +287,9 @@ public final class OutcomeRecorder {
                         ? serialized.entry().completion()
                         : attempt.call().successWithoutStoredResult());
         Transition reply = attempt.steps().complete(attempt, completion);
-        // Notify the cache only after the database has stored the success. If the HTTP response of an asynchronous
-        // method is still to come, do not notify it yet, because a cache retains the first outcome that it gets.
+        // Notify the cache in front of the database only after the database has stored the success. A cache retains the
+        // first outcome that it gets. So if the HTTP response of an asynchronous method has yet to be added to the
+        // outcome, do not notify the cache now.
         boolean awaitsResponse = state.response() instanceof ResponseState.Deferred
                 && attempt.outcomes().awaitsResponse(completion);
         if (reply == Transition.APPLIED && !awaitsResponse) {
@@ -313,8 +315,8 @@ public final class OutcomeRecorder {
      */
     private static Completion withResponse(Attempt attempt, Completion completion) {
         if (attempt.call().definition().whenSucceeded() == WhenSucceeded.REJECT) {
-            // With whenSucceeded = REJECT, no response is stored. The record must still show that the request failed,
-            // or its duplicates would be told that it has succeeded.
+            // With whenSucceeded = REJECT, duplicates are rejected, so no HTTP response is stored. But if the response
+            // was an error, the record must say so. Otherwise duplicates would be told that the call has succeeded.
             boolean isUnrecordedError = attempt.completion().isEmpty()
                     && attempt.state()
                             .response()

@@ -56,8 +56,8 @@ final class OutcomeSerializer {
     }
 
     /**
-     * Serializes the result, or records a success without a result if that fails. The method has had its effect, so the
-     * call must not look as if it had not run.
+     * Serializes the result. If that fails, returns an outcome that means "succeeded, but no result is available". The
+     * method has had its effect, so a retry must not run it again.
      */
     private static StoreEntry resultOrGone(Attempt attempt, @Nullable Object result) {
         try {

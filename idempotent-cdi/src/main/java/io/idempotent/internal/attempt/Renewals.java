@@ -32,16 +32,16 @@ import io.idempotent.spi.Renewal;
 
 /**
  * Renews the leases of the attempts that run in this process. All leases that are due at one store are renewed in one
- * request.
+ * call to that store. Thread-safe.
  *
- * <p>The timer thread never waits for a store, because each request runs on a thread of its own. If a request gets no
- * reply within a tenth of a lease, another request follows on another connection. So a store, connection or pool that
- * hangs only affects the leases that cannot be renewed without it. Thread-safe.
+ * <p>The timer thread never waits for a store, because each call to a store runs on a thread of its own. If the store
+ * does not reply within a tenth of the lease's length, the renewal is sent again on another connection. So a store,
+ * connection or pool that hangs does not hold up the leases that can be renewed without it.
  */
 public final class Renewals implements AutoCloseable {
     /**
-     * The pause between two checks for leases that need renewal. A lease is renewed after a third of its length, and
-     * this pause is shorter than that even for the shortest allowed lease.
+     * The pause between two checks for leases that need renewal. It is short enough to renew even the shortest allowed
+     * lease on time, which is after a third of the lease's length.
      */
     private static final Duration PERIOD = Duration.ofMillis(200);
 
@@ -169,9 +169,9 @@ public final class Renewals implements AutoCloseable {
     }
 
     /**
-     * Groups the attempts to renew by their store. If one lease is due, the leases that are nearly due are included, so
-     * attempts that began at about the same time are renewed together from then on. Renewing many leases costs a store
-     * little more than renewing a few.
+     * Groups the attempts whose leases must be renewed by store. If one lease in a store is due, that store's nearly
+     * due leases are included, because renewing many leases at once costs little more than renewing a few. Attempts
+     * that began at about the same time are then renewed together from that point on.
      */
     private IdentityHashMap<IdempotencyStore, List<Attempt>> dueByStore() {
         IdentityHashMap<IdempotencyStore, List<Attempt>> due = running.stream()

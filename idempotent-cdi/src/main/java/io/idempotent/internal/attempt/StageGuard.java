@@ -25,7 +25,8 @@ import io.idempotent.internal.store.TransactionGuard;
  *
  * <p>The JDBC driver knows whether the transaction is aborted. But asking the driver enlists the library's datasource
  * in the transaction, which fails if the method uses another datasource without XA. So this class first asks the
- * database server, on a separate connection, whether it has any aborted transaction at all.
+ * database server, on a separate connection, whether any transaction is aborted. If none is, the driver need not be
+ * asked.
  */
 final class StageGuard {
 
@@ -36,8 +37,8 @@ final class StageGuard {
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     /**
-     * The ways to check for an aborted transaction: ask the database server, ask the JDBC driver, or do not check. An
-     * operation falls back to a later constant if its current one does not work.
+     * The ways to check for an aborted transaction: ask the database server, ask the JDBC driver, or do not check. Each
+     * operation starts with the first way, and moves on to a later one if necessary.
      */
     private enum Mode {
         ASKS_SERVER,

@@ -24,9 +24,9 @@ import io.idempotent.spi.Hold;
  * Prevents a late run of a periodic job from blocking the next run. The record of a run blocks the job for one period,
  * so the record of a late run would still exist when the timer fires again. Thread-safe.
  *
- * <p>If the timer fires at most once per period, the period is therefore counted from the time at which the run was
- * due. Sometimes the delay only becomes known when the timer fires next. This node then expires the record of its own
- * late run. In this class, a tick is one firing of the timer.
+ * <p>To avoid that, the period is counted from the time at which the run was due, and not from its actual start. This
+ * applies if the timer fires at most once per period. Sometimes a run only proves to have been late when the timer
+ * fires next. This node then expires that run's record early. In this class, a tick is one firing of the timer.
  */
 public final class Ticks {
     private static final int MAX_KEYS = 1000;
@@ -42,7 +42,7 @@ public final class Ticks {
      *
      * @param due when the call was due, if the timer's interval equals the period
      * @param next when the timer fires next
-     * @param interval the timer's interval, declared or observed
+     * @param interval the time between two firings, as the timer declares it or as this node has measured it
      */
     private record Tick(Duration due, Optional<Duration> next, Optional<Duration> interval, Optional<Run> run) {}
 
@@ -95,9 +95,10 @@ public final class Ticks {
     }
 
     /**
-     * Derives the timer's interval from two consecutive calls, each of which reported when the timer fires next. Two
-     * kinds of difference are ignored: none at all, which comes from a retry, and one longer than the job's period,
-     * which means that the timer skipped a firing.
+     * Measures the timer's interval. Each call of the job reports when the timer fires next, and the interval is the
+     * difference between two consecutive reports. A difference near zero is ignored, because it comes from a retry of
+     * the same firing. A difference longer than the job's period is ignored, too, because the timer has then skipped a
+     * firing.
      */
     private static Optional<Duration> observedInterval(Tick before, Optional<Duration> next, Period period) {
         return before.next()
@@ -109,12 +110,12 @@ public final class Ticks {
     }
 
     /**
-     * Returns how late this call of a periodic job is. The job's period is counted from that much before now, so that
-     * it ends when the next run is due.
+     * Returns how late this call of a periodic job is. The caller shortens the retention of the job's record by that
+     * delay, so that the record expires when the next run is due.
      */
     private static Duration delay(Call call, Period period, Duration untilNext, Duration interval) {
-        // If the timer is about to fire, within the period's tolerance, this call counts as the run for that firing.
-        // Its period then lasts until the firing after that.
+        // If the timer is about to fire (within the period's tolerance), this call is treated as a slightly early run
+        // for that firing. So this run blocks the job until the timer fires the time after that.
         Duration overdue = period.tolerance().minus(untilNext);
         Duration left = overdue.isNegative()
                 ? untilNext
@@ -126,8 +127,9 @@ public final class Ticks {
         if (delay.compareTo(period.tolerance().dividedBy(10)) <= 0) {
             return Duration.ZERO;
         }
-        // Interval timers fire at different times on each node, so another node may have run the job last. Do not let
-        // this run's period begin before the record of that run expired.
+        // This call is late, so its period is counted from a time in the past. But interval timers fire at different
+        // times on each node, and another node may have run the job last. Go back no further than the expiry of that
+        // run's record, so that the two periods do not overlap.
         return jobStore(call)
                 .flatMap(store -> store.sinceExpiry(call.digest()))
                 .filter(since -> since.compareTo(delay) < 0)
@@ -136,8 +138,9 @@ public final class Ticks {
     }
 
     /**
-     * Estimates how late a job's call is if the timer's schedule is unknown. The estimate is the time since the
-     * previous call was due, minus the whole periods in that time.
+     * Estimates how late a job's call is if the timer's schedule is unknown. The timer is assumed to fire once per
+     * period. So the delay is what remains of the time since the previous call was due, after all whole periods are
+     * subtracted.
      */
     private static Duration apparentDelay(Period period, Duration sinceLast) {
         long periods = sinceLast.plus(period.tolerance()).dividedBy(period.length());
@@ -147,8 +150,9 @@ public final class Ticks {
     }
 
     /**
-     * Expires the record of the job's last run on this node if that run was late, because the record would block or
-     * delay the current call. Logs a warning if the record remains and blocks a call that is on time.
+     * Expires the record of the job's previous run on this node early if that run started late. The record would
+     * otherwise outlast the period in which the run was due, and block or delay the current call. Logs a warning if the
+     * record cannot be expired and blocks a call that is on time.
      */
     private static void endLatePeriod(Call call, Period period, Tick before, Duration now, boolean isTimer) {
         Duration sinceDue = now.minus(before.due());
