@@ -10,11 +10,15 @@ import io.idempotent.spi.Reservation;
 /**
  * Decides whether the reservations of one operation commit without waiting for the disk. A crash of the database can
  * lose such a reservation. The method's transaction then finds no row to mark as done, so it cannot commit.
+ * Thread-safe.
  *
- * <p>After such a crash, the database can also issue a fencing token (the number of a reservation) a second time. So
- * reservations always wait for the disk if any bean injects {@code IdempotencyContext}, which exposes that token. Code
- * can also look the context up without injection. To protect such code, reservations wait for the disk until the
- * operation's first commit, and permanently once any call has read its token. Thread-safe.
+ * <p>After such a crash, the database can also issue the same fencing token (the number of a reservation) twice. That
+ * matters only to code that reads the token from {@code IdempotencyContext}. So reservations always wait for the disk
+ * if any bean injects that context.
+ *
+ * <p>Code can also look the context up without injection, which the library only notices when the token is read. So an
+ * operation's reservations wait for the disk until one of its calls has committed, and permanently once a call has read
+ * the token.
  */
 public final class AsyncCommit {
     private volatile boolean isAllowed;
@@ -34,9 +38,9 @@ public final class AsyncCommit {
 
     /**
      * Creates the instance for an operation. Its reservations may commit without waiting for the disk only if losing
-     * one in a crash is harmless. That requires three things: a rollback undoes all of the method's work, the key is
-     * not a lock between repeated runs, and no bean injects {@code IdempotencyContext}, which exposes the fencing
-     * token.
+     * one in a crash is harmless. That requires three things: a rollback undoes all of the method's work, the key does
+     * not serve as a lock that keeps repeated runs apart (as for a periodic job), and no bean injects
+     * {@code IdempotencyContext}, which exposes the fencing token.
      */
     public static AsyncCommit of(Definition definition, TransactionBoundary transaction, boolean readsNoFences) {
         return new AsyncCommit(definition.isDurable()

@@ -87,7 +87,10 @@ public record Call(
         this(operation, digest, fingerprint, origin, operation.definition().retention(), Optional.empty());
     }
 
-    /** Returns a copy of this call with a second fingerprint, which compares the parts of the payload by name. */
+    /**
+     * Returns a copy of this call with a second fingerprint of its payload. That fingerprint identifies the payload's
+     * components by name, so it ignores their order and skips those that are null.
+     */
     public Call comparedByName(Fingerprint byName) {
         return new Call(
                 operation,

@@ -40,10 +40,12 @@ import io.idempotent.spi.Binding;
  * attribute through {@link Operation}.
  *
  * @param keyHeader the header that carries the key; empty to use the header from the settings
- * @param onErrorStatus what a returned error status does to the transaction; {@link OnErrorStatus#DEFAULT} only if
- *     neither the operation nor the settings choose
- * @param durability how records are stored; {@link Durability#AUTO} only if they are stored in memory
- * @param acknowledgeInDoubt the HTTP status for a duplicate of a call in doubt; empty if such a duplicate is rejected
+ * @param onErrorStatus what a returned error status does to the transaction; it is {@link OnErrorStatus#DEFAULT} only
+ *     if neither the operation nor the settings specify a value
+ * @param durability how records are stored; {@link Durability#AUTO} is replaced by a concrete value unless the records
+ *     are stored in memory
+ * @param acknowledgeInDoubt the HTTP status that a retry gets while nobody knows whether the first call took effect;
+ *     empty if the retry is rejected
  * @param retention how long a record is retained; with a period, this time counts from the start of a run
  * @param isOnMethod whether the method itself is annotated, not only its class
  */
@@ -76,8 +78,9 @@ public record Definition(
     private static final int LONGEST_NAME = 200;
 
     /**
-     * The default of {@code maximumHold}, the time after which the lease of a running call is no longer renewed.
-     * Periodic jobs have another default. If the lease is longer than this value, the lease is the default.
+     * The default of {@code maximumHold}, the time after which the lease of a running call is no longer renewed. For
+     * periodic jobs the default is one day instead. If an operation's lease is longer than the default,
+     * {@code maximumHold} is as long as the lease.
      */
     private static final Duration MAXIMUM_HOLD = Duration.ofMinutes(10);
 
@@ -181,8 +184,8 @@ public record Definition(
             Duration retryAfter = duration(
                     "retryAfter", declared.retryAfter(), defaults.retryAfter().orElse(SECOND), SECOND, DAY, "");
             WhenSucceeded whenSucceeded = choice("whenSucceeded", declared.whenSucceeded());
-            // With whenSucceeded = RUN_AGAIN, a duplicate does not wait for the first call by default, because after
-            // the wait it would run the method again.
+            // A duplicate whose key is in an HTTP header waits for the first call by default. It does not with
+            // whenSucceeded = RUN_AGAIN, because after the wait it would run the method again.
             Optional<Duration> headerWait = Optional.of(settings.waiting().headerLimit())
                     .filter(limit -> !limit.isZero() && whenSucceeded != WhenSucceeded.RUN_AGAIN)
                     .filter(limit -> declared.type() == KeyType.HEADER || declared.type() == KeyType.OPTIONAL_HEADER);

@@ -87,8 +87,8 @@ public record Operation(
 
     /**
      * Returns a copy of this operation for the items of a batch, which run in the batch's transaction. The copy uses
-     * the database without any cache in front of it. The database has the last word anyway, and the cache would cost
-     * two more round trips per key.
+     * the database without any cache in front of it. The database alone is enough to detect duplicates, and the cache
+     * would cost two more round trips per key.
      */
     Operation inBatch() {
         IdempotencyStore authoritative = LayeredStore.innermost(store);

@@ -15,8 +15,9 @@ public record Period(Duration length) {
     private static final int TOLERANCE_SHARE = 10;
 
     /**
-     * The maximum time by which a job's run may start before its period is over. A database may retain a record
-     * slightly longer than requested, and this value is larger than that excess.
+     * The upper limit of the tolerance, which is the time by which a job's next run may start before the period is
+     * over. The limit leaves enough room for a database that retains the previous run's record slightly longer than
+     * requested.
      */
     private static final Duration MAX_TOLERANCE = Duration.ofSeconds(15);
 

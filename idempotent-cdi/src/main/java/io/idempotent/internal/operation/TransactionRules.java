@@ -18,7 +18,8 @@ import io.idempotent.internal.state.CallState.FailureType;
  * @param start when the container begins the transaction
  * @param rollbackOn the exceptions that roll back regardless of what the container would do
  * @param dontRollbackOn the exceptions that commit, as listed by {@code @Transactional} or the builder
- * @param rollback the settings for which other exceptions roll back, unless the transaction is the caller's
+ * @param rollback the settings that decide whether an exception in neither list rolls back. They do not apply to a
+ *     transaction that belongs to the caller
  */
 public record TransactionRules(
         Start start, List<Class<?>> rollbackOn, List<Class<?>> dontRollbackOn, Rollback rollback) {
@@ -88,9 +89,9 @@ public record TransactionRules(
     }
 
     /**
-     * Returns a list with {@code Error.class} if the method is transactional, and otherwise an empty list. The library
-     * rolls back after an {@code Error} itself, because Jakarta Transactions does not require that, and some containers
-     * commit.
+     * Returns the types that always cause a rollback: {@code Error} if the method is transactional, and otherwise none.
+     * The library must enforce this itself, because Jakarta Transactions does not require a rollback after an
+     * {@code Error}, and some containers commit.
      */
     public static List<Class<?>> errors(TransactionBoundary boundary) {
         return boundary.isTransactional() ? List.of(Error.class) : List.of();
