@@ -107,8 +107,8 @@ public record CompletionPolicy(
 
     /**
      * Returns whether the library must roll back a transaction that the container would commit, for example after
-     * {@code markNotDone()}. An exception is a reason only if the transaction began for this call, and not if it may
-     * belong to the caller.
+     * {@code markNotDone()}. After an exception, the library rolls back only a transaction that began for this call,
+     * and never one that may belong to the caller.
      */
     private boolean mustRollBack(AttemptState state, CallState exit, Scope scope) {
         return isNotDone(state)
@@ -140,9 +140,9 @@ public record CompletionPolicy(
     }
 
     /**
-     * Returns whether the caller would lose its own work unnoticed if the library rolled back their shared transaction
-     * and returned the method's result. An error status that reaches an HTTP client is no such case, because the status
-     * shows the failure.
+     * Returns whether rolling back a transaction that is shared with the caller would undo the caller's work unnoticed,
+     * because the caller gets a result and no exception. This does not apply to an error status that is sent to an HTTP
+     * client, because the client sees the failure in that status.
      */
     public static boolean losesCallersWork(AttemptState state, Scope scope) {
         return scope == Scope.SHARED && (isNotDone(state) || state.response() instanceof ResponseState.NoRequest);
@@ -205,14 +205,15 @@ public record CompletionPolicy(
     private Action afterCommit(AttemptState state) {
         Optional<StoreEntry> entry = state.result().latest();
         if (entry.isEmpty()) {
-            // The transaction committed, but no outcome was written to the record. There are two causes. The returned
-            // HTTP status may not show whether the call took effect. Or the method committed by itself, so that it has
-            // had its effect but left no result.
+            // The transaction committed, but no outcome was written to the record. That has one of two causes. Either
+            // the returned HTTP status does not show whether the call took effect, so nothing could be recorded. Or the
+            // method committed the transaction itself, before the library could write the result; the call is then
+            // done.
             boolean isUndecided = meaning(status(state), state) == Meaning.UNKNOWN;
             return isUndecided ? release(state) : Action.COMPLETE;
         }
-        // If the method's exception committed and was mapped to a 4xx response, release the one-time token. The user
-        // can then correct the form and send it again with that token.
+        // Release a one-time token if the method threw, its transaction committed anyway, and the exception was mapped
+        // to a 4xx response. The user can then correct the form and send it again with the same token.
         boolean returnsToken = isToken
                 && !reconciles()
                 && entry.get().outcome() == Outcome.FAILED_BUT_COMMITTED
@@ -252,8 +253,8 @@ public record CompletionPolicy(
             return false;
         }
         if (state.call() instanceof CallState.Threw threw) {
-            // An exception that carries an HTTP redirect counts as a success. It is not stored after a rollback,
-            // because its replay would confirm work that has been undone.
+            // An exception that carries an HTTP redirect counts as a success. After a rollback it is not stored,
+            // because a replayed redirect would confirm work that has been undone.
             return isReplayed(threw) || (hasEffect && isRedirect(state, threw));
         }
         return hasEffect
@@ -290,8 +291,8 @@ public record CompletionPolicy(
     private Action withoutInterceptor(AttemptState state, ResponseState.Bypassed bypassed) {
         Optional<Kind> status = bypassed.response().status();
         if (bypassed.mode() != RequestMode.ALONE) {
-            // The interceptor did not run, but after a success status the method may still have had its effect. This
-            // happens if the resource object was not created by CDI.
+            // The method should have been intercepted, but was not. It may have run anyway, because an object that CDI
+            // did not create has no interceptors. So a success status is taken to mean that the method had its effect.
             boolean isResult =
                     bypassed.response().is(Kind.SUCCESS) || bypassed.response().is(Kind.LISTED);
             return isResult ? Action.COMPLETE : Action.RELEASE;
@@ -392,9 +393,10 @@ public record CompletionPolicy(
     }
 
     /**
-     * Returns the outcome that the {@code IdempotencyEvent} reports for a call whose record was stored. If the record
-     * holds an HTTP response in place of an exception that {@code replayOn} lists, the outcome is {@code EXECUTED}. An
-     * exception whose transaction committed is still reported as a failure.
+     * Returns the outcome that the {@code IdempotencyEvent} reports for a call whose record was stored. If the method
+     * threw an exception that {@code replayOn} lists, and the resulting HTTP response was stored instead of the
+     * exception, the outcome is {@code EXECUTED}. If the transaction committed in spite of any other exception, the
+     * outcome remains a failure.
      */
     private static Outcome stored(AttemptState state, Optional<StoreEntry> entry) {
         Outcome outcome = entry.map(StoreEntry::outcome).orElse(Outcome.EXECUTED);

@@ -18,8 +18,8 @@ public sealed interface MethodState {
     record Skipped() implements MethodState {}
 
     /**
-     * The resource has no interceptors, so the library cannot see whether the method has started, and must assume that
-     * it has.
+     * The JAX-RS resource class has no interceptors. The library therefore cannot see whether the method has started,
+     * and must assume that it has.
      */
     record Unobserved() implements MethodState {}
 
