@@ -47,8 +47,8 @@ public interface BatchStore extends IdempotencyStore {
     @FunctionalInterface
     interface Completer {
         /**
-         * Writes the outcome of each successful item to its record. Returns {@code NOT_OWNER} if the database may have
-         * rolled an item back.
+         * Writes the outcome of each successful item to its record. If the database may have rolled an item back, the
+         * batch must fail, and the reply is {@code NOT_OWNER}.
          */
         Transition complete(Map<Hold, Completion> completions);
     }

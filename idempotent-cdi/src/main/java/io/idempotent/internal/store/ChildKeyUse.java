@@ -16,9 +16,9 @@ import io.idempotent.spi.Transition;
  * Records that a failed attempt may have sent a child key to another system, and the fingerprints of that attempt's
  * payload. A child key is an idempotency key that an attempt derives for its own outgoing calls.
  *
- * <p>This value is stored in the outcome field of an unfinished or released record, which earlier releases do not read
- * in those states. The format is a zero byte, 1 or 0 for {@code isCertain}, the fingerprint, and the second fingerprint
- * if there is one.
+ * <p>This value is stored in the outcome field of an unfinished or released record, because earlier releases of the
+ * library ignore that field in such a record. The format is one byte with the value 0, one byte for {@code isCertain}
+ * (1 or 0), the fingerprint, and the second fingerprint if there is one.
  *
  * @param isCertain false if the attempt's lease expired, so that it never reported whether it had used a child key
  */
@@ -54,8 +54,8 @@ public record ChildKeyUse(boolean isCertain, Fingerprint fingerprint, Optional<F
     }
 
     /**
-     * Parses the format of {@link #toBytes}. Returns empty if the bytes are an ordinary outcome, which never begins
-     * with a zero byte.
+     * Parses the format of {@link #toBytes}. Returns empty if the bytes are an ordinary outcome. The first byte shows
+     * the difference: it is 0 in this format, and never 0 in an outcome.
      */
     public static Optional<ChildKeyUse> read(Bytes stored) {
         if ((stored.length() != SHORT && stored.length() != LONG) || stored.byteAt(0) != 0) {

@@ -8,11 +8,12 @@ import io.idempotent.spi.Hold;
 import io.idempotent.spi.Transition;
 
 /**
- * Removes or replaces entries in the cache in front of a database. An entry says only that a call has finished or, if
- * an earlier release of the library wrote it, also holds a copy of the result.
+ * Removes or replaces entries in the cache in front of a database. An entry says only that a call has finished. An
+ * entry from an earlier version of the library may also hold a copy of the result.
  *
- * <p>Unlike the methods of a store, these methods ignore who owns a record. They must therefore never be used on a
- * record that exists only in the cache. Both return {@code APPLIED}, or report that the cache is unavailable.
+ * <p>Unlike the methods of a store, these methods do not check which attempt owns a record, and so can destroy the
+ * entry of another attempt. They must therefore never be used on a record that exists only in the cache. Both methods
+ * return {@code APPLIED}, or report that the cache is unavailable.
  */
 public interface RecordCache {
     /** An implementation that does nothing, for a database that has no cache. */
@@ -33,8 +34,8 @@ public interface RecordCache {
 
     /**
      * Overwrites the key's cache entry, whatever its state, with an entry that says the call has finished but holds no
-     * result. Deleting the entry would not be enough: a node that runs an earlier release could then cache an outcome
-     * that it has just read from the database.
+     * result. The entry is not simply deleted, because a node with an earlier version of the library could then refill
+     * the cache with the old outcome, which it may just have read from the database.
      */
     Transition overwrite(Hold record, Duration retention);
 }

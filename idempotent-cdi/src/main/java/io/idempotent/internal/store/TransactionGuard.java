@@ -43,8 +43,8 @@ public interface TransactionGuard {
     boolean requireNotAborted();
 
     /**
-     * Returns whether the datasource leads to the same database on every thread. Only then can a check on another
-     * thread say anything about the calling thread's transaction.
+     * Returns whether the datasource connects to the same database on every thread. Only then can a background thread,
+     * with its own connection, check the state of the calling thread's transaction.
      */
     boolean hasFixedRoute();
 
@@ -120,10 +120,10 @@ public interface TransactionGuard {
     boolean isStillIn(String transactionId);
 
     /**
-     * Describes how to clean up a claim that the database committed early, for example before DDL, and whose call never
-     * recorded its outcome.
+     * Describes how to clean up after a call that never recorded its outcome, but whose claim the database committed
+     * early, for example before a DDL statement.
      *
-     * @param claim the claim to check
+     * @param claim identifies the call's record, which is cleaned up only if it still has no outcome from the call
      * @param released the records to release, in this order
      * @param warning logs a warning about the early commit
      */
