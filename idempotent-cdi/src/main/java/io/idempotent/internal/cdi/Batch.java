@@ -53,8 +53,8 @@ final class Batch<E> {
 
     /**
      * The keys of the items that were running when the batch's transaction timed out, each with the exception to
-     * report. These items are not run again, because a connection pool may have committed what they wrote after the
-     * rollback.
+     * report. These items are not run again. They may have continued to write after the timeout's rollback, and a
+     * connection pool may have committed those later writes.
      */
     private final Map<Digest, IdempotencyException> timedOut = new HashMap<>();
 

@@ -11,8 +11,8 @@ import io.idempotent.KeyedCall;
 
 /**
  * Aborts the transaction of a batch between two items if the transaction timeout is near. After such an abort, all
- * items can safely run again. An item that the timeout interrupts could not. One thread uses an instance, for one
- * transaction.
+ * items can safely run again. If the timeout struck in the middle of an item instead, running that item again would not
+ * be safe. One thread uses an instance, for one transaction.
  */
 final class BatchDeadline {
     /** The shortest possible transaction timeout. A batch that finishes sooner need not look up its actual timeout. */

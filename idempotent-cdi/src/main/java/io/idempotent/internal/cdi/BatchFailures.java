@@ -34,9 +34,9 @@ record BatchFailures(Operation operation) {
                     + " transaction timeout";
 
     /**
-     * Logs a warning, and returns the exception to report for an item whose transaction timed out. Throws instead if
-     * the store is down. That takes a separate query, because the timeout may have closed the connection, which looks
-     * like an outage.
+     * Logs a warning, and returns the exception to report for an item whose transaction timed out. If the store is
+     * down, this method throws instead. It queries the store to find that out, because the item's exception does not
+     * show it: a timeout can close the connection, which looks the same as an outage.
      */
     IdempotencyException ofTimedOutItem(BatchDriver batch, Exception failure) throws Exception {
         operation.warnings().each(Message.ITEM_TIMED_OUT, TIMED_OUT);

@@ -179,8 +179,8 @@ record Bootstrap(
         Renewals renewals = Renewals.started(System::nanoTime, DaemonThreads.of(server, "renewals"));
         resources.add(0, renewals);
         Optional<Databases> databases = stores.databases();
-        // The background executor is closed before the renewals and the stores, because its tasks use the stores, and
-        // need their leases renewed until they end.
+        // Resources are closed in list order, so the background executor is closed before the lease renewals and the
+        // stores. Its tasks use the stores, and need their leases renewed until they end.
         Background background = databases.orElse(null) instanceof DatabasePerTenant
                 ? Background.unbounded(server)
                 : Background.of(server);

@@ -30,7 +30,8 @@ final class DefaultTenant {
 
     /**
      * The default tenant is not known yet. {@code seen} is a tenant that the resolver returned both on a calling thread
-     * and on a new thread. That is no proof: it may be the default, or all threads may share one current tenant.
+     * and on a new thread. That tenant may be the default. But the resolver may also just have one current tenant for
+     * all threads, so nothing is proven.
      */
     private record Undecided(Optional<String> seen) implements Knowledge {}
 

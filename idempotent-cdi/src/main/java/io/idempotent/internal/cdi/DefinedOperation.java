@@ -59,8 +59,8 @@ final class DefinedOperation<T> implements IdempotentOperation<T> {
         private final @Nullable Object[] payload;
 
         /**
-         * The tenant of the thread that called {@code key(...)}, retained only for checks. The key itself is scoped to
-         * the tenant of the thread that makes the call.
+         * The tenant of the thread that called {@code key(...)}. It is not a part of the key, which gets its tenant
+         * from the thread that later makes the call. It only serves to detect that this later thread has no tenant.
          */
         private final Optional<String> namedAs;
 
@@ -127,8 +127,9 @@ final class DefinedOperation<T> implements IdempotentOperation<T> {
                     .call(
                             operation,
                             KeyTemplate.ofValues(name(), operation.definition().type(), key, payload));
-            // Compare with the tenant under which key(...) was called only if the call has no tenant now. A different
-            // tenant is allowed, because an application may run one KeyedCall for each tenant in turn.
+            // If the call has no tenant, but the thread that called key(...) had one, the tenant was probably lost, so
+            // check for that. Two different tenants are allowed, because an application may run one KeyedCall for each
+            // tenant in turn.
             if (call.origin().tenant().isEmpty()) {
                 namedAs.ifPresent(tenant -> tenantCheck().requireSame(call, Set.of(tenant)));
             }

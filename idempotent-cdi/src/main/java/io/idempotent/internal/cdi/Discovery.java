@@ -82,8 +82,9 @@ public class Discovery implements Extension {
             return;
         }
         if (discovered.stream().map(Class::getName).anyMatch(OutsideInterceptor.class.getName()::equals)) {
-            // The library's classes were found in another class loader, so a WAR has its own copy of the library. The
-            // container would mix up the proxy classes of the two copies.
+            // The library's classes were discovered, but from another class loader: a WAR has its own copy of the
+            // library. Fail deployment for its idempotent beans, because the container would mix up the proxy classes
+            // of the two copies.
             Bootstrap.failDeployment(discovered.stream()
                     .filter(type -> !BeanClassCheck.idempotentMethods(type).isEmpty())
                     .map(InterceptionCheck::secondCopy)
@@ -111,7 +112,7 @@ public class Discovery implements Extension {
         if (before < enabled.size()) {
             enabled.add((int) before, interceptor);
         } else {
-            enabled.add(interceptor); // The container's list cannot insert at its end by index.
+            enabled.add(interceptor); // The container's list rejects add(size(), element).
         }
     }
 

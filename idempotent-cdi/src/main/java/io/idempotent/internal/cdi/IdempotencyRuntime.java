@@ -76,8 +76,9 @@ public class IdempotencyRuntime {
     /**
      * Creates the bean. Only the container calls this constructor.
      *
-     * @param beans selects beans of any type. As an {@code Instance<Object>} it would keep Quarkus from removing unused
-     *     beans, and {@link BeanContainer#createInstance} would never destroy the dependent ones
+     * @param beans looks up beans of any type, in spite of its type argument. It is not declared as
+     *     {@code Instance<Object>}, because Quarkus could then remove no unused beans. It is injected, and not taken
+     *     from {@link BeanContainer#createInstance}, so that the {@code @Dependent} beans that it creates are destroyed
      * @param container finds the observers of events
      */
     @Inject
@@ -131,19 +132,23 @@ public class IdempotencyRuntime {
     }
 
     /**
-     * Checks the database when {@link ServletStartup} reports that the web application has started. A failure does not
-     * stop the library, because some servers continue without the failed servlet, and the checks are then repeated.
-     * Like {@link #deliver}, this method must be public, or Weld may skip the interceptors of calls that are made
-     * within it.
+     * Checks the library's database when {@link ServletStartup} reports that the web application has started.
+     *
+     * <p>That report comes from the initialization of a servlet, which fails if the check fails. The library is not
+     * stopped in that case, because some servers start the application without that servlet, and the checks are then
+     * repeated.
+     *
+     * <p>This method must be public, or Weld may skip the interceptors of beans that are called while it runs (see
+     * {@link #deliver}).
      */
     public void servletsInitialized() {
         startOnce().ifPresent(Bootstrap::applicationStarted);
     }
 
     /**
-     * Checks the database when the context listener of {@link ServletStartup} is called, but only on the servers that
-     * {@link GlassFish#firesStartupEarly} recognizes. Other servers may call that listener before the application's own
-     * listeners have migrated the database.
+     * Checks the library's database when the context listener of {@link ServletStartup} is called. This is done only on
+     * the servers that {@link GlassFish#firesStartupEarly} recognizes. On other servers it could be too early: they may
+     * call the library's listener before the application's listeners, which may migrate the database.
      */
     public void listenersInitialized() {
         if (GlassFish.firesStartupEarly(new CdiLookup(beans.orElseThrow(), container.orElseThrow()))) {
@@ -186,9 +191,11 @@ public class IdempotencyRuntime {
     }
 
     /**
-     * Runs a call so that transaction state which its caller has left on the thread does not affect it. For example,
-     * the transaction of an {@code AFTER_SUCCESS} observer has already committed. Narayana would let a {@code REQUIRED}
-     * call join it, so that the call would run without a transaction. Such a transaction is suspended during the call.
+     * Runs a call, and shields it from transaction state that its caller has left on the thread.
+     *
+     * <p>For example, an {@code AFTER_SUCCESS} observer runs while its thread still has the transaction that has just
+     * committed. Narayana would let a {@code REQUIRED} method join that finished transaction, and the method would in
+     * effect run without one. So the finished transaction is suspended during the call.
      */
     <T extends @Nullable Object> T separated(Warnings warnings, TransactionBoundary boundary, Callable<T> call)
             throws Exception {
@@ -236,8 +243,8 @@ public class IdempotencyRuntime {
     }
 
     /**
-     * Returns whether the class is a bean of this module. Its interfaces are looked up, too, because an EJB with a
-     * business interface does not have its class as a bean type.
+     * Returns whether the class is a bean of the given module. The class's interfaces are looked up, too, because an
+     * EJB with a business interface can only be found by that interface.
      */
     private static boolean isBean(Class<?> type, BeanContainer module) {
         return !module.getBeans(type).isEmpty()
@@ -288,8 +295,8 @@ public class IdempotencyRuntime {
 
     /**
      * Waits for the calls and requests that are running now. The context listener of {@link ServletStartup} calls this
-     * method at shutdown. Like {@link #deliver}, it must be public, or Weld may skip the interceptors of calls that are
-     * made within it.
+     * method at shutdown. The method must be public, or Weld may skip the interceptors of beans that are called while
+     * it runs (see {@link #deliver}).
      */
     public void awaitRunningCalls() {
         shutdown().ifPresent(GracefulShutdown::awaitBegun);
@@ -306,8 +313,8 @@ public class IdempotencyRuntime {
     }
 
     /**
-     * Waits until no call is running, just before the beans, among them datasources, are destroyed. Messaging
-     * connectors have stopped by now, so they start no new calls.
+     * Waits until no call is running. This happens just before the container destroys the application's beans, which
+     * include datasources. Messaging connectors have stopped by now, so they start no new calls.
      */
     void beforeDestroyed(
             @Observes @BeforeDestroyed(ApplicationScoped.class) @Priority(Integer.MAX_VALUE) Object application) {
@@ -320,8 +327,9 @@ public class IdempotencyRuntime {
     }
 
     /**
-     * Produces the bean through which the HTTP module reports its requests. It has no scope, so that the JAX-RS runtime
-     * can use it even if that runtime stops after CDI.
+     * Produces the bean through which the HTTP module reports its running requests, so that a shutdown can wait for
+     * them. The bean has no normal scope, and so needs no active CDI context. The JAX-RS runtime can therefore use it
+     * even after CDI has stopped.
      */
     @Produces
     RunningRequests runningRequests() {

@@ -50,11 +50,12 @@ public class RequestState {
     private volatile Optional<JoinedCalls> joinedCalls = Optional.empty();
 
     /**
-     * A request whose key is in the method's arguments, so that the interceptor and not the filter begins its attempt.
+     * An HTTP request that a JAX-RS filter leaves for the interceptor of the resource method. The key is in the
+     * method's arguments, so only the interceptor can begin the attempt.
      *
      * @param caller whether the method's caller may have a transaction, as the filter saw it
-     * @param isOpen whether no call has taken this request yet. Only the first call may take it, since a request has
-     *     only one response
+     * @param isOpen true until an idempotent call has taken this request in order to store its response. Only the first
+     *     call may take it, since a request has only one response
      */
     record Offer(ServedRequest request, Caller caller, boolean isOpen) {}
 
@@ -92,9 +93,9 @@ public class RequestState {
     }
 
     /**
-     * Lets the interceptor take over the attempt that the request filter began. Returns empty if the call needs no key.
-     * That applies to a read-only request such as a GET. It also applies to a method that has {@code @Idempotent} only
-     * from its class, and serves no requests that need a key.
+     * Lets the interceptor take over the attempt that the request filter began. Returns empty if the call needs no key,
+     * which happens in two cases. The request may be read-only, such as a GET. Or the method may have
+     * {@code @Idempotent} only from its class, and not be a resource method whose requests need a key.
      *
      * @param state a client proxy, whose request scope may be inactive
      */

@@ -97,8 +97,8 @@ final class Secrets {
     }
 
     /**
-     * Generates and stores a new secret. Returns empty unless the store confirms the write, so that the caller asks the
-     * store again and never uses a secret that other nodes lack.
+     * Generates and stores a new secret. Returns empty unless the store confirms the write, because other nodes might
+     * not get an unconfirmed secret. The caller then asks the store again.
      */
     private Optional<Bytes> created(Hold hold) {
         byte[] secret = new byte[LENGTH];

@@ -56,7 +56,7 @@ final class Stores {
     private final Optional<IdempotencyStore> volatileStore;
 
     /**
-     * Opens the stores. The database is opened now only if no migration may have to run first.
+     * Opens the stores. Opening the database is postponed if the application may still have to migrate it.
      *
      * @param problems collects the reasons why a store cannot be opened
      * @param resources collects the resources to close at shutdown, in closing order

@@ -72,8 +72,9 @@ final class TenantCheck {
     }
 
     /**
-     * Returns the default tenant, which the {@code TenantResolver} reports after code has cleared its tenant. Returns
-     * empty if the call's key has no tenant, because a resolver with a default would have supplied one.
+     * Returns the tenant that the {@code TenantResolver} reports after code has cleared the thread's tenant, which is
+     * the resolver's default. Returns empty if the call's key has no tenant. In that case the resolver has no default,
+     * or the key would have got that default as its tenant.
      */
     private Optional<String> whenCleared(Call call) {
         return call.origin().tenant().flatMap(any -> defaultTenant.get());
@@ -99,8 +100,9 @@ final class TenantCheck {
     }
 
     /**
-     * Rejects the call if the given tenants differ from each other or from the key's tenant. Only logs a warning if the
-     * key has no tenant.
+     * Checks the tenants under which the call's code runs against the tenant in the call's key. Rejects the call if
+     * there are several such tenants, or if the only one differs from the key's tenant. If there is one tenant but the
+     * key has none, only a warning is logged.
      */
     void requireSame(Call call, Set<String> tenants) {
         Optional<String> ofKey = call.origin().tenant();

@@ -20,9 +20,10 @@ import io.idempotent.spi.Binding;
  * Warns at startup of recent records whose operation no longer exists, for example after a rename. Retries of those
  * calls would run again.
  *
- * <p>An unknown operation name alone proves nothing, because a builder can still define that operation later. So a name
- * is reported only if it belonged to an annotated method. Either it has the default form {@code Class#method}, or an
- * earlier startup has noted in the database that a method had this name.
+ * <p>A record with an unknown operation name does not prove that the operation is gone, because the application can
+ * still define it with a builder after startup. So a name is reported only if it belonged to an annotated method.
+ * Either it has the default form {@code Class#method}, or an earlier startup has noted in the database that a method
+ * had this name.
  */
 final class UndeployedOperations {
     private static final Pattern DEFAULT_NAME = Pattern.compile(
@@ -47,7 +48,8 @@ final class UndeployedOperations {
         if (!parts.matches()) {
             return recent.isOfMethod();
         }
-        // Some servers hide resource classes from deployment; their operations appear with the first request.
+        // The operation is not gone if its resource method still exists. Some servers hide resource classes from the
+        // library during deployment, so the operation may only become known with its first HTTP request.
         return BeanClassCheck.idempotentMethods(parts.group(1)).stream()
                 .noneMatch(
                         method -> method.method().getName().equals(parts.group(2)) && isUnnamedResourceMethod(method));

@@ -46,8 +46,10 @@ record WrongDatabaseCheck(ServerLookup server, String datasource, DatabaseLocati
 
     /**
      * Returns whether another datasource points to a different database than the one that holds the library's records.
-     * If its name cannot be resolved, it belongs to another module. It then counts as different only if the library
-     * uses the server's default datasource, and the other name is not that of the default.
+     *
+     * <p>If the other datasource cannot be looked up, it belongs to another module, and only the names can be compared.
+     * The databases then count as different only if the library uses the server's default datasource and the other name
+     * does not refer to that default.
      */
     private boolean isElsewhere(String other) {
         return DatabaseLocation.of(server, other)
