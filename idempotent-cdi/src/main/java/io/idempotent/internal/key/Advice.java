@@ -16,7 +16,8 @@ import io.idempotent.internal.types.UnusableValueException;
 /**
  * Writes the part of an error message that tells the user how to fix a wrong key or payload expression. The advice
  * proposes a valid expression if the user evidently meant it, or if no other expression is possible. Otherwise the
- * advice lists the candidates. It never proposes a payload whose values are all in the key already.
+ * advice lists the candidates. For a payload, it never proposes values that the key already reads, because they could
+ * not differ between two calls with the same key.
  */
 record Advice(Suggestions suggestions) {
 

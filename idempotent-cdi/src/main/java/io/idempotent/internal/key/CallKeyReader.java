@@ -48,8 +48,8 @@ final class CallKeyReader {
     }
 
     /**
-     * One value that was read from an argument for the key. It is the value before the key expression's
-     * {@code text(...)} option converts it to a string.
+     * One value that was read from an argument for the key. If the key expression has the option {@code text(...)},
+     * which converts a value to a string, this is the value before that conversion.
      */
     private record Value(Argument source, Type type, CanonicalValue form) {
         boolean isAbsent() {
@@ -110,9 +110,9 @@ final class CallKeyReader {
     }
 
     /**
-     * Records the class name of a key value if an instance of another class could be passed in its place. The name then
-     * becomes part of the fingerprint. For example, {@code Paid("7")} and {@code Refunded("7")} have the same digest,
-     * so only their fingerprints can tell them apart.
+     * Records the class name of a key value if the declared type also allows other classes. The name then becomes part
+     * of the fingerprint. For example, the keys {@code Paid("7")} and {@code Refunded("7")} have the same digest,
+     * because a digest omits class names. Only their fingerprints can tell them apart.
      */
     private void recordVariant(ValueObjects.Typed part) {
         Class<?> actual = Objects.requireNonNull(part.value()).getClass();
@@ -211,8 +211,9 @@ final class CallKeyReader {
         try {
             Object value = part.path().read(argument);
             if (value != null && part.path().isUnset(argument)) {
-                // If the unset protobuf field is a nested protobuf message, treat it as null. No stored fingerprint
-                // changes as a result, because earlier releases rejected a whole message as a payload.
+                // The payload reads a protobuf field that is not set, so its getter has returned a default value. If
+                // that value is a nested message, treat it as null. This cannot conflict with stored fingerprints,
+                // because earlier releases did not accept a protobuf message as a payload.
                 if (DataFormats.hasSchema(value.getClass())) {
                     return PayloadForms.of(null, part.label(), risks);
                 }
@@ -246,8 +247,8 @@ final class CallKeyReader {
 
     /**
      * Adds a {@link CollisionRisk} for each number in the key that is 0 and may be a primitive field that was never
-     * set. If a number's declared type is only {@code Object}, it is checked only if it is the key's last number. An
-     * earlier number may be a partition number, for which 0 is normal.
+     * set. A number whose declared type is {@code Object} may or may not come from a primitive field. It counts only if
+     * it is the key's last number, because an earlier one may be a partition number, for which 0 is normal.
      */
     private void recordZeros() {
         List<Value> numbers =

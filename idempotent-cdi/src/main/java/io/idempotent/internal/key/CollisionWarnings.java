@@ -173,8 +173,8 @@ public final class CollisionWarnings {
     }
 
     /**
-     * Remembers a value in {@code seen}, so that later calls can be compared with it. If the map already has a value
-     * for the key, that value stays and is returned. Otherwise the result is null.
+     * Remembers a detail of this call, so that later calls can be compared with it. If an earlier call has left a value
+     * under the same map key, that value stays and is returned. Otherwise the result is null.
      */
     private @Nullable String remember(List<Object> key, String value) {
         String earlier = seen.get(key);

@@ -28,7 +28,8 @@ final class FingerprintByName {
     private FingerprintByName() {}
 
     /**
-     * Computes the fingerprint of a payload that ignores the order of record components and those that are null.
+     * Computes a payload's second fingerprint. It does not depend on the order of a Java record's components, and it
+     * omits the components that are null.
      *
      * @param parts the parts of the payload by their names
      * @return the fingerprint, or {@link Fingerprint#NONE} if there are no parts

@@ -10,10 +10,10 @@ import io.idempotent.internal.types.PerClass;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a property of a JMS message for a key expression such as {@code message['eventId']}. Deployment decides from
- * the declared type that this element of a {@link PropertyPath} means a message property. So a getter of the JMS
- * provider's own message class, such as {@code getType()}, is never called by mistake. Reflection is used because JMS
- * is optional.
+ * Reads a property of a JMS message for a key expression such as {@code message['eventId']}. Whether a name in a
+ * {@link PropertyPath} means a message property is decided at deployment, from the parameter's declared type. If the
+ * class at run time decided, {@code message['type']} could call a {@code getType()} of the JMS provider's own message
+ * class by mistake. Reflection is used because JMS is optional.
  */
 record JmsProperty(String name) {
     private static final PerClass<Optional<Method>> GETTER =

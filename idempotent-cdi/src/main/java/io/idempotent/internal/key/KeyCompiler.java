@@ -409,9 +409,9 @@ public final class KeyCompiler {
     }
 
     /**
-     * Returns whether the user probably meant a word in a template's plain text as a reference to a parameter. If the
-     * template also has an expression, a parameter's name may be just a label, like the first word of
-     * <code>order-#{order.number}</code>.
+     * Returns whether the user probably meant a word in a template's plain text as a reference to a parameter, and
+     * forgot to write it as an expression. If the template also has an expression, a parameter's name may be just a
+     * label, like the first word of <code>order-#{order.number}</code>.
      */
     private boolean mayMean(String word, boolean isAlone, List<String> read) {
         return Suggestions.same(suggestions.parameters().keySet(), word)

@@ -202,8 +202,8 @@ public final class KeyTemplate {
      * @param parts the parts of the key; empty if an optional key is missing
      * @param payload the fingerprint of the payload, which a retry must match; {@link Fingerprint#NONE} if nothing is
      *     compared
-     * @param payloadByName the second fingerprint of the payload, which ignores the order of components and null
-     *     components
+     * @param payloadByName the second fingerprint of the payload, which omits a Java record's null components and
+     *     ignores the order of the others
      * @param text the key for display, with limited length and without control characters; it is never compared or put
      *     into a message
      * @param risks the reasons why a different call could count as a duplicate of this one

@@ -62,10 +62,11 @@ final class PayloadForms {
     }
 
     /**
-     * The two encodings of one payload value, one for each of the call's two fingerprints. A call matches a stored
-     * record if either fingerprint matches.
+     * The two encodings of one payload value. A call has two fingerprints, and matches a stored record if either of
+     * them matches. The ordinary fingerprint is hashed from {@code first}. The one that ignores the order of fields
+     * ({@link FingerprintByName}) is hashed from {@code byName}.
      *
-     * @param first the encoding that release 1.0 used, so that the fingerprints that it computes still match; the
+     * @param first the encoding of release 1.0, so that the fingerprints that release 1.0 has stored still match; the
      *     current encoding if that release rejected the value
      */
     record Forms(CanonicalValue first, CanonicalValue byName) {}
@@ -74,9 +75,9 @@ final class PayloadForms {
      * The position of a value inside a payload.
      *
      * @param name the property path from the payload part to the value; a map key appears as its hash
-     * @param namesRecords whether a Java record is encoded with its class name if another class could take its place.
-     *     Adding the name would change stored fingerprints, so this is true only inside structures that earlier
-     *     releases rejected, such as sets
+     * @param namesRecords whether a Java record's encoding includes its class name, in places whose declared type also
+     *     allows other classes. This is true only inside structures that earlier releases rejected, such as sets.
+     *     Anywhere else, adding the name would change fingerprints that are already stored
      */
     private record Position(String name, int depth, boolean namesRecords) {
         Position inside(String inner) {
@@ -97,8 +98,9 @@ final class PayloadForms {
     }
 
     /**
-     * Encodes a payload value for both of the call's fingerprints. If the encoding omits a detail that could tell two
-     * payloads apart, such as a class name, a {@link CollisionRisk} is added to {@code risks}.
+     * Encodes a payload value twice: for the call's ordinary fingerprint, and for its second one, which ignores the
+     * order of fields ({@link FingerprintByName}). If the encoding omits a detail that could tell two payloads apart,
+     * such as a class name, a {@link CollisionRisk} is added to {@code risks}.
      */
     static Forms of(@Nullable Object value, String part, List<CollisionRisk> risks) {
         Position root = new Position(part, 0, false);
@@ -208,8 +210,9 @@ final class PayloadForms {
 
     private CanonicalValue components(Class<?> type, Map<String, @Nullable Object> components, Position position) {
         DigestEncoder encoder = new DigestEncoder().number(components.size());
-        // Hash the object's structure into "layout", so that a warning can name two classes whose instances could be
-        // confused. Like FingerprintByName, the hash ignores the order of components, and null components.
+        // The variable "layout" is a hash of the names and kinds of the object's fields. Two classes with the same
+        // layout can produce the same fingerprint, which CollisionWarnings reports. Like FingerprintByName, the hash
+        // omits null fields and ignores the order of the others.
         long layout = Objects.hashCode(components.get(TYPE));
         for (Map.Entry<String, @Nullable Object> component : components.entrySet()) {
             String name = component.getKey();

@@ -86,8 +86,9 @@ record PropertyPath(List<Object> steps) {
 
     /**
      * Returns whether an element of the path calls a getter of a JSON node, like {@code asString} in
-     * {@code id.asString}. Such paths must keep working, because applications have stored keys that were read with
-     * them. Any other element names a member of the JSON object.
+     * {@code id.asString}. Normally an element names a member of the JSON object instead. But release 1.0 treated the
+     * nodes of some JSON libraries as ordinary objects with getters, and keys that it read in that way must stay the
+     * same.
      */
     private static boolean isTreeGetter(Class<?> type, Object step) {
         return CanonicalForms.isJsonNodeUnknownToFirstRelease(type)
@@ -117,7 +118,8 @@ record PropertyPath(List<Object> steps) {
     /**
      * Returns a path that reads a JMS message property if this path ends in brackets on a JMS message, as in
      * {@code message['eventId']}. The last element then becomes a {@link JmsProperty}. Otherwise this path is returned.
-     * An unknown name after a dot is more likely a typo or a field of the message body, so it fails deployment instead.
+     * The form {@code message.eventId} is not converted, and so fails deployment: a name after a dot is more likely a
+     * typo, or meant as a field of the message body.
      */
     PropertyPath withJmsProperty(Type start, String text) {
         if (steps.isEmpty() || !text.endsWith("]") || !(steps.get(steps.size() - 1) instanceof String name)) {

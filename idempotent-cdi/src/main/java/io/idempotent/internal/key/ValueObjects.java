@@ -62,10 +62,12 @@ final class ValueObjects {
     }
 
     /**
-     * Returns whether an object of this class may be replaced in a key by the values of its fields. That loses the
-     * class name, so it is allowed only if the class is the declared type. If {@code Object} is declared, the class
-     * must instead have no sealed supertype, and no superclass outside the JDK. It may implement a non-sealed
-     * interface, which is often just a marker interface. The fingerprint then includes the class name, as a precaution.
+     * Returns whether an object of this class may be replaced in a key by the values of its fields. The key then lacks
+     * the class name, so objects of two classes with equal fields would be the same key. It is therefore allowed only
+     * if the class is exactly the declared type. If {@code Object} is declared, the class must have no sealed supertype
+     * and no superclass outside the JDK, since either suggests that sibling classes exist. A non-sealed interface is
+     * tolerated, because it is often just a marker interface. As a precaution, the call's fingerprint then includes the
+     * class name.
      */
     private static boolean isKey(Class<?> type, Class<?> declared) {
         return declared == Object.class

@@ -106,8 +106,8 @@ final class Comparison {
 
     /**
      * Returns a description of a minor difference between the result and its deserialized copy, such as a null that
-     * came back as an empty list. Such a copy must not be replayed. The difference does not fail the call, because
-     * earlier releases accepted the result.
+     * came back as an empty list. Such a copy must not be replayed to a duplicate. The call itself must still succeed,
+     * because earlier releases let calls with such a result succeed.
      */
     Optional<String> deviation() {
         return deviations.stream().findFirst();
@@ -144,9 +144,9 @@ final class Comparison {
     }
 
     /**
-     * Puts the place of a difference, such as a field's name, in front of the message that describes the difference. By
-     * convention, a message that still needs its place begins with a space. Any other message already names a more
-     * exact place, and is returned unchanged.
+     * Prefixes the description of a difference with the place where it was found, such as a field's name. A description
+     * that has no place yet begins with a space. Any other description already names a more deeply nested place, and is
+     * returned unchanged.
      */
     private static @Nullable String at(String place, @Nullable String difference) {
         return difference != null && difference.startsWith(" ") ? place + difference : difference;
@@ -348,8 +348,8 @@ final class Comparison {
         }
         Object value = value(field, first);
         Object copy = value(field, again);
-        // The field is null in the original and empty in the copy. That is no difference to callers if the getter
-        // returns an empty value for null anyway.
+        // Accept a field that is null in the original result, but an empty collection, map or Optional in the
+        // deserialized copy. That is no difference to callers if the getter returns an empty value for null anyway.
         if (value == null
                 && isEmpty(copy)
                 && !(first instanceof Record)
@@ -394,9 +394,9 @@ final class Comparison {
     }
 
     /**
-     * Returns whether an inherited field has a value although the object's class excludes it from JSON with
-     * {@code @JsonIgnoreProperties}. JSON-B would still write that field, since it looks only at the class that
-     * declares the field.
+     * Returns whether an inherited field has a value although the object's class lists the field in
+     * {@code @JsonIgnoreProperties}. JSON-B would write such a field against the application's intent, since it looks
+     * only at the superclass that declares the field.
      */
     private static boolean isIgnored(Field field, Object owner) {
         return field.getDeclaringClass() != owner.getClass()

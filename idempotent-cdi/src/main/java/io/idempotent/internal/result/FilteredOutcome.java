@@ -21,7 +21,8 @@ import io.idempotent.spi.Bytes;
  *
  * <pre>
  *   byte   only in the exact kinds: 0 for {@link Rule#EXACT}, 1 for {@link Rule#EXACT_RESTRICTED}
- *   long   when the method ended or the wait was renewed, in epoch milliseconds; 0 if the response is not awaited
+ *   long   when the method ended or its node last signalled that it is alive, in epoch milliseconds;
+ *          0 if the response is not awaited
  *   int    the length of the next part
  *   then   the envelope of what the method returned or threw; {@link OutcomeKind#GONE} if that is withheld
  *   last   the envelope of the sent response; nothing if none was sent
@@ -42,8 +43,9 @@ public record FilteredOutcome(Rule rule, long awaitedAt, Bytes unfiltered, Bytes
      */
     public enum Rule {
         /**
-         * Duplicates wait for at most {@link #RESPONSE_TIMEOUT}. If the response is not stored by then, they act as if
-         * it had never been sent. A response that is stored later is still replayed from then on.
+         * Duplicates wait at most {@link #RESPONSE_TIMEOUT} for the first request's HTTP response to be stored. If the
+         * response is not stored by then, they act as if it had never been sent. A response that is stored later is
+         * still replayed from then on.
          */
         TIMED,
         /**
@@ -97,9 +99,10 @@ public record FilteredOutcome(Rule rule, long awaitedAt, Bytes unfiltered, Bytes
     }
 
     /**
-     * Returns the outcome to store if the HTTP request has ended without sending a response. Unless the rule is
-     * {@link Rule#TIMED}, the outcome is marked so that no response is ever rebuilt from it. A response filter may have
-     * thrown precisely to keep the response from the client.
+     * Returns the outcome to store if the HTTP request has ended without sending a response. With exact replay (any
+     * rule but {@link Rule#TIMED}), the outcome is marked so that a retry never gets a response that is rebuilt from
+     * the method's result. The reason is that a response filter may have thrown on purpose, to hide that result from
+     * the client.
      */
     public static Bytes unsent(Bytes envelope) {
         return read(envelope).map(FilteredOutcome::unsent).orElse(envelope);
@@ -112,7 +115,10 @@ public record FilteredOutcome(Rule rule, long awaitedAt, Bytes unfiltered, Bytes
         return isWithheld() ? with(Bytes.empty()) : unfiltered;
     }
 
-    /** Returns the stored outcome with a new timestamp, so that duplicates keep waiting for its response. */
+    /**
+     * Returns the stored outcome with its timestamp set to now. The timestamp shows that the node that sends the first
+     * request's HTTP response is still alive, so duplicates keep waiting for that response.
+     */
     public static Bytes renewed(Bytes envelope, Instant now) {
         return read(envelope)
                 .map(read -> new FilteredOutcome(read.rule, now.toEpochMilli(), read.unfiltered, read.response).write())

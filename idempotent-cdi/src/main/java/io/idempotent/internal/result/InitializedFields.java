@@ -30,7 +30,7 @@ final class InitializedFields {
 
     /**
      * Returns whether the object has a value in a final or date field that JSON-B may not restore. Empty collections
-     * are ignored, since a deserialized copy has the same empty collections.
+     * are ignored, since the constructor of a deserialized copy creates the same empty collections.
      */
     static boolean areIn(Object owner) {
         return OF.get(owner.getClass()).stream()
@@ -55,8 +55,9 @@ final class InitializedFields {
     }
 
     /**
-     * Finds the final fields and the date or time fields that JSON-B may not restore. JSON-B skips a final field, and
-     * the setter of another property may overwrite a time.
+     * Finds the final fields and the date or time fields that JSON-B may not restore. JSON-B does not write to a final
+     * field. It does restore a time, but the setter of another property may then overwrite that time, for example to
+     * update a "last modified" field.
      */
     private static List<Field> find(Class<?> type) {
         return type.isRecord()

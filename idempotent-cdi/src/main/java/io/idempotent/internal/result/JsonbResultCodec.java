@@ -338,9 +338,10 @@ public final class JsonbResultCodec implements ResultCodec {
         }
 
         /**
-         * Throws if deserialization has lost a part of the stored JSON. Most changed values are tolerated, because a
-         * computed getter may return another value by now. Two changes count as a loss: a number was truncated, or
-         * JSON-B has read a non-boolean value as false.
+         * Throws if deserialization has lost a part of the stored JSON. It compares the stored JSON with the JSON that
+         * the deserialized result produces now. Most changed values are tolerated, because a computed getter may return
+         * another value by now. Two changes count as a loss: a number was truncated, or JSON-B has read a non-boolean
+         * value as false.
          *
          * @param now the members of the result after it was read and written again
          * @param mayShowMore whether the class may have gained getters; otherwise each new member must be null

@@ -33,8 +33,8 @@ import io.idempotent.spi.Digest;
  *
  * <p>Each record has its own AES key, HMAC-SHA-256(secret, "idempotent key" + digest), so an outcome cannot be moved to
  * another record. The nonce is the start of HMAC-SHA-256(secret, "idempotent nonce" + digest + plaintext). Different
- * outcomes of a record thus get different nonces. An unchanged outcome encrypts to the same bytes, and so need not be
- * written again.
+ * outcomes of a record thus get different nonces, which AES-GCM requires. An unchanged outcome encrypts to the same
+ * bytes, and so need not be written again.
  */
 public final class OutcomeCipher {
     private static final int ID_OFFSET = 3;
@@ -100,8 +100,9 @@ public final class OutcomeCipher {
         if (OutcomeKind.isEncrypted(stored)) {
             return authenticated(record, stored);
         }
-        // Try to decrypt even an outcome that looks unencrypted. Otherwise a ciphertext with an altered version byte
-        // would pass for an outcome that was stored before encryption was turned on.
+        // The first byte says that the outcome is not encrypted, but someone may have altered that byte. So try to
+        // decrypt it anyway, and reject it if that works. Otherwise such a ciphertext would pass for a plain outcome
+        // that was stored before encryption was turned on.
         boolean isPlain = keys.secrets().isEmpty()
                 || (OutcomeKind.isPlain(stored) && authenticated(record, stored).isEmpty());
         return isPlain ? Optional.of(stored) : Optional.empty();

@@ -139,7 +139,8 @@ public final class OutcomeFormat {
     /**
      * Returns a copy of this format that stores the ids of each call's distributed trace together with its outcome.
      *
-     * @param present returns the ids of the current trace and span, 16 and 8 bytes, or zero bytes if there is no trace
+     * @param present returns the ids of the current trace and span, 16 and 8 bytes long, or an empty value if there is
+     *     no trace
      * @return the format
      */
     public OutcomeFormat tracedBy(Supplier<Bytes> present) {
@@ -160,8 +161,8 @@ public final class OutcomeFormat {
     }
 
     /**
-     * Returns a copy of this format for a call that serves the given HTTP request. It is for calls whose attempt ends
-     * before the response is sent.
+     * Returns a copy of this format for a call that serves the given HTTP request. It is for an attempt that ends with
+     * the method and its transaction, without waiting for the response to be sent.
      */
     public OutcomeFormat serving(ServedRequest served) {
         return new OutcomeFormat(
@@ -209,8 +210,9 @@ public final class OutcomeFormat {
         }
         boolean isAwaited = http.get().awaitsResponse(outcome);
         Bytes serialized = unfiltered.get();
-        // Decide only after serializing whether duplicates must wait for the sent HTTP response. Serializing may show
-        // that the result cannot be stored, so that only the response can be replayed.
+        // Choose how duplicates wait for the first request's HTTP response. This must come after serializing the
+        // result, which may reveal that the result cannot be stored. The response is then all that can be replayed, so
+        // duplicates must wait for it.
         Rule rule;
         if (http.get().awaitsExactResponse()) {
             rule = http.get().restrictsOutcome() ? Rule.EXACT_RESTRICTED : Rule.EXACT;
@@ -224,8 +226,9 @@ public final class OutcomeFormat {
     }
 
     /**
-     * Returns the outcome to store once the HTTP response has been sent. It contains that response. It also retains the
-     * method's result or exception from {@code before}, if a duplicate from another caller may need it.
+     * Returns the outcome to store once the HTTP response has been sent. It contains that response. The parameter
+     * {@code before} is the outcome that was stored when the method ended. The method's result or exception in it is
+     * retained too if it may be needed to build a response for another caller who sends the same key.
      */
     public Bytes sent(Bytes before, Bytes response) {
         if (response.length() == 0 && FilteredOutcome.isExact(before)) {
@@ -269,9 +272,9 @@ public final class OutcomeFormat {
     }
 
     /**
-     * Handles a result that cannot be replayed by asking the HTTP request to store the sent response instead. Returns
-     * whether the request will do so. Returns false for a result that is too large or cannot be serialized at all,
-     * because such a result must still roll the call back.
+     * Handles a result whose replay would differ from the original: it arranges for the HTTP response to be stored
+     * instead of the result, once that response is sent. Returns whether that is possible. It is not possible for a
+     * result that is too large or cannot be serialized at all, because such a result must roll the call back.
      */
     private boolean fallBackToResponse(Object result, String reason) {
         boolean isReplaced = request.isPresent()
@@ -412,8 +415,9 @@ public final class OutcomeFormat {
         if (isResponse()) {
             return responses.orElseThrow().kind(result, replayStatuses);
         }
-        // This operation does not store HTTP responses, so an HTTP status alone must not release its key for a retry. A
-        // status that normally does so, such as 401 or 503, is classified as a server error instead.
+        // This operation stores results and not HTTP responses, but a result may still have an HTTP status. That status
+        // alone must not release the key for a retry. So a status that would release it, such as 401 or 503, is
+        // classified as a server error instead.
         PendingAnswer.Kind kind =
                 statusReader.map(reader -> reader.kind(result, replayStatuses)).orElse(PendingAnswer.Kind.SUCCESS);
         return kind == PendingAnswer.Kind.NOT_DONE || kind == PendingAnswer.Kind.UNAVAILABLE
@@ -428,7 +432,8 @@ public final class OutcomeFormat {
 
     /**
      * Classifies an exception, to decide whether the call is recorded as done or its key is released for a retry. If
-     * the exception shows that nothing was done, the call can be retried even if its transaction commits.
+     * the exception has an HTTP status that means that nothing was done, the call can be retried even if its
+     * transaction commits.
      */
     public PendingAnswer.Kind kindOfFailure(Throwable failure) {
         return isRejection(failure) ? PendingAnswer.Kind.LISTED : kind(failure);
@@ -552,9 +557,10 @@ public final class OutcomeFormat {
     /**
      * Replays an outcome.
      *
-     * @param outcome a stored envelope
+     * @param outcome the stored bytes of the outcome
      * @return the result
-     * @throws Exception the listed exception that the first call ended with; or why nothing can be replayed
+     * @throws Exception the first call's exception, if {@code replayOn} lists it; or an {@code IdempotencyException} if
+     *     nothing can be replayed
      */
     @Nullable
     public Object replay(Bytes outcome) throws Exception {
@@ -566,8 +572,9 @@ public final class OutcomeFormat {
                         OutcomeKind.of(outcome) == OutcomeKind.NOTHING
                                 ? Beginning.ended(() -> withoutRequest(outcome))
                                 : beginning(outcome));
-        // The result is null if only the HTTP response was stored. Return the type's default value as a placeholder;
-        // the library's JAX-RS filter sends the stored response instead of it.
+        // The result is null if only the HTTP response was stored. The intercepted method must still return something,
+        // so return its type's default value, such as 0 or null. The library's JAX-RS filter discards that value and
+        // sends the stored response.
         return result == null && type instanceof Class<?> declared && !returnsNothing()
                 ? Array.get(Array.newInstance(declared, 1), 0)
                 : result;
@@ -596,8 +603,8 @@ public final class OutcomeFormat {
     /**
      * Prepares the replay of an outcome to an HTTP request.
      *
-     * @param outcome a stored envelope
-     * @return the stored response, result or exception from which the request responds
+     * @param outcome the stored bytes of the outcome
+     * @return the stored response, result or exception from which the duplicate's response is built
      * @throws io.idempotent.IdempotencyException if the outcome cannot be replayed
      */
     public Beginning beginning(Bytes outcome) {
@@ -690,7 +697,8 @@ public final class OutcomeFormat {
 
     /**
      * Copies a codec's exception and its causes without their messages, because a message could reveal the result's
-     * data. The copy retains the class names and stack traces. It also retains the JVM's message about a missing class.
+     * data. The copy retains the class names and stack traces. Only the message of a {@code LinkageError} is retained,
+     * because it names a missing class and no data.
      */
     private static Throwable redacted(Throwable failure, int most) {
         Throwable cause = failure.getCause();

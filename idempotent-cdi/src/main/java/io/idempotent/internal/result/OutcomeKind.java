@@ -92,7 +92,8 @@ public enum OutcomeKind {
      * Returns the bytes to store for an outcome of this kind: the header, the content and, for a traced call, the trace
      * ids.
      *
-     * @param trace the ids of trace and span; of another length if the call is not traced
+     * @param trace the ids of the trace and the span, 24 bytes in all; any other length means that the call is not
+     *     traced
      */
     Bytes envelope(byte[] content, Bytes trace) {
         return trace.length() == TRACE
@@ -127,8 +128,9 @@ public enum OutcomeKind {
     }
 
     /**
-     * Returns whether the library's first release could have stored this outcome for an HTTP request. A response that
-     * was stored by that release has the response format version 1 in its first byte.
+     * Returns whether the library's first release could have stored this outcome for an HTTP request. That release
+     * neither encrypted nor traced outcomes, and knew fewer kinds of them. Each HTTP response that it stored begins
+     * with the byte 1, the version of the response's format.
      */
     public static boolean mayBeFormat1(Bytes envelope) {
         boolean hasContent = envelope.length() > HEADER;
@@ -169,7 +171,7 @@ public enum OutcomeKind {
         return envelope.toArray(HEADER, envelope.length() - (isTraced(envelope) ? TRACE : 0));
     }
 
-    /** Returns the ids of the trace and span in which the call ran, or zero bytes if it was not traced. */
+    /** Returns the ids of the trace and span in which the call ran, or an empty value if the call was not traced. */
     public static Bytes trace(Bytes envelope) {
         int length = envelope.length();
         return isTraced(envelope) ? Bytes.of(envelope.toArray(length - TRACE, length)) : Bytes.empty();

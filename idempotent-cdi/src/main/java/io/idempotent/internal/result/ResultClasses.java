@@ -133,7 +133,7 @@ final class ResultClasses {
 
     /**
      * Returns whether the accessor returns the field's value. The accessor is called before the field is read, because
-     * the accessor of a lazy JPA relation fills the field.
+     * the field of a lazy JPA relation gets its value only when its accessor is called.
      */
     private static boolean returns(Method accessor, Field field, Object owner) {
         if (!Accessors.isAccessor(accessor, field)) {
@@ -153,8 +153,8 @@ final class ResultClasses {
 
     /**
      * Finds the possible accessors of each field, except transient fields and those that an annotation excludes from
-     * JSON. They are the methods that are named after the field. If there are none, they are the methods that return
-     * the field's type and are not named after another field.
+     * JSON. A field's possible accessors are the methods that are named after it. If a field has no such method, they
+     * are the methods that return the field's type and are not named after another field.
      */
     private static Map<Field, List<Method>> accessors(Class<?> type) {
         List<Field> fields = List.of(Comparison.stateOf(type));
@@ -185,8 +185,9 @@ final class ResultClasses {
     }
 
     /**
-     * Returns whether a method may return a field although it is not named after that field. That holds for a getter,
-     * and for a method of a value object with one field.
+     * Returns whether a method may be the accessor of a field although it is not named after that field. Any getter may
+     * be. In a class with only one field, so may other methods, if that field is immutable or the method's name is
+     * typical for a value object's accessor.
      */
     private static boolean mayShow(Method method, List<Field> fields) {
         return Accessors.isGetter(method)
@@ -278,9 +279,9 @@ final class ResultClasses {
     }
 
     /**
-     * Sets a field to null if the constructor has put the given value into it although nothing was stored for that
-     * field. This happens if the constructor's parameters are in a different order than the fields, so that an argument
-     * was matched to the wrong parameter.
+     * Removes a value that the constructor has put into the wrong field of a rebuilt object. A field is set to null if
+     * it holds the given value although nothing was stored for that field. This can happen if stored values are matched
+     * to the constructor's parameters by their types, and the parameters are in a different order than the fields.
      */
     private static void clearMisplaced(Object built, @Nullable Object value, Map<Field, @Nullable Object> stored)
             throws IllegalAccessException {

@@ -143,8 +143,8 @@ public final class ResultTypes {
         if (problem.isPresent() && check.objects <= MAX_OBJECTS) {
             return problem;
         }
-        // If the sample result was cut off at MAX_OBJECTS, its problem may not occur in real results. So only warn, and
-        // do not fail the deployment.
+        // A sample result that was cut off at MAX_OBJECTS is incomplete, so a problem that it shows may not occur in
+        // real results. Such a problem, like those in "doubts", causes only a warning and does not fail the deployment.
         problem.or(() -> check.doubts.stream().findFirst())
                 .ifPresent(doubt -> warning.accept("the result type may not be storable: " + doubt));
         return Optional.empty();
@@ -346,7 +346,8 @@ public final class ResultTypes {
         } catch (UnusableValueException unusual) {
             doubts.add(String.valueOf(unusual.getMessage()));
         } catch (RuntimeException | StackOverflowError | LinkageError causedBySample) {
-            // The sample cannot be checked at deployment, so the result of the first call is checked instead.
+            // The made-up values of the sample result may have caused this failure, so report nothing at deployment.
+            // The result of the first real call is checked instead.
         }
     }
 
@@ -428,8 +429,8 @@ public final class ResultTypes {
         Map<Field, @Nullable Object> values = new LinkedHashMap<>();
         for (Field field : Comparison.stateOf(type)) {
             Object value = Modifier.isTransient(field.getModifiers()) ? null : of(field);
-            // Give no sample value to a field that callers can neither read nor pass to a constructor. The constructor
-            // may compute that field from the others.
+            // Leave a field out of the sample result if callers can neither read it nor pass it to a constructor. The
+            // constructor may compute that field from the other fields, and a made-up value would contradict it.
             if (value != null && (ResultClasses.isShown(field, type) || isParameter(field, type))) {
                 values.put(field, value);
             }
@@ -448,8 +449,9 @@ public final class ResultTypes {
     }
 
     /**
-     * Checks that the sample value of one field or sealed subtype survives serialization. It is checked separately from
-     * the object that contains it, because real results may always have null in its place.
+     * Checks that the sample value of one field or sealed subtype survives serialization. The value is checked on its
+     * own, and not as a part of the whole sample result, so that its failure can be judged separately: real results may
+     * always have null in its place.
      */
     private void verify(@Nullable Object sample, Class<?> declared) {
         if (sample == null || isSettled()) {
@@ -480,7 +482,8 @@ public final class ResultTypes {
         boolean isFilled = false;
         Set<String> seen = new HashSet<>();
         for (Field field : Comparison.state(bean)) {
-            // A field that a subclass shadows is skipped, because the setters never reach it.
+            // Give no sample value to a field if a subclass declares a field of the same name, because the setters
+            // never reach the superclass's field.
             boolean isOpen =
                     seen.add(field.getName()) && (field.getModifiers() & (Modifier.FINAL | Modifier.TRANSIENT)) == 0;
             Object value = isOpen ? of(field) : null;
@@ -495,8 +498,8 @@ public final class ResultTypes {
      */
     private @Nullable Object of(Field field) {
         return member(field.getDeclaringClass(), field.getName(), () -> {
-            // No sample value is built for a JSON tree, so serializing the sample would not reveal that the field lacks
-            // an accessor. Check for the accessor here.
+            // A field that holds a JSON tree stays null in the sample result. Serializing the sample therefore cannot
+            // reveal that no accessor returns the field, which a replay would lose. So check for the accessor here.
             if (JsonTree.of(field.getType()).isPresent() && !ResultClasses.hasAccessorOfItsType(field)) {
                 doubts.add(notReplayable(field.getDeclaringClass(), "no accessor returns '" + field.getName() + "'"));
             }
@@ -510,8 +513,9 @@ public final class ResultTypes {
     }
 
     /**
-     * Builds the sample value for one field or record component. Warnings about that member's type are dropped if its
-     * class has a JSON-B adapter, or excludes the member from JSON.
+     * Builds the sample value for one field or record component. Warnings that the member's type cannot be stored are
+     * dropped if the owning class has a JSON-B adapter or excludes the member from JSON, because JSON-B may then never
+     * see that type.
      */
     private @Nullable Object member(Class<?> owner, String name, Supplier<@Nullable Object> sampling) {
         int knownDoubts = doubts.size();

@@ -172,8 +172,9 @@ final class RoundTripCheck {
             if (!isAccepted) {
                 throw failure;
             }
-            // Once one result of this type had passed, earlier releases committed later results without a check. So
-            // this failure must not fail the call.
+            // This result does not survive serialization, but an earlier result of the same type did. In that
+            // situation, earlier releases skipped the check and let the call commit. To stay compatible, this failure
+            // must not fail the call either.
             String why = failure instanceof UnusableValueException
                     ? String.valueOf(failure.getMessage())
                     : "it cannot be read back";
@@ -263,10 +264,10 @@ final class RoundTripCheck {
     }
 
     /**
-     * Decides which failure to report if both plain JSON and {@link TypedJson} have failed. Returns true, for the
-     * failure of {@code TypedJson}, if plain JSON may have failed at a value that {@code TypedJson} can store, such as
-     * a date in a map. The message from plain JSON would then blame the wrong value. Neither format can store a result
-     * whose class is a subclass of the declared class.
+     * Chooses the error to report if neither plain JSON nor {@link TypedJson} can store the result. True selects the
+     * error of {@code TypedJson}, and false that of plain JSON. Plain JSON may have stopped at a value that
+     * {@code TypedJson} can store, such as a date in a map. Its error would then blame the wrong value, so the result
+     * is true. An unexpected subclass of the declared class is not such a case, because neither format can store it.
      */
     private boolean isOvercomeByTypedFormat(RuntimeException plainFailure, Object result) {
         boolean isSubclass = Shape.of(type) instanceof Shape.Fields declared && declared.type() != result.getClass();
@@ -353,7 +354,8 @@ final class RoundTripCheck {
 
     /**
      * Returns whether the element has a JSON annotation of any library. Such an annotation may set a format that
-     * preserves some values and alters others, so one successful check says nothing about later results.
+     * preserves some values and alters others, so the fact that one result survived serialization says nothing about
+     * later results.
      */
     static boolean hasJsonAnnotation(AnnotatedElement element) {
         return Arrays.stream(element.getAnnotations())

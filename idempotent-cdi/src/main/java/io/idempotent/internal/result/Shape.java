@@ -77,7 +77,10 @@ sealed interface Shape {
                 : ofExactly(type);
     }
 
-    /** Returns the shape of the values of exactly this type, without its subtypes. */
+    /**
+     * Returns how {@link TypedJson} stores values of exactly this type. Unlike {@link #of}, it never returns a
+     * {@link Choice} among subtypes.
+     */
     static Shape ofExactly(Type type) {
         Class<?> raw = raw(type);
         Optional<JsonTree> tree = JsonTree.of(raw);

@@ -56,8 +56,9 @@ final class TypedJson {
 
     /**
      * Returns whether this format may store results of the declared type. The result is false if that type is as
-     * general as {@code Object}. Such a method would otherwise pass the deployment check, and then fail whenever it
-     * returns an instance of an application class.
+     * general as {@code Object}. For such a type, this format can store only certain JDK classes. If the format were
+     * allowed, a method with that return type would pass the deployment check, and then fail whenever it returns an
+     * instance of an application class.
      */
     static boolean isFor(Type declared) {
         return !OpenTypes.isOpen(Shape.raw(declared));
@@ -146,7 +147,8 @@ final class TypedJson {
 
     /**
      * Writes a part of the result. If that fails, the part's place, such as a field's name, is put in front of the
-     * error message. By convention, only a message that begins with a space still needs its place.
+     * error message. A message that has no place yet begins with a space. Any other message already names a more deeply
+     * nested place, and stays unchanged.
      */
     private static void at(Supplier<String> place, Runnable writing) {
         try {
@@ -233,8 +235,9 @@ final class TypedJson {
     }
 
     /**
-     * Builds an object from its stored fields. Its class may have gained fields, but must not have lost any. A new
-     * final primitive field is rejected, because it would show a 0 that the method never returned.
+     * Builds an object from its stored fields. Since the object was stored, its class may have gained fields, but must
+     * not have lost any. If the class has gained a final primitive field that callers can read, this method throws,
+     * because the replay would show a 0 that the original call never returned.
      */
     private Object readFields(JsonObject json, Type type, Class<?> raw) {
         Map<Field, @Nullable Object> values = new LinkedHashMap<>();
