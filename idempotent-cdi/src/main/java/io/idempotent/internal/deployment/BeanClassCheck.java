@@ -121,7 +121,8 @@ public final class BeanClassCheck {
 
     private static Problem onInterface(Class<?> type, String place) {
         if (InterceptionCheck.isRepository(type)) {
-            // The server generates a repository's implementation, so the user has no class to move the annotation to.
+            // The annotated interface is a Jakarta Data repository, whose implementation the server generates. It needs
+            // another message, because the usual advice is to move the annotation to the implementing class.
             return InterceptionCheck.onInterface(type);
         }
         return new Problem(

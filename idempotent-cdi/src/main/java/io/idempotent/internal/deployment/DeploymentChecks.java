@@ -109,7 +109,8 @@ public class DeploymentChecks implements BuildCompatibleExtension {
                 .filter(type -> type.isClass())
                 .map(type -> type.asClass().declaration().name())
                 .collect(Collectors.toSet());
-        // If the application has its own IdempotencyStore, that store replaces Redis.
+        // An application's own IdempotencyStore bean is used in place of Redis, so the checks treat it as if Redis were
+        // available.
         hasRedisBean |= types.contains(REDIS_CLIENT) || types.contains(IdempotencyStore.class.getName());
         PROVIDED.stream().map(Class::getName).filter(types::contains).forEach(provided::add);
         hasHttpModule |= types.contains(AnswerFormat.class.getName());
@@ -133,11 +134,12 @@ public class DeploymentChecks implements BuildCompatibleExtension {
 
     /**
      * Records the class of a decorator, or of a message-driven bean with idempotent methods. The container passes
-     * neither to {@link #recordBeanClass}, but both need checking: a message-driven bean is intercepted, and a
-     * decorator is not.
+     * neither to {@link #recordBeanClass}, but both need checking. The idempotent methods of a message-driven bean are
+     * checked like those of any bean. A decorator is never intercepted, so {@code @Idempotent} would have no effect on
+     * it.
      *
-     * @param type any discovered class. The annotation above does not filter the classes with {@code withAnnotations},
-     *     because Quarkus would log a warning for each listed annotation whose jar is absent
+     * @param type any discovered class. The {@code @Enhancement} annotation does not filter the classes with
+     *     {@code withAnnotations}, because Quarkus would log a warning for each listed annotation whose jar is absent
      */
     @Enhancement(types = Object.class, withSubtypes = true)
     public void recordOther(ClassInfo type) {
@@ -152,8 +154,9 @@ public class DeploymentChecks implements BuildCompatibleExtension {
     }
 
     /**
-     * Turns a nested class of {@link RetainedBeans} into a bean. Quarkus removes beans that nothing injects, and the
-     * injection points of this class protect the beans that the library only looks up at run time.
+     * Turns a nested class of {@link RetainedBeans} into a bean. Quarkus removes beans that nothing injects, and would
+     * thus remove the beans that the library only looks up at run time. The nested class prevents that by declaring
+     * injection points for them.
      *
      * @param type a class that implements {@link RetainedBeans}; other containers do not discover these classes
      */

@@ -91,8 +91,9 @@ public record DeploymentContext(
 
     /**
      * Chooses which of two operations with the same name is registered as the name's owner. Normally the first one
-     * stays. If the second is the same method in a superclass of the first bean, the second becomes the owner. All
-     * generated subclasses of that superclass are then accepted as the same operation.
+     * stays. The exception is one method that is found first in a subclass, such as one that the container has
+     * generated, and then in the superclass. The superclass then becomes the owner, so that its other subclasses also
+     * count as the same operation and cause no name clash.
      */
     private static Object holder(Object first, Object second) {
         return first instanceof BeanMethod one

@@ -17,9 +17,10 @@ import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.types.ClassFile;
 
 /**
- * Checks the key of a scheduled job. If the key contains the timer's fire time, all nodes must compute the same time,
- * or each node would run the job. That holds only for the scheduled times of a cron or calendar trigger. The class also
- * checks that a method that several timers call has a key that tells their jobs apart.
+ * Checks the key of a scheduled job. If the key contains the timer's fire time, all nodes must compute the same time.
+ * Otherwise their keys would differ, and each node would run the job. Only the scheduled times of a cron or calendar
+ * trigger are the same on all nodes. The class also checks that a method that several timers call has a key that tells
+ * their jobs apart.
  */
 final class FireTimeCheck {
 
@@ -104,9 +105,9 @@ final class FireTimeCheck {
     }
 
     /**
-     * Returns whether several timers seem to call the method for different jobs. This is assumed if the method's class
-     * asks the scheduler's argument, such as a {@code Timer}, which job has fired. It is also assumed if the class
-     * passes that argument to another method.
+     * Returns whether several timers seem to call the method for different jobs. The sign is that the method's class
+     * asks the object that the scheduler passes in, such as a {@code Timer}, which job has fired. Passing that object
+     * on to another method counts too.
      */
     private static boolean mayServeSeveralJobs(Method method) {
         return Arrays.stream(method.getParameters())

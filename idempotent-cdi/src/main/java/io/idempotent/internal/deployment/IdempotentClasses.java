@@ -10,9 +10,9 @@ import jakarta.enterprise.inject.build.compatible.spi.SyntheticBeanCreator;
 
 /**
  * Carries the findings of {@link DeploymentChecks} to the running application: the bean classes with idempotent
- * methods, and the types that the application provides for the library. On some servers the deployment checks run in
- * another process, so this synthetic bean holds class names instead of classes. The class is also its own
- * {@link SyntheticBeanCreator}.
+ * methods, and the library's interfaces, such as {@code ResultCodec}, that the application implements as beans. On some
+ * servers the deployment checks run in another process, so this synthetic bean holds class names instead of classes.
+ * The class is also its own {@link SyntheticBeanCreator}.
  */
 public class IdempotentClasses implements SyntheticBeanCreator<IdempotentClasses> {
     static final String NAMES = "names";

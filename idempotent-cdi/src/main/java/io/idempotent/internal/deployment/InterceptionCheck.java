@@ -47,7 +47,8 @@ public final class InterceptionCheck {
     }
 
     /**
-     * Runs the check, reports its warnings to {@code findings}, and returns the errors.
+     * Looks for classes that have {@code @Idempotent} but are not intercepted, reports its warnings to
+     * {@code findings}, and returns the errors.
      *
      * @param checked the names of the classes that {@link DeploymentChecks} has already checked; in an EAR, that
      *     extension does not see all modules
@@ -90,7 +91,8 @@ public final class InterceptionCheck {
 
     private void check(Class<?> type) {
         if (Modules.annotationSeenBy(type).isEmpty()) {
-            // The class cannot see @Idempotent, and the JVM silently drops an annotation whose type it cannot load.
+            // The class file mentions @Idempotent, but the class's module cannot load that annotation. The JVM then
+            // silently drops the annotation, so the methods would not be intercepted.
             report(
                     components.intercepted().contains(type) || BeanMethod.isEjb(type) || isRegistered(type),
                     new Problem(
@@ -115,8 +117,9 @@ public final class InterceptionCheck {
 
     /**
      * Handles a class that uses another copy of this library within the same EAR. The other copy checks that class
-     * itself. This copy warns about the two copies only if it can load the class too, because only then can one module
-     * call the other. For example, a WAR can call an EJB jar, but not another WAR.
+     * itself. This copy warns about the two copies only if it can load the class too, because only then can this copy's
+     * module call into the other copy's module. For example, a WAR can load and call the classes of an EJB jar, but not
+     * those of another WAR.
      */
     private void checkOtherCopy(Class<?> type) {
         ClassLoader library = Idempotent.class.getClassLoader();
@@ -175,8 +178,8 @@ public final class InterceptionCheck {
             return;
         }
         if (extendsAny(type, "jakarta.servlet.http.HttpServlet")) {
-            // Giving the servlet a scope does not help, because its service method calls doPost on this, and
-            // self-invocation is not intercepted.
+            // An idempotent doPost or similar method is never intercepted, even if the servlet is a CDI bean.
+            // HttpServlet.service calls the method on "this", which bypasses the interceptors.
             boolean isCalledOnThis =
                     methods.stream().anyMatch(each -> each.method().getName().startsWith("do"));
             report(

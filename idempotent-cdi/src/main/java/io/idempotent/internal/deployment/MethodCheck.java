@@ -273,7 +273,8 @@ public final class MethodCheck {
 
     /**
      * Runs the HTTP checks. If the key comes from the request, the method must be a suitable resource method. If the
-     * key comes from the arguments, the annotation must not set attributes that apply only to request keys.
+     * key comes from the arguments, the annotation must not set attributes that apply only to keys from an HTTP
+     * request.
      */
     private void requests() {
         check.rejectIf(

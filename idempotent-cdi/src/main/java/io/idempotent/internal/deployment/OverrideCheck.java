@@ -32,8 +32,9 @@ public final class OverrideCheck {
         for (String listed : configured) {
             String name = ByteOrderMarks.without(listed);
             String className = name.split("/", -1)[0];
-            // Some servers do not report JAX-RS resource classes at deployment, so "methods" may be incomplete.
-            // Therefore also look at the class that the configuration property names.
+            // Before warning that an override matches no method, also search the class that the property's name begins
+            // with. Some servers do not report JAX-RS resource classes at deployment, so the list "methods" may lack
+            // that class.
             Overrides.prefix(name)
                     .filter(prefix -> !read.contains(prefix)
                             && !prefixes(BeanClassCheck.idempotentMethods(className))

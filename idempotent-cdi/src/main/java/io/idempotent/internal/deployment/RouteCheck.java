@@ -46,8 +46,9 @@ public final class RouteCheck {
     }
 
     /**
-     * Returns the HTTP method and the path as a normalized string. The path of a sub-resource is unknown, so the name
-     * of its class is used instead.
+     * Returns the HTTP method and the URL path of a resource method as a normalized string, so that two endpoints can
+     * be compared. A sub-resource class has no {@code @Path} of its own, so its class name stands in for that part of
+     * the path.
      */
     private static String route(BeanMethod method) {
         String path = ofClass(method, "Path").orElse(method.beanClass().getName()) + "/"

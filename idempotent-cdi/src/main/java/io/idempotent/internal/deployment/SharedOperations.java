@@ -62,8 +62,9 @@ public final class SharedOperations {
     public List<Problem> problems(List<BeanMethod> methods, Findings findings) {
         Map<List<Object>, List<BeanMethod>> operations = new LinkedHashMap<>();
         for (BeanMethod method : methods) {
-            // Only keys from the arguments are checked. With a key from the HTTP request, the request's path is
-            // compared too, so two resources never replay each other's responses.
+            // Check only the methods that take their key from the arguments. If the key comes from the HTTP request, a
+            // duplicate must also have the same URL path. Two resources that share an operation name then cannot replay
+            // each other's responses.
             Binding.find(method.method(), method.beanClass())
                     .filter(binding -> binding.annotation().type().isFromArguments())
                     .map(binding -> List.<Object>of(method.method(), Definition.nameOf(method.method(), binding)))
@@ -158,7 +159,8 @@ public final class SharedOperations {
         }
         boolean isChosen = (later.isAlternative() && (isSubclass || earlier.isAlternative()))
                 || Quarkus.isDefaultBean(earlier.getBeanClass());
-        // Two subclasses that give a generic superclass different type arguments match different injection points.
+        // Compare the bean types with their type arguments, unless one bean class extends the other. For example, a
+        // Handler<Order> and a Handler<Refund> match different injection points, so neither replaces the other.
         Function<Bean<?>, List<Type>> types = bean -> bean.getTypes().stream()
                 .filter(type -> type != Object.class && type != Serializable.class)
                 .<Type>map(type -> isSubclass ? DeclaredTypes.raw(type) : type)

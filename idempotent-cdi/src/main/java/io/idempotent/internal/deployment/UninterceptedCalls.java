@@ -125,9 +125,9 @@ final class UninterceptedCalls {
     }
 
     /**
-     * Returns the bytecode of all methods of the class, including inherited ones. Once an object is created with
-     * {@code new}, all its methods are searched, because a call through an interface does not show which class it
-     * reaches.
+     * Returns the bytecode of all methods of the class, including inherited ones. If the application creates an object
+     * with {@code new}, the search for unintercepted calls covers all methods of that object. It cannot follow only the
+     * called ones, because a call through an interface does not show which class it reaches.
      */
     private List<Code> allCode(String className, Class<?> user) {
         List<Code> all = withInherited.get(className);
@@ -173,7 +173,8 @@ final class UninterceptedCalls {
 
     /**
      * Returns whether the method is a no-argument constructor of a class that also has other constructors. Such a
-     * constructor exists for CDI client proxies, which never use the objects that it creates.
+     * constructor is assumed to exist only for the CDI client proxy. Objects that it creates with {@code new} are
+     * harmless, because the proxy never uses them.
      */
     private static boolean isForProxies(Code method, List<Code> all) {
         return method.method().isConstructor()
@@ -239,8 +240,9 @@ final class UninterceptedCalls {
 
     /**
      * Returns whether the caller invokes the idempotent method directly on its own bean instance, which bypasses the
-     * interceptors. That is the case if the call is made on {@code this}, or if the caller has no other reference of
-     * the bean's type. A {@code @Singleton} has no client proxy, so every reference to it is the instance itself.
+     * interceptors. That is the case if the bytecode shows a call on {@code this}. It is also the case if {@code this}
+     * is the only object of the bean's type that the calling method has. For a {@code @Singleton}, a call on any
+     * reference of that type counts, because such a bean has no client proxy.
      */
     private static boolean callsOwn(Code caller, String type, BeanMethod idempotent) {
         boolean isOfType = caller.method().owner().equals(type);
@@ -347,8 +349,8 @@ final class UninterceptedCalls {
     }
 
     /**
-     * Returns the element's qualifiers, except {@code @Any}, {@code @Default} and {@code @Named}. These three are left
-     * out because a bean that has no others still has the default qualifier.
+     * Returns the element's qualifiers, except {@code @Any}, {@code @Default} and {@code @Named}. A bean that declares
+     * only these three still has the default qualifier, so an empty result stands for the default qualifier.
      */
     private static Set<Annotation> qualifiers(AnnotatedElement element) {
         return Arrays.stream(element.getAnnotations())
@@ -359,9 +361,9 @@ final class UninterceptedCalls {
     }
 
     /**
-     * Reports decorator methods that call a different, idempotent method of the decorated bean. Interceptors run before
-     * decorators, so such a call is not intercepted. Nothing is reported if the decorator has a second field of its
-     * delegate's type, because the call may go to that field.
+     * Reports each decorator method that calls an idempotent method on its delegate, other than the method that it
+     * decorates. Interceptors run before decorators, so such a call is not intercepted. Nothing is reported if the
+     * decorator has a second field of the delegate's type, because the call may go to the bean in that field instead.
      */
     private List<Problem> delegateCalls(Class<?> decorator, AnnotatedElement delegate, Type type) {
         Class<?> raw = DeclaredTypes.raw(type);

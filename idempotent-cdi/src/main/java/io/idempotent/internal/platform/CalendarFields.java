@@ -38,8 +38,8 @@ final class CalendarFields {
 
     /**
      * Returns the shortest time between two firings of a schedule with these fields, or empty if their syntax is not
-     * understood. A month counts as 31 days, so that a job's {@code period} fits into a monthly interval whether it is
-     * 28, 30 or 31 days long.
+     * understood. A monthly schedule gets an interval of 31 days, although some months are shorter. A monthly job's
+     * {@code period} is then never longer than the interval, whether it is declared as 28, 30 or 31 days.
      */
     static Optional<Duration> interval(String second, String minute, String hour, String dayOfMonth, String dayOfWeek) {
         BitSet seconds = values(second, 60);

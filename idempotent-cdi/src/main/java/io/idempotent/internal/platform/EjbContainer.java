@@ -5,9 +5,9 @@ package io.idempotent.internal.platform;
 import java.util.Optional;
 
 /**
- * Finds out whether the EJB container began the current transaction for this call, or the caller did. The container
- * begins the transaction of a {@code REQUIRED} method before any interceptor runs, and no standard API tells the two
- * cases apart. So this class finds the container on the call stack and asks it.
+ * Finds out whether the current transaction was begun by the EJB container for this call, or earlier by the caller. The
+ * container begins the transaction of a {@code REQUIRED} method before any interceptor runs, and no standard API tells
+ * the two cases apart. So this class finds the container on the call stack and asks it.
  *
  * <p>Products: Payara 6.2025 and 7.2026, GlassFish 7.0, WildFly 39, Open Liberty 26. Test: {@code ServerGuaranteeIT}.
  */
@@ -38,17 +38,18 @@ public final class EjbContainer {
                 default -> Optional.empty();
             };
         } catch (ReflectiveOperationException | RuntimeException otherVersion) {
-            // This server version has other internals than expected, so assume that the caller began the transaction.
-            // If that transaction then commits despite an exception, the library logs a warning.
+            // This server version has other internals than expected, so the EJB container cannot be asked who began the
+            // transaction. Assume that the caller did. If the transaction then commits despite an exception, the
+            // library logs a warning.
             return Optional.of(false);
         }
     }
 
     /**
      * Returns whether the EJB container of GlassFish or Payara began the current transaction. It did if the method's
-     * transaction attribute is {@code REQUIRED} and the caller had no transaction. A deployment descriptor can override
-     * the annotated attribute, so the attribute is checked here. For other attributes, the container does not record
-     * the caller's transaction.
+     * transaction attribute is {@code REQUIRED} and the caller had no transaction. The attribute is read from the
+     * container, because a deployment descriptor can override the annotation. It must be checked: for other attributes
+     * the container does not record the caller's transaction, so it would look as if the caller had none.
      */
     private static boolean beganOnGlassFish(Class<?> container) throws ReflectiveOperationException {
         Class<?> services = container.getClassLoader().loadClass("com.sun.ejb.containers.EjbContainerUtilImpl");

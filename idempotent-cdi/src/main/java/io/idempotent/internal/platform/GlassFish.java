@@ -48,8 +48,8 @@ public final class GlassFish {
     /**
      * Returns the bean class to declare for one of the library's synthetic beans. The container uses that class to find
      * the bean's archive. If no existing bean has that class, Payara creates a new archive, and then cannot deploy an
-     * application that uses {@code @Specializes}. So this method returns {@code anyBean}. Only ArC, the CDI container
-     * of Quarkus, needs and gets the real class.
+     * application that uses {@code @Specializes}. So this method returns {@code anyBean}, the class of an existing
+     * bean, instead of {@code type}. Only ArC, the CDI container of Quarkus, needs and gets {@code type} itself.
      *
      * @param components the container's {@code SyntheticComponents}, by which ArC is recognized
      * @param anyBean the class of any bean in this library's archive

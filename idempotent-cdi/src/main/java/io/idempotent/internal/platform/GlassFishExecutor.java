@@ -64,7 +64,8 @@ public final class GlassFishExecutor implements Executor {
             Future<?> pending = clock.schedule(again, wait.toNanos(), TimeUnit.NANOSECONDS);
             started.thenRun(() -> pending.cancel(false));
         } catch (RejectedExecutionException stopping) {
-            // The application is stopping, so the task is left to other nodes.
+            // The scheduler has shut down because the application is stopping. The task is not submitted again, and its
+            // work is left to other nodes.
         }
     }
 }

@@ -14,9 +14,9 @@ import io.idempotent.internal.settings.Warnings;
 /**
  * Lets the library wait for running requests before Helidon MP stops, by registering a Helidon shutdown handler. A CDI
  * observer would come too late: Helidon fires no {@code Shutdown} event, and its own first observer of
- * {@code @BeforeDestroyed} interrupts running requests. Even a negative priority does not reliably put an observer
- * before that one. Weld compares priorities by subtraction, which overflows if another observer has
- * {@code Integer.MAX_VALUE}.
+ * {@code @BeforeDestroyed} interrupts running requests. An observer with a negative priority does not reliably run
+ * before Helidon's either. The reason is that Weld sorts observers by subtracting their priorities, which overflows if
+ * another observer has the priority {@code Integer.MAX_VALUE}.
  *
  * <p>Products: Helidon 4.2. Test: {@code ShutdownIT.helidon}.
  */

@@ -13,9 +13,10 @@ import org.jspecify.annotations.Nullable;
  * Identifies a non-XA connection pool of Payara or GlassFish, and takes a transaction's connection directly from the
  * transaction. No standard API does that.
  *
- * <p>This avoids a deadlock. While JPA holds a transaction's connection open, the pool hands that connection out a
- * second time only if it also has an idle one. The library needs the connection to write its record before the commit.
- * If running transactions held all of the pool's connections, each of them would block at that point.
+ * <p>This avoids a deadlock. Before the commit, the library must write its record on the transaction's connection,
+ * which JPA may still hold open. The pool hands out a connection that is already open only if it also has an idle one,
+ * and blocks otherwise. So if running transactions held all of the pool's connections, each of them would block when
+ * the library asks the pool.
  *
  * <p>Products: Payara 6.2025 and 7.2026, GlassFish 7.0. Tests: {@code callWithJpa_needsNoSecondConnection} and
  * {@code callFromAnObserverOfTheCommit_rollsBackWithIt} in {@code EnterpriseIT}. Startup warns if the server's classes

@@ -21,9 +21,9 @@ public final class PayaraScope {
     private final List<Object> ofCaller;
 
     /**
-     * The connections that were opened inside this scope. The server removes a connection from this list when it is
-     * closed. If the connection is not in this list, it is removed from the caller's list, because the caller may have
-     * opened it before the scope began.
+     * The connections that were opened since this {@code PayaraScope} was created. The server removes a connection from
+     * this list when the connection is closed. A connection that the servlet or EJB had opened earlier is not in this
+     * list, so it is removed from that component's original list, {@code ofCaller}, instead.
      */
     private final List<Object> opened = new ArrayList<>() {
         @Override

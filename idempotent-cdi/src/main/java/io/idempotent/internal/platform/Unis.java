@@ -82,9 +82,10 @@ public final class Unis {
     }
 
     /**
-     * Intercepts a method that returns a {@code Uni}. It calls the method now, and returns a {@code Uni} that delegates
-     * to the method's one. The {@code around} wrapper is applied once for each subscription. Outer interceptors can
-     * subscribe and cancel just as they could without the wrapper.
+     * Intercepts a method that returns a {@code Uni}. It calls the method now, and returns a new {@code Uni} that
+     * delegates to the {@code Uni} that the method returned. The interceptor logic in {@code around} runs once for each
+     * subscription. Outer interceptors can subscribe to the new {@code Uni} and cancel it just as they could with the
+     * method's own.
      */
     public static @Nullable Object around(Around around, Callable<@Nullable Object> method) throws Exception {
         AtomicReference<@Nullable Object> returned = new AtomicReference<>();

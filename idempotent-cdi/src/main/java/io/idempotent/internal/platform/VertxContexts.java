@@ -34,8 +34,8 @@ final class VertxContexts {
         try {
             context.runOnContext(nothing -> task.run());
         } catch (RejectedExecutionException stopped) {
-            // The event loop has stopped, so run the task here. The attempt must still end, or its lease would go on
-            // being renewed.
+            // The event loop has stopped and rejects the task, so run it on the current thread. The task may be the one
+            // that ends an attempt, whose lease would otherwise go on being renewed.
             task.run();
         }
     }

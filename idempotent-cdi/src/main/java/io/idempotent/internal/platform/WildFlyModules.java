@@ -5,9 +5,9 @@ package io.idempotent.internal.platform;
 import java.util.Optional;
 
 /**
- * Finds the class loader of a WAR through WildFly's module system. WildFly builds a WAR's OpenAPI document before CDI
- * has started, and without the WAR's class loader. If the library is among the EAR's shared jars, only the module
- * system leads to that loader.
+ * Finds the class loader of a WAR through WildFly's module system. The library needs that loader when WildFly builds
+ * the WAR's OpenAPI document. At that time CDI has not started, and the thread does not have the WAR's class loader. If
+ * the library is among the EAR's shared jars, it can reach that loader only through the module system.
  *
  * <p>Products: WildFly 39. Tests: {@code WildFlyIT.libraryOfAllModules}.
  */
