@@ -115,9 +115,9 @@ public abstract class LazyDatabase {
     }
 
     /**
-     * Tries to open the database, or rethrows the last failure without trying. It rethrows if that failure is more
-     * recent than the backoff time, or if the failed attempt began while this caller was waiting for the lock. So
-     * however many callers are waiting, they cause at most two attempts.
+     * Tries to open the database. If the last try has failed, this method rethrows that failure instead in two cases:
+     * the backoff time has not passed yet, or the failed try began while this caller was waiting for the lock. Callers
+     * that queue for the lock thus share one failure, instead of each trying again in turn.
      */
     private OpenDatabase attempt(long calledAt) throws Exception {
         long now = ticker.getAsLong();

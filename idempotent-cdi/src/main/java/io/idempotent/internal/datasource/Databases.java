@@ -23,8 +23,9 @@ public sealed interface Databases extends AutoCloseable permits OneDatabase, Dat
      * How long the library waits for the server to report that the application has started. After this time it assumes
      * the start, because some servers never report it, for example Payara for an EJB jar.
      *
-     * <p>A WAR gets more time, because its start is reported unless it excludes {@code ServletStartup}. That report can
-     * take minutes: Payara Micro loads all its applications before it starts the first.
+     * <p>A WAR gets more time, because the library's {@code ServletStartup} reliably reports a WAR's start, unless the
+     * application excludes that class. The report is worth waiting for, although it can take minutes: Payara Micro
+     * loads all its applications before it starts the first.
      */
     Duration STARTUP_TIMEOUT = Duration.ofMinutes(
             String.valueOf(Databases.class.getResource("Databases.class")).contains("/WEB-INF/") ? 30 : 1);

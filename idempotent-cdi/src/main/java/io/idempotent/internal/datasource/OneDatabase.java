@@ -58,7 +58,8 @@ public final class OneDatabase extends LazyDatabase implements Databases {
             Function<Consumer<String>, Optional<SqlStore>> check,
             Function<SqlStore, OpenDatabase> factory,
             LongSupplier ticker) {
-        // Use no backoff after a failure, because a call may arrive right after the migration that creates the tables.
+        // After a failure to open the database, let the next call try again without a delay. That call may arrive right
+        // after the application's migration has created the missing tables.
         super(Duration.ZERO, ticker);
         this.state = state;
         this.check = check;
@@ -116,7 +117,8 @@ public final class OneDatabase extends LazyDatabase implements Databases {
             log(missing(problems));
             return List.of();
         }
-        // Try once more, because a migration may have created the tables just after the first try.
+        // The database could not be opened, but its tables are not reported as missing now. A migration may have
+        // created them just after that failure, so try to open the database once more.
         return unusable(tryOpening());
     }
 
@@ -130,8 +132,8 @@ public final class OneDatabase extends LazyDatabase implements Databases {
         }
         boolean wasMissing = state.get() == SchemaState.MISSING;
         List<String> problems = tryOpening();
-        // Log nothing if the library's tables were created during this attempt to open the database. The next attempt
-        // shows whether they really have a problem.
+        // Log nothing if the library's tables appeared while this method tried to open the database. The problems may
+        // only mean that the tables were still missing, and the next try shows whether they remain.
         if (!problems.isEmpty() && wasMissing == (state.get() == SchemaState.MISSING)) {
             log(wasMissing ? missing(problems) : failed(problems));
         }

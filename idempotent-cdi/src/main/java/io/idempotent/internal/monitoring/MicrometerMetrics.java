@@ -86,9 +86,10 @@ public final class MicrometerMetrics implements Consumer<IdempotencyEvent>, Auto
     }
 
     /**
-     * Stops publishing to Micrometer's OpenTelemetry bridge if the library also publishes to OpenTelemetry directly,
-     * because each call would be counted twice. Quarkus adds the bridge after the library has started, so existing
-     * meters are removed and registered again with the other registries.
+     * Stops publishing to the Micrometer registry that forwards meters to OpenTelemetry (the bridge), if the library
+     * also publishes to OpenTelemetry directly. Otherwise each call would be counted twice. Quarkus adds the bridge
+     * only after the library has registered its meters. So those meters are removed, and registered again with all
+     * registries except the bridge.
      */
     private void leaveBridge() {
         if (!hasTelemetry || parts(registry).noneMatch(MicrometerMetrics::isBridge)) {
@@ -186,8 +187,8 @@ public final class MicrometerMetrics implements Consumer<IdempotencyEvent>, Auto
 
     /**
      * Registers the timer for call durations with these tags. Returns empty if the application has registered its own
-     * timer of that name, so that calls are not counted twice. Applications written for release 1.0.0 had to register
-     * that timer themselves.
+     * timer with the same metric name, because both timers would count each call. Release 1.0.0 had no such timer, so
+     * applications that were written for it may have their own.
      */
     private Optional<Timer> timer(Tags tags) {
         try {

@@ -28,14 +28,17 @@ import io.idempotent.spi.Monitoring.Minute;
 
 /**
  * Implements {@link Monitoring} for this node. It reports the health of the configured stores, and counts the calls of
- * the last hour per minute and operation. Operations beyond the first {@code MAX_OPERATIONS} are counted together.
- * Thread-safe.
+ * the last hour per minute and operation. To limit memory use, only the first {@code MAX_OPERATIONS} operations get
+ * their own counts, and all others share one. Thread-safe.
  */
 public final class NodeMonitoring implements Monitoring, Consumer<IdempotencyEvent> {
     private static final int MINUTES = 60;
     private static final int MAX_OPERATIONS = 100;
 
-    /** The name under which all operations beyond {@code MAX_OPERATIONS} are counted together. */
+    /**
+     * The operation name under which calls are counted once too many operations have their own counts. All further
+     * operations share this name.
+     */
     private static final String OTHERS = "";
 
     private static final Set<Outcome> VERDICTS =

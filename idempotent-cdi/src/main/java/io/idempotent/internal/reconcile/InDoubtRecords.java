@@ -127,9 +127,9 @@ public interface InDoubtRecords {
         }
 
         /**
-         * Returns the call's key as text. Throws if the record has only a placeholder instead, for example because
-         * storing keys is turned off. Otherwise the application's reconciler would search for the placeholder, and
-         * wrongly conclude that the call did not happen.
+         * Returns the call's key as text. Throws if the record has only a placeholder in place of the key, for example
+         * because storing keys is turned off. If the placeholder were returned, the application's reconciler would
+         * search its data for that text, find nothing, and wrongly conclude that the call did not happen.
          */
         @Override
         public String key() {

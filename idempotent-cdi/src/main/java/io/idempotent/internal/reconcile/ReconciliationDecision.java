@@ -42,8 +42,8 @@ public record ReconciliationDecision(Outcome event, Optional<Bytes> outcome, Dur
 
     /**
      * Returns the decision that the call has succeeded. The outcome is serialized and encrypted in the same way as that
-     * of a normal call. If the operation lets duplicates of a success run again ({@code RUN_AGAIN}), the key is
-     * released and no outcome is stored.
+     * of a normal call. If the operation may run again with the same key after a success ({@code whenSucceeded =
+     * RUN_AGAIN}), the key is released and no outcome is stored.
      */
     public static ReconciliationDecision done(
             Operation operation, InDoubtRecord record, Function<OutcomeFormat, Bytes> outcome, String note) {

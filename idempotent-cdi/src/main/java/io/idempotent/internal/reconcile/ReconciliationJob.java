@@ -194,10 +194,10 @@ public final class ReconciliationJob implements AutoCloseable {
         }
 
         /**
-         * Returns the next batch of records to ask the reconciler about. The store still returns the records that this
-         * run has failed to claim ({@code rejected}), so the query reads extra rows and skips those records. If the
-         * store failed when a record was claimed earlier, that record is sorted last, so that it cannot block the
-         * others.
+         * Returns the next batch of records to ask the reconciler about. The parameter {@code rejected} has the records
+         * that this run could not claim, for example because another node was faster. The query may return them again,
+         * so it reads extra rows and skips those records. A record whose claim once made the store throw is sorted
+         * last, so that it cannot block the others.
          */
         private List<InDoubtRecord> due(Set<Hold> rejected) throws Exception {
             int batch = settings.batch();
@@ -212,8 +212,8 @@ public final class ReconciliationJob implements AutoCloseable {
 
         /**
          * Claims each record in turn, and asks the reconciler about it. If the store throws during a claim, the run
-         * ends, because the store may be down. The fault may also lie in that one row. So the record stays in the set
-         * {@code unclear}, and the next run handles the other records first.
+         * ends, because the store may be down. However, the cause may also be a defect of that one record. So the
+         * record is remembered in the set {@code unclear}, which makes the next run handle all other records first.
          */
         private void ask(List<InDoubtRecord> due, Set<Hold> rejected) throws Exception {
             for (InDoubtRecord one : due) {

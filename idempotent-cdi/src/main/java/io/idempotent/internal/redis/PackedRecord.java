@@ -28,16 +28,19 @@ import io.idempotent.spi.Transition;
  *   bytes 22..                                           outcome
  * </pre>
  *
- * <p>Every write compares the whole owner id. A succeeded record is never overwritten by another attempt, so it holds
- * only a prefix of the id. The prefix is enough to recognize an attempt that resends its own last command, and lets
- * Redis allocate a smaller block of memory.
+ * <p>The owner is the random id of the attempt that wrote the record. A record in progress holds the whole id, which
+ * every write compares. A succeeded record is never overwritten by another attempt, so it holds only a prefix of the
+ * id. The prefix is enough to recognize an attempt that resends its own last command, and lets Redis allocate a smaller
+ * block of memory.
  *
- * <p>If Redis is a cache in front of a database, a succeeded record is only a <em>marker</em>: it has a reserved
- * fingerprint and no outcome. Nodes of earlier releases see a fingerprint mismatch, and therefore query the database.
+ * <p>If Redis is a cache in front of a database, a succeeded record is only a <em>marker</em>: it has a fixed dummy
+ * fingerprint and no outcome. Nodes of earlier releases, which do not know markers, see a fingerprint mismatch and
+ * therefore query the database.
  *
  * <p>The Lua scripts depend on this layout, too. Each release reads the records of the previous one. A record with an
- * unknown format version is never overwritten or deleted. {@code acquire} reports the store as unavailable. Every other
- * command reports {@code NOT_OWNER}, because an attempt runs in one process and so writes only one version.
+ * unknown format version is never overwritten or deleted. For such a record, {@code acquire} reports the store as
+ * unavailable. Every other command reports {@code NOT_OWNER}, because a node of another release, and thus another
+ * attempt, must have written the record.
  */
 final class PackedRecord {
     private static final byte IN_PROGRESS_VERSION = 1;

@@ -70,8 +70,8 @@ final class RedisRenewal {
         if (together == ONE_SLOT_EACH) {
             return askEach(renewals);
         }
-        // If Redis rejects the script for a group of leases, they are all marked LOST for now. The code below then
-        // retries every LOST lease in a script of its own.
+        // Renew the leases in groups, with one script per group. If Redis rejects a group's script, its leases get the
+        // provisional result LOST. Each lease with that result is then retried in a script of its own.
         List<Renewal.Answer> results = new ArrayList<>(ask(groups(renewals, together), Renewal.Answer.LOST));
         List<Integer> lost = IntStream.range(0, results.size())
                 .filter(i -> results.get(i) == Renewal.Answer.LOST)

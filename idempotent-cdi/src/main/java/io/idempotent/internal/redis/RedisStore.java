@@ -231,7 +231,7 @@ public final class RedisStore implements IdempotencyStore, RecordCache, AutoClos
      * release is sent when that command's future completes. This is best effort: if the release fails, or reaches Redis
      * before the acquire command, the record expires with its lease.
      */
-    @SuppressWarnings("FutureReturnValueIgnored") // thenCompose waits for the future of the release.
+    @SuppressWarnings("FutureReturnValueIgnored") // thenCompose awaits the future of the release request.
     private void releaseAfter(CompletableFuture<?> acquire, Hold hold) {
         CompletableFuture<?> unused = acquire.handle((reply, failure) -> sender.byScript(scripts.release(hold)))
                 .thenCompose(release -> release)

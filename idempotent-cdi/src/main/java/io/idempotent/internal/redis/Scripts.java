@@ -32,9 +32,9 @@ import org.jspecify.annotations.Nullable;
  * Loads the Lua scripts, one for each state change of a record, and builds the requests ({@link Step}) that call them.
  *
  * <p>The Redis key of a record, called its name here, is a fixed prefix plus the first 24 bytes of the digest in
- * base64url. No client can therefore choose a Redis key or a cluster slot. The whole digest in raw bytes would be just
- * as long, but could contain braces, which select a cluster slot, and could not be typed. The 24 bytes are enough to
- * make a collision infeasible. Thread-safe.
+ * base64url. No client can therefore choose a Redis key or a cluster slot. Those 24 bytes take 32 characters, and are
+ * enough to make a collision infeasible. The digest's 32 raw bytes are not used, because they could contain braces,
+ * which select a cluster slot, and because operators could not type them. Thread-safe.
  */
 final class Scripts {
     /**
@@ -172,9 +172,10 @@ final class Scripts {
         }
 
         /**
-         * Builds this request's result from the replies to the commands that {@link #write} produced. The result has
-         * the form that the request's Lua script returns, even if plain commands were sent instead. Returns null if a
-         * command failed or the record has vanished; the request must then be retried as a script.
+         * Combines Redis' replies to the commands that {@link #write} has sent for this request. The result has the
+         * form that the request's Lua script returns, even if plain commands were sent instead of the script. Returns
+         * null if a command failed, or if the record vanished between two commands. The request must then be retried as
+         * a script.
          *
          * @param all the replies to all requests that were sent together
          * @param first the index of this request's first reply
@@ -240,8 +241,8 @@ final class Scripts {
     }
 
     /**
-     * Returns the Redis key of a record. The key is computed each time, because a cache that threads share would cost
-     * more than the encoding.
+     * Returns the Redis key of a record. The key is not cached, because computing it is cheaper than a lookup in a
+     * cache that threads share.
      */
     String name(Digest digest) {
         byte[] bytes = digest.value().toArray(0, DIGEST_BYTES);

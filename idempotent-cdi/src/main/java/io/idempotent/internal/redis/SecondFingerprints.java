@@ -21,18 +21,21 @@ import io.idempotent.spi.Reservation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores second fingerprints if Redis is the only store. A second fingerprint ignores null fields and the order of
- * fields, so a retry still matches if its payload differs only in those. Each one is a separate Redis key, because a
- * {@link PackedRecord} cannot grow without breaking earlier releases.
+ * Stores the second fingerprints of payloads if Redis is the only store. Unlike the ordinary fingerprint in the record,
+ * a second fingerprint omits null fields and ignores the order of fields. So a retry still matches if its payload
+ * differs only in those respects. Each one is a separate Redis key, because a {@link PackedRecord} cannot grow without
+ * breaking earlier releases.
  *
- * <p>Such a Redis key only states that two fingerprints belong to one payload, which is true whichever attempt owns the
- * record. It is therefore written just before the record, in the same round trip, and is never deleted before it
- * expires. It is read only if the ordinary fingerprints differ. Thread-safe.
+ * <p>Such a Redis key only states that an ordinary and a second fingerprint belong to the same payload. That is true no
+ * matter which attempt gets the record, so the key needs no owner and no cleanup. It is written just before the record,
+ * in the same round trip, and stays until it expires. It is read only if a retry's ordinary fingerprint differs from
+ * the record's. Thread-safe.
  */
 final class SecondFingerprints {
     /**
-     * How much longer a second fingerprint is stored than the record's lease and retention together. The margin covers
-     * a long call that renews its lease, because the record's retention starts only when the call ends.
+     * The extra time in the TTL of a second fingerprint, which should live as long as its record. That TTL is the
+     * record's lease, plus its retention, plus this margin. The margin is needed because a call that renews its lease
+     * runs longer than one lease, and the retention starts only when the call ends.
      */
     private static final Duration LONG_CALL = Duration.ofHours(1);
 
@@ -47,8 +50,8 @@ final class SecondFingerprints {
     }
 
     /**
-     * Acquires the record by calling {@code acquire}. If the reservation has a second fingerprint, which ignores null
-     * fields and the order of fields, that is saved in Redis at the same time.
+     * Acquires the record by calling {@code acquire}. The reservation may have a second fingerprint, a hash of the
+     * payload that omits null fields and ignores the order of fields. That hash is saved in Redis at the same time.
      *
      * @param acquire acquires the record. It receives a predicate that tests whether a stored fingerprint matches the
      *     call, and that throws if Redis does not reply

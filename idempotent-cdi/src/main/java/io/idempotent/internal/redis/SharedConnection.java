@@ -98,9 +98,9 @@ class SharedConnection extends ByteToMessageDecoder {
     }
 
     /**
-     * Creates a connection to a Redis node, and starts to connect in the background, which may fail. While a caller
-     * waits, it checks at intervals whether any replies are arriving. The interval is chosen so that several checks fit
-     * into {@code timeout}.
+     * Creates a connection to a Redis node, and starts to connect in the background, which may fail. A caller that
+     * waits for a reply checks at intervals whether the connection still receives any data. The interval is a fraction
+     * of the caller's {@code timeout}, so that a dead connection is noticed before the caller gives up.
      */
     static SharedConnection to(RedisClient node, String name, Duration timeout) {
         Duration checkInterval = timeout.dividedBy(CHECKS_PER_TIMEOUT);
@@ -161,9 +161,9 @@ class SharedConnection extends ByteToMessageDecoder {
     }
 
     /**
-     * Runs the watchdog thread, which periodically wakes all callers that wait for a reply. Callers can therefore begin
-     * to wait without a timer of their own, which saves a tenth of a call's time under load. If this thread ends, it
-     * closes the connection, so that no caller waits for ever.
+     * Runs the watchdog thread, which periodically wakes all callers that wait for a reply. A woken caller can check
+     * whether it has waited too long, so it need not set a timer when it begins to wait. That saves a tenth of a call's
+     * time under load. If this thread ends, it closes the connection, so that no caller waits for ever.
      */
     private void watch(Channel open) {
         try {
@@ -184,8 +184,8 @@ class SharedConnection extends ByteToMessageDecoder {
 
     /**
      * Writes commands that test whether the Redis node supports {@code SET … NX GET}, which reserves a key and returns
-     * any existing record in one command. Redis 6.2 rejects that command. A server that returned nil instead of the
-     * existing record would let every duplicate run.
+     * any existing record in one command. Redis 6.2 rejects that command. The test also requires the existing value in
+     * the reply. A server that returned nil instead would make every key look new, so every duplicate would run.
      */
     private static void probeSetGet(ByteBuf out, String name) {
         // The test key is built from a record's Redis key. It has the same prefix, so that Redis' access rules allow
@@ -421,8 +421,9 @@ class SharedConnection extends ByteToMessageDecoder {
             first.reply();
             inFlight.remove();
             replied.addAndGet(first.steps.size());
-            // Send newly queued requests now, without first reading the remaining replies. Otherwise the requests of
-            // all callers would end up in a single batch, and a distant Redis would be idle between round trips.
+            // One batch is complete, so send the requests that have queued up meanwhile, before reading the replies to
+            // other batches. If sending waited for all replies, the requests of all callers would gather in a single
+            // batch. Redis would then be idle while that batch and its replies cross the network.
             if (!unsent.isEmpty()) {
                 flush();
             }
@@ -461,7 +462,8 @@ class SharedConnection extends ByteToMessageDecoder {
 
     /**
      * Completes all pending requests with null, which tells their callers that no reply will come. The requests stay in
-     * their queues, so that a reply that is being read right now is not matched with a different request.
+     * their queues, because replies are matched to requests by position. If a request were removed, a reply that is
+     * being read right now could go to the wrong one.
      */
     final void abandonSteps() {
         unsent.forEach(waiting -> waiting.reply(null));

@@ -89,8 +89,8 @@ public record Settings(
      *
      * @param isExact whether a retry always gets the bytes that were sent, even if the library's analysis finds the
      *     providers harmless
-     * @param isStrict whether a result that was stored before the providers ran is withheld from a retry, if the
-     *     analysis finds a provider that might not hide the same data in a replay
+     * @param isStrict whether a retry is denied the method's stored, unfiltered result if the analysis finds a provider
+     *     that hides data, and might not hide it again in a replay
      * @param repeatableProviders the names of the provider classes that are treated as if they had
      *     {@code @RepeatableProvider}
      */

@@ -40,8 +40,9 @@ public final class TenantOverview implements StoreStatus {
 
     /**
      * Sorts the databases of named tenants before the database for calls without a tenant. The order matters if several
-     * of them are the same physical database, because only the first is then queried. A named tenant is preferred,
-     * because a pooled connection that is opened without a tenant may still point to the database of its previous user.
+     * of them are the same physical database, because only the first is then queried. A named tenant is the safer
+     * choice: without a tenant, the datasource may hand out a pooled connection that still points to the database of
+     * the tenant that used it last.
      */
     private static final Comparator<TenantDatabase> TENANTS_FIRST = Comparator.comparing(
                     (TenantDatabase database) -> database.tenant().isEmpty())
@@ -119,7 +120,7 @@ public final class TenantOverview implements StoreStatus {
     }
 
     /**
-     * Runs a query in each database that is not known to be down, and joins the results. A database that several
+     * Runs a query in each database that is not known to be down, and concatenates the results. A database that several
      * tenants share is queried only once.
      *
      * @throws IdempotencyException if there are tenants, and no database responds

@@ -58,8 +58,8 @@ public final class TenantRecords implements IdempotencyRecords {
     }
 
     /**
-     * Lists the periodic jobs of all tenants' databases. Each database also reports jobs for which it has no record.
-     * Such an entry is left out if another database does have a record for that job.
+     * Lists the periodic jobs of all tenants' databases. A database also lists the jobs for which it has no record of a
+     * run. Such an entry is left out if another database has a record of that job, since the job evidently runs there.
      */
     @Override
     public List<PeriodicJob> jobs(int most) {

@@ -112,11 +112,13 @@ public final class Tenants implements AutoCloseable {
     /**
      * Refreshes the known tenants from the application's tenant list, and returns their databases. A tenant that is
      * missing from the list is removed, unless a call has used its database since the last refresh. The database for
-     * calls without a tenant is removed only if it also could not be opened; the next such call tries to open it again.
+     * calls without a tenant is removed only if, in addition, it could not be opened. The next call without a tenant
+     * then tries to open it again.
      */
     List<TenantDatabase> update() {
-        // Find out which tenants had calls before fetching the application's tenant list. In the opposite order, a
-        // tenant that was created in between would wrongly be reported as missing from the list.
+        // Note which tenants had calls first, and only then fetch the application's tenant list. In the opposite order,
+        // a new tenant could be created and make a call between the two steps. It would then wrongly be reported as
+        // missing from the list.
         List<TenantDatabase> before = known();
         Set<TenantDatabase> called =
                 Set.copyOf(before.stream().filter(TenantDatabase::takeCalls).toList());

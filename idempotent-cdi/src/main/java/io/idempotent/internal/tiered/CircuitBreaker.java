@@ -113,8 +113,9 @@ public final class CircuitBreaker implements IdempotencyStore, AutoCloseable {
 
     /**
      * Adds a listener that is called when the server passes a health probe, for example after an outage. The listener
-     * runs twice. It first runs before calls reach the store again, so that it can clean the store up. It runs again
-     * after the breaker has closed, to handle cleanup work that was queued in between.
+     * runs twice. It first runs before calls reach the store again, so that it can remove records that the outage has
+     * left behind. It runs again after calls have been let through, to handle cleanup work that was queued between the
+     * two runs.
      *
      * @param task the listener; it may use the store, and must not throw
      */
@@ -210,9 +211,10 @@ public final class CircuitBreaker implements IdempotencyStore, AutoCloseable {
     }
 
     /**
-     * Replaces a completed call's stored outcome, but only while the store is healthy, because the call has already
-     * waited for the store once. Skipping the update is safe: the record then lacks the HTTP response, and duplicates
-     * are told that the result is no longer available.
+     * Replaces a completed call's stored outcome, for example to add the HTTP response that was sent. This is skipped
+     * while the store may be down. The call has already waited for the store when it completed, and should not wait for
+     * another timeout. Skipping the update is safe: the record then lacks the HTTP response, and duplicates are told
+     * that the result is no longer available.
      */
     @Override
     public Transition amendApart(Hold hold, Bytes outcome) {

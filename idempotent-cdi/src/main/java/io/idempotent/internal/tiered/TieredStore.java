@@ -155,9 +155,9 @@ public final class TieredStore implements LayeredStore, RecordCache {
     }
 
     /**
-     * Returns whether the cache reports a call in progress, and the remaining lease is no longer than a full lease. A
-     * longer one means that the cache's clock was set back. Such a record could block the key for days, so it is not
-     * trusted.
+     * Returns whether the cache reports a call in progress, with a remaining lease that is no longer than the
+     * operation's whole lease. A longer remainder means that the cache's clock was set back. Such a record could block
+     * the key for days, so it is not trusted.
      */
     private static boolean isPlausiblyInProgress(Acquisition cached, Reservation reservation) {
         return cached instanceof Acquisition.InProgress running
@@ -187,9 +187,10 @@ public final class TieredStore implements LayeredStore, RecordCache {
     }
 
     /**
-     * Evicts a cache record that contradicts the database. If the database lets this attempt run, the key is then
-     * acquired in the cache again. A stale "completed" record would prevent that. Nodes that still run the early
-     * release d084b77d would even replay a stale cached result.
+     * Evicts a cache record that contradicts the database. For example, the cache may report a call as completed
+     * although the database lets this attempt run. The attempt can acquire the key in the cache only after that stale
+     * record is gone, and this method then does so. The eviction also protects nodes that still run the early release
+     * d084b77d, which would replay a stale cached result.
      */
     private void correctCache(Acquisition reply, Reservation reservation) {
         if (evict(reservation.hold()) == Transition.APPLIED && reply instanceof Acquisition.Acquired) {

@@ -123,8 +123,8 @@ public record JtaTransaction(TransactionSynchronizationRegistry registry, Object
         try {
             register(() -> {}, once);
         } catch (RuntimeException rejected) {
-            // The callback could not be registered, because the transaction has just ended or can only roll back. The
-            // receiver must therefore be notified here.
+            // The JTA synchronization could not be registered, because the transaction has just ended or can only roll
+            // back. No callback will come, so report the transaction's end to the receiver here.
             endedMeanwhile(rejected);
             once.accept(isPresent() && !isActive() ? End.ROLLED_BACK : End.UNKNOWN);
         }

@@ -25,8 +25,9 @@ import org.jspecify.annotations.Nullable;
  * and the permission to use {@code UserTransaction}. Its {@code @Transactional} gets each of them wrong:
  *
  * <ul>
- *   <li>It sets the transaction only for a servlet, and clears it before the commit. Statements then commit by themselves.
- *   <li>It moves open connections into each new transaction, which then ends the caller's writes.
+ *   <li>It sets the transaction only for a servlet, and clears it before the commit. Without it, each SQL statement
+ *       commits by itself.
+ *   <li>It moves open connections into each new transaction, which then commits or rolls back the caller's writes.
  *   <li>It saves the permission in a field that all threads share.
  * </ul>
  *
@@ -91,8 +92,8 @@ final class PayaraComponents implements CallingComponent.Server {
 
     /**
      * Detaches the thread from a transaction that has already committed or rolled back, because such a transaction
-     * cannot be resumed later. This state occurs in observers that run after the end of an XA transaction. A timeout
-     * never causes it, because a timeout only marks the transaction for rollback.
+     * cannot be resumed later. This state occurs in observers that run after the end of an XA transaction. A timed-out
+     * transaction is never detached by mistake, because on Payara a timeout only marks the transaction for rollback.
      */
     private void leaveEndedTransaction() throws SystemException {
         int status = manager.getStatus();
@@ -141,8 +142,8 @@ final class PayaraComponents implements CallingComponent.Server {
 
     /**
      * Returns the candidate if it is a transaction that has not ended, and null otherwise. The check is needed because
-     * Payara's servlet or EJB can still refer to a transaction that has ended, if that transaction was once resumed in
-     * the component.
+     * Payara stores a resumed transaction with the current servlet or EJB, and may leave it there after the transaction
+     * has ended.
      */
     private static @Nullable Transaction ifOpen(@Nullable Object candidate) throws SystemException {
         return candidate instanceof Transaction transaction

@@ -354,7 +354,7 @@ public final class ClassFile {
             if (opcode >= 0xb2 && opcode <= 0xba) {
                 above = member(method, opcode, index(instructions, position), above);
             } else if (opcode == 0xa7 && instructions.getShort(position + 1) <= 0) {
-                return; // A backward jump is a loop, so stop here.
+                return; // This goto jumps backwards and so forms a loop. Stop following "this".
             } else {
                 above = after(opcode, above);
             }
@@ -368,8 +368,9 @@ public final class ClassFile {
 
     /**
      * Simulates a field access or a method call, in order to follow a {@code this} reference on the operand stack.
-     * Returns how many slots lie above {@code this} afterwards, or {@code LOST} if the instruction consumes it. A call
-     * on {@code this} is added to {@code ownCalls}.
+     * Returns how many stack slots lie above {@code this} afterwards. If the instruction takes {@code this} off the
+     * stack, it returns the negative value {@code LOST}, which ends the search. A call on {@code this} is added to
+     * {@code ownCalls}.
      */
     private int member(Code method, int opcode, int index, int above) {
         Signature member =
@@ -426,8 +427,8 @@ public final class ClassFile {
 
     /**
      * Records the target of a lambda or a method reference as a call. An unbound reference such as {@code Order::pay}
-     * can be invoked on any instance of its class, so that class is added to {@code others}, the classes of the objects
-     * that the method obtains.
+     * can be invoked on any instance of its class, and not only on {@code this}. So that class is added to
+     * {@code others}, the classes of which the method may have an instance besides {@code this}.
      */
     private void dynamic(Code method, int[] callSite) {
         Signature taken = signature("", references[callSite[1]]);

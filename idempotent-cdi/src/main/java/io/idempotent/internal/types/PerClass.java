@@ -43,8 +43,9 @@ public final class PerClass<T> {
     }
 
     /**
-     * Returns whether a class is treated as belonging to the JDK or the server. That is assumed if its class loader is
-     * not this library's, because an application's classes share their loader with its libraries.
+     * Returns whether a class is treated as belonging to the JDK or the server. That is assumed if another class loader
+     * than this library's has loaded the class. An application's own classes normally have the same loader as the
+     * libraries that it bundles, including this one.
      */
     private static boolean isOfThePlatform(Class<?> type) {
         return type.getClassLoader() != PerClass.class.getClassLoader();
