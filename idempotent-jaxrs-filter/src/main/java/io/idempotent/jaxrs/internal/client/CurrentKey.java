@@ -27,8 +27,8 @@ public final class CurrentKey {
     private final KeyScope scope;
 
     /**
-     * True if this task inherited the key while the call in {@code OutgoingKey.during} was running, and has not sent a
-     * request yet. The task's first request gets the key even if that call has completed meanwhile.
+     * True if this task inherited the key while the code passed to {@code OutgoingKey.during} was running, and has not
+     * sent a request yet. The task's first request gets the key even if that code has completed meanwhile.
      */
     private volatile boolean awaitsOwnRequest;
 

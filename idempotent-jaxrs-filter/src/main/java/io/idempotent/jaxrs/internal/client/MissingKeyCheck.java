@@ -35,7 +35,10 @@ public final class MissingKeyCheck {
      */
     private static final Set<String> NEED_A_KEY = Set.of("POST", "PATCH");
 
-    /** This set of logged warnings is static, because some applications build a client for each call. */
+    /**
+     * The warnings that were already logged, so that each is logged only once. The set is static because some
+     * applications build a new client for each call, and would otherwise get the warning on every call.
+     */
     private static final Set<String> LOGGED = ConcurrentHashMap.newKeySet();
 
     private final Set<Method> sentKeys = ConcurrentHashMap.newKeySet();

@@ -59,8 +59,8 @@ record Shaping(boolean dependsOnMethod, List<ThreadLocal<?>> threadLocals, List<
     }
 
     /**
-     * Returns whether the filter or interceptor may influence the response body. The result is false only for a filter
-     * that evidently touches neither the entity nor its writer, such as a CORS filter.
+     * Returns whether a filter or interceptor may influence the response body. The result is false only if its class
+     * file shows that it uses neither the response's entity nor the entity's writer, as with a CORS filter.
      */
     private static boolean mayShape(Class<?> layer, Attempts code) {
         Set<Attempts.Member> used = code.usedBy(layer, any -> true);

@@ -139,8 +139,9 @@ final class SharedState {
     }
 
     /**
-     * Returns the request-scoped beans among {@code state} that the analyzed code does not use. Each string in
-     * {@code state} identifies one piece of state, and a bean is identified by its class name.
+     * Returns the request-scoped beans that are listed in {@code state} but that the analyzed code does not use.
+     *
+     * @param state names of shared state, such as thread-locals and beans; a bean is listed by its class name
      */
     List<Bean<?>> unusedBeans(Set<String> state) {
         List<String> used = used().toList();
@@ -162,8 +163,9 @@ final class SharedState {
 
     private boolean isRead(Member member, String state) {
         if (member.name().isEmpty()) {
-            // A member without a name stands for a mere reference to a bean. If the code also calls methods of that
-            // bean, those calls decide whether the bean is changed. Otherwise assume that the bean is changed.
+            // The empty name means that the code refers to a bean, and not to one of its fields or methods. If the code
+            // also calls methods of that bean, count the reference as a read: each call is judged separately. Without
+            // such calls, assume that the code changes the bean.
             return members.stream()
                     .anyMatch(call ->
                             call.owner().equals(member.owner()) && !call.name().isEmpty());

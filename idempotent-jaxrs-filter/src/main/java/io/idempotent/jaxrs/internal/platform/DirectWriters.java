@@ -94,8 +94,8 @@ public interface DirectWriters {
 
     /**
      * Serializes an entity into {@code body} by calling the writer's Quarkus-specific {@code writeResponse} method.
-     * Nothing is sent to the client. The writer gets only a stream in place of the real connection, and fails if it
-     * needs more.
+     * Nothing is sent to the client: the writer gets a substitute for the HTTP connection that only collects the body.
+     * A writer that needs other features of the connection fails.
      */
     void write(MessageBodyWriter<Object> writer, Object entity, Type generic, MediaType mediaType, OutputStream body)
             throws IOException;

@@ -21,8 +21,10 @@ import jakarta.enterprise.inject.spi.WithAnnotations;
 import jakarta.inject.Scope;
 
 /**
- * Makes this jar work in the root of an EAR, where Maven's default layout with skinny WARs puts it. Servers load the extensions of
- * such a jar, but not all its beans. WildFly also gives each jar there a class loader that does not see the others.
+ * Makes this jar work in the root of an EAR, where Maven's default layout with skinny WARs puts it. Servers load the
+ * CDI extensions of such a jar but miss some of its beans, so this extension adds them. WildFly also gives each jar in
+ * the root a class loader that does not see the other jars, so this extension makes {@code idempotent-cdi} visible to
+ * this jar.
  */
 @Workaround(product = "WildFly, GlassFish", versions = "39.0, 7.0", test = "WildFlyIT#defaultEarLayout")
 public class EarRoot implements Extension {
@@ -62,9 +64,9 @@ public class EarRoot implements Extension {
 
     /**
      * Adds the server's module for {@code idempotent-cdi} to the dependencies of this jar's module, so that this jar
-     * can load its classes. A {@code Class-Path} entry in the manifest would have the same effect. But that entry would
-     * need the file name that the EAR plugin gives the jar, so compilers and servers would warn of a missing file in
-     * every other application.
+     * can load the classes of {@code idempotent-cdi}. A {@code Class-Path} entry in the manifest would have the same
+     * effect, but would have to use the file name that the EAR plugin gives that jar. Applications with another layout
+     * have no such file, and compilers and servers would warn that it is missing.
      */
     private static void linkToCore() {
         try {
@@ -105,7 +107,7 @@ public class EarRoot implements Extension {
 
     void addBeans(@Observes AfterTypeDiscovery types, BeanManager container) throws ClassNotFoundException {
         if (discovered.stream().anyMatch(type -> type.getClassLoader() != EarRoot.class.getClassLoader())) {
-            return; // A WAR has its own copy of this jar.
+            return; // Add nothing: a WAR has its own copy of these beans.
         }
         for (String name : BEANS) {
             Class<?> type = Class.forName(name, false, EarRoot.class.getClassLoader());

@@ -30,7 +30,9 @@ public final class EventLoopRequest {
         return DirectWriters.areUsedBy(request) && new QuarkusRequest(request).isOnEventLoop();
     }
 
-    /** Continues the request on a worker thread after the calling filter, if the request is on its event loop. */
+    /**
+     * If the request is on its event loop, makes it continue on a worker thread once the current filter has returned.
+     */
     public static void leaveEventLoop(ContainerRequestContext request) {
         if (isOnEventLoop(request)) {
             request.setProperty(MOVED, true);

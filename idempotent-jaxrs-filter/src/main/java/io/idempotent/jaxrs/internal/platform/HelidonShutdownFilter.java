@@ -14,8 +14,8 @@ import jakarta.ws.rs.core.Response;
 
 /**
  * Responds with 503 to every new request while a shutdown waits for the running requests. Helidon cannot close its port
- * without interrupting those requests, so the port stays open during the wait. A request that was accepted then would
- * be interrupted when the wait ends.
+ * without interrupting the running requests, so new requests still arrive during the wait. If they were served, the end
+ * of the wait could interrupt them.
  */
 @Workaround(product = "Helidon", versions = "4.2", test = "ShutdownIT#helidon")
 @PreMatching

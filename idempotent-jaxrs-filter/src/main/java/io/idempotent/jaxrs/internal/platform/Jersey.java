@@ -17,8 +17,8 @@ public final class Jersey {
     private Jersey() {}
 
     /**
-     * Returns whether the status of an asynchronous method without a result is unpredictable. That is the case on
-     * Jersey, which sends 200 or 204 depending on a race between threads.
+     * Returns whether the HTTP status is unpredictable when an asynchronous resource method completes without a result.
+     * That is the case on Jersey, which sends 200 or 204 depending on a race between threads.
      */
     @Workaround(product = "Jersey", versions = "3.1", test = "SameResponseTest#laterResult_isTheSameEachTime")
     public static boolean hasUncertainEmptyStatus(ContainerRequestContext request) {
@@ -59,8 +59,8 @@ public final class Jersey {
 
     /**
      * Returns whether the runtime closes the response's output stream only after the writer interceptors have returned,
-     * as Jersey does. A stream that an interceptor has wrapped around the output can then still write bytes when it is
-     * closed.
+     * as Jersey does. The body may then be incomplete when the interceptors return, because a stream wrapper such as
+     * gzip writes its last bytes when it is closed.
      */
     @Workaround(product = "Jersey", versions = "3.1", test = "ServerSuite#sameResponses")
     public static boolean closesStreamLast(WriterInterceptorContext context) {

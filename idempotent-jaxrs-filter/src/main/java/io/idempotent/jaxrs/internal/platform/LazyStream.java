@@ -9,8 +9,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A stream to the client that is opened only at its first use, since a writer can also end the response without using a
- * stream.
+ * A stream to the client that is opened only when it is first used. It may never be needed, because a message body
+ * writer can also send the response without a stream.
  */
 @Workaround(product = "Quarkus REST", versions = "3.33", test = "ServerSuite#sameResponses")
 final class LazyStream extends OutputStream {

@@ -89,8 +89,9 @@ public final class Quarkus {
     }
 
     /**
-     * Replaces the entity with a byte array, which the runtime's own writer then sends. Quarkus would not send bytes
-     * that an interceptor writes to the stream itself.
+     * Makes a writer interceptor's response have the given body, by replacing the entity with a byte array that the
+     * runtime's own writer then sends. The interceptor cannot simply write the bytes to the output stream, because
+     * Quarkus would not send them.
      */
     @Workaround(product = "Quarkus REST", versions = "3.33", test = "ServerSuite#ownFilters")
     public static void replaceEntity(WriterInterceptorContext context, byte[] body) {

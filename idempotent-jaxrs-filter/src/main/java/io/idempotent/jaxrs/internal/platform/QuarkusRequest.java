@@ -35,8 +35,8 @@ final class QuarkusRequest {
         try {
             filter.run();
             if (context.hasInputStream() && handler("NonBlockingHandler").isPresent()) {
-                // Do not move the request back to the event loop yet. Quarkus does that itself after it has read the
-                // entity, which may be in a temporary file.
+                // Stay on the worker thread. Quarkus has yet to read the request body, which may be in a temporary
+                // file, and afterwards moves the request back to the event loop itself.
                 return;
             }
             // If the method takes a form, parse it now from the buffered body. Back on the event loop, Quarkus would
@@ -57,8 +57,8 @@ final class QuarkusRequest {
         // Quarkus's close handler skips the rest of the request when the client disconnects. A response has only one
         // such handler, so setting an empty one disables it.
         context.serverResponse().addCloseHandler(() -> {});
-        // Keep Quarkus from cancelling the asynchronous result on a disconnect. This affects only this resource method,
-        // because each method has its own handler instances.
+        // Keep Quarkus from cancelling the method's asynchronous result when the client disconnects. Other resource
+        // methods are not affected, because each method has its own instances of these handlers.
         handler("UniResponseHandler").ifPresent(EventLoopRequest::disableCancellation);
         handler("CompletionStageResponseHandler").ifPresent(EventLoopRequest::disableCancellation);
     }

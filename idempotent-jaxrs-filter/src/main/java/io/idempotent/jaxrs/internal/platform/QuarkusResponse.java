@@ -88,13 +88,13 @@ record QuarkusResponse(ResteasyReactiveRequestContext context, ThreadSetupAction
     public OutputStream connection() {
         return new LazyStream(() -> {
             OutputStream opened = context.serverResponse().createResponseOutputStream();
-            // Close the stream when the request completes. A stream that wraps it may not close it, and Quarkus only
-            // closes streams that it has opened itself.
+            // Close the stream to the client when the request completes, because nothing else may do so. An
+            // application's wrapper need not close it, and Quarkus closes only the streams that it has opened itself.
             context.registerCompletionCallback(failure -> {
                 try {
                     opened.close();
                 } catch (IOException disconnected) {
-                    // The client has disconnected and will retry, so there is nothing to report.
+                    // Closing fails if the client has disconnected. That client will retry, so ignore the failure.
                 }
             });
             return opened;
@@ -183,8 +183,8 @@ record QuarkusResponse(ResteasyReactiveRequestContext context, ThreadSetupAction
                     case "serverResponse" -> response;
                     default -> Reflection.invoke(method, context, arguments);
                 });
-        // @SecureField needs the caller's identity, so activate the request scope if this thread lacks it. That happens
-        // on the thread that stores an asynchronous result.
+        // The writer needs the caller's identity for @SecureField, and reads it from the request scope. Activate that
+        // scope if it is not active, as on the thread that stores an asynchronous result.
         boolean lacksScope = !context.getDeployment().getThreadSetupAction().isRequestContextActive();
         if (lacksScope) {
             scope.activate();

@@ -26,9 +26,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Lets the library's writer interceptor see the body of one response on Quarkus, without changing how the body is
- * written. Quarkus normally writes an entity differently as soon as any interceptor is present. So if the application
- * has no interceptors of its own, this class calls the writer as Quarkus does without interceptors. Quarkus still
- * chooses the content type and the writer, and starts the interceptors.
+ * written. As soon as any interceptor is present, Quarkus calls a writer's {@code writeTo} instead of its
+ * {@code writeResponse}, which can give another body. So if the library's interceptors are the only ones, this class
+ * calls the writer as Quarkus would without interceptors. Quarkus still chooses the content type and the writer, and
+ * starts the interceptors.
  */
 @Workaround(product = "Quarkus REST", versions = "3.33", test = "ServerSuite#sameResponses")
 final class QuarkusWrite {
@@ -75,8 +76,8 @@ final class QuarkusWrite {
     }
 
     /**
-     * Forwards a call to Quarkus's interceptor context, but supplies the negotiated content type for
-     * {@code getMediaType}. Quarkus does not show interceptors a content type that it has chosen itself.
+     * Forwards a method call to Quarkus's interceptor context. If Quarkus has chosen the content type itself, that
+     * context returns null from {@code getMediaType}, so this method returns the chosen type instead.
      */
     private @Nullable Object labelled(Method method, Object[] arguments) {
         return method.getName().equals("getMediaType") && standard.getMediaType() == null
@@ -150,7 +151,8 @@ final class QuarkusWrite {
                     (MessageBodyWriter<?>) (body == client ? writer : observed(writer)),
                     response.context().getDeployment().getSerialisers());
         } catch (IOException | RuntimeException failure) {
-            // Unwrap the exception, because Quarkus wraps it again when it leaves the interceptors.
+            // Quarkus has wrapped the writer's exception. Throw the original, because Quarkus wraps whatever the
+            // interceptors throw once more.
             Throwable cause = failure.getCause();
             boolean isWrapper = failure instanceof PreserveTargetException;
             throw Reflection.<RuntimeException>rethrown(isWrapper && cause != null ? cause : failure);
@@ -190,8 +192,8 @@ final class QuarkusWrite {
             if (client.isUsed()) {
                 throw failure;
             }
-            // The writer may have failed because it casts the proxy to Quarkus's context class. Call it again with the
-            // real context. The library then gets no copy of the body.
+            // The writer was given a proxy of Quarkus's request context, and may have failed by casting the proxy to
+            // the real class. Call the writer again with the real context. The library then gets no copy of the body.
             bypassed();
             Reflection.invoke(write, writer, given);
         }

@@ -46,7 +46,8 @@ public record RegisteredProviders(List<Class<?>> filters, List<Class<?>> writers
                             .filter(type -> isFilter(type) && isBound(type, annotations))),
                     writerBeans());
         }
-        // On Jersey a method's configuration lacks the global providers.
+        // On Jersey, a resource method's configuration does not list the providers that are registered for the whole
+        // application, so read the application's configuration instead.
         List<Class<?>> all = classes(global != null && Jersey.owns(method) ? global : method.getConfiguration())
                 .toList();
         return of(all.stream().filter(type -> isFilter(type) && isBound(type, annotations)), all.stream());

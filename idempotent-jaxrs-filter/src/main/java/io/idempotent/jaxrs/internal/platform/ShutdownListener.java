@@ -68,16 +68,17 @@ public final class ShutdownListener {
     }
 
     /**
-     * Returns the object through which a shutdown waits for this request, if this listener has created one. The caller
-     * need not report the end of the request, because the listener does that.
+     * Returns the {@link Request} that this listener has registered for the HTTP request, if any. A graceful shutdown
+     * waits until that {@code Request} has ended. The listener reports the end itself, so code that calls this method
+     * need not.
      */
     public static Optional<Request> requestOf(ContainerRequestContext request) {
         return request.getProperty(PROPERTY) instanceof Request running ? Optional.of(running) : Optional.empty();
     }
 
     /**
-     * Returns whether Jersey serves the request without this listener, because Jersey has not loaded the library's
-     * feature.
+     * Returns whether the request runs on Jersey but this listener has not seen it. That happens if Jersey has not
+     * loaded the library's JAX-RS feature, which registers the listener.
      */
     public static boolean isMissing(ContainerRequestContext request) {
         return Jersey.owns(request) && requestOf(request).isEmpty();

@@ -21,9 +21,10 @@ public final class TransactionMappers {
     private TransactionMappers() {}
 
     /**
-     * Registers the library's mapper so that it ranks after the application's mapper and before Jersey's own. Jersey
-     * first compares the priorities with which mappers are registered, and its own mapper has {@code USER}. If those
-     * are equal, it follows the mappers' {@code @Priority} annotations, and puts its own mapper last.
+     * Registers {@link FailedTransactionMapper} so that Jersey prefers it to Jersey's own exception mapper, but still
+     * prefers an application's mapper to both. Jersey first compares the priorities with which the mappers were
+     * registered, so this method uses {@code Priorities.USER}, as Jersey's mapper does. Jersey then breaks the tie by
+     * the mappers' {@code @Priority} annotations, and puts its own mapper last.
      */
     public static void replace(FeatureContext context) {
         if (needsMapper(context, context.getConfiguration())) {

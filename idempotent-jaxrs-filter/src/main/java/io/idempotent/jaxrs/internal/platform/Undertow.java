@@ -16,8 +16,8 @@ import io.idempotent.jaxrs.internal.log.Warnings;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Limits the size of a request body that Undertow parses. Undertow reads a form of unknown length into memory, and a
- * multipart body onto the disk, however large they are.
+ * Limits the size of a request body that Undertow parses. Without this limit, Undertow would read a form of unknown
+ * length into memory, and a multipart body onto the disk, no matter how large the body is.
  */
 @Workaround(
         product = "Undertow",

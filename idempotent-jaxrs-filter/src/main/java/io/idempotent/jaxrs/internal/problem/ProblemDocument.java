@@ -29,8 +29,9 @@ public final class ProblemDocument {
     public static final JsonProvider JSON = JsonProvider.provider();
 
     /**
-     * The {@code WWW-Authenticate} value of a 401. RFC 9110 requires a challenge, and RFC 6750 requires a parameter in
-     * it. Browsers open no login dialog for the Bearer scheme.
+     * The {@code WWW-Authenticate} header of a 401 response. RFC 9110 requires that header. The Bearer scheme is used
+     * because browsers open no login dialog for it, and it has a realm because RFC 6750 requires at least one
+     * parameter.
      */
     private static final String CHALLENGE = "Bearer realm=\"api\"";
 
@@ -85,7 +86,7 @@ public final class ProblemDocument {
                 .build();
     }
 
-    @SuppressWarnings("deprecation") // Only the deprecated repeatAfter() returns the delay of the token rate limit.
+    @SuppressWarnings("deprecation") // The token rate limit's delay is available only from repeatAfter().
     static Rejection rejection(IdempotencyException rejected) {
         Refusal refusal = rejected.refusal();
         return new Rejection(

@@ -60,7 +60,8 @@ final class CallGraph {
     }
 
     /**
-     * Returns whether all class files were readable, and the search ended before its limit on the number of methods.
+     * Returns whether the analysis could read every class file that it needed, and stayed within its limit on the
+     * number of methods to follow.
      */
     boolean isComplete() {
         return unknown.stream().noneMatch(member -> member.name().isEmpty());

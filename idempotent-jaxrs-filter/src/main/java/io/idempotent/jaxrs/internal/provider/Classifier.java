@@ -50,7 +50,8 @@ public final class Classifier {
      * Analyzes what a class can do to a response. The returned stream has one element, or none if the class belongs to
      * the runtime or to this library.
      *
-     * @param called for an entity class, the names of the methods that providers call
+     * @param called the names of the application's methods that providers call; if the class is an entity class, its
+     *     methods with these names are analyzed in addition to its getters
      */
     Stream<ClassifiedProvider> classify(Class<?> provider, Role role, Set<String> called) {
         return Runtimes.applicationClasses(provider)

@@ -167,8 +167,9 @@ public final class EntityGraph {
     }
 
     /**
-     * Returns the elements or field values of an object. Returns empty for a simple value, and for a collection that is
-     * not the JDK's, because the fields of a JPA collection lead to a whole persistence session.
+     * Returns the elements or field values of an object. Returns empty for a simple value, and for a collection whose
+     * class is not from the JDK. That may be a JPA collection, whose fields refer to the whole persistence session,
+     * which must not be traversed.
      */
     private static Optional<List<@Nullable Object>> parts(Object value) {
         Class<?> type = value.getClass();

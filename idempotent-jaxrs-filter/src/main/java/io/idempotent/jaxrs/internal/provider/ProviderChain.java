@@ -174,8 +174,8 @@ public final class ProviderChain {
 
     private static boolean takes(Class<?> writer, Object entity, List<MediaType> types) {
         if (!MessageBodyWriter.class.isAssignableFrom(writer)) {
-            // This provider is no writer, but configures a serializer. It matters for every entity except strings and
-            // byte arrays, which need no serializer.
+            // This provider is not a MessageBodyWriter, but configures a serializer, as a ContextResolver does. It can
+            // affect every entity except strings and byte arrays, which need no serializer.
             return !(entity instanceof String || entity instanceof byte[]);
         }
         return produces(writer, types)

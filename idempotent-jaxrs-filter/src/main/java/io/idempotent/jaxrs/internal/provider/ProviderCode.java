@@ -115,8 +115,9 @@ record ProviderCode(CallGraph code) {
     }
 
     /**
-     * Returns whether the code reads state outside its own instance fields, such as a mutable static field. An entity's
-     * getters are checked with this method, because reading the entity's own fields is harmless.
+     * Returns whether the code may read state outside its own object, such as a mutable static field. Unlike
+     * {@link #readsState}, this method does not count the object's own fields. It is used for an entity's getters, for
+     * which reading the entity's own fields is harmless.
      */
     boolean readsStaticState() {
         return !code.isComplete()
@@ -131,8 +132,8 @@ record ProviderCode(CallGraph code) {
     }
 
     /**
-     * Returns whether the code modifies a thread-local or similar state. Such code must not be run an extra time,
-     * because it could clear a flag that the real response still needs.
+     * Returns whether the provider's code modifies a thread-local or similar state. The library must not run such code
+     * before the real response is written, because the code could clear a flag that this response still needs.
      */
     boolean changesState() {
         return calls(".*(ThreadLocal|Atomic\\w+|Injector|MDC)#(set|put|remove|clear|getAnd\\w+|compareAndSet)");

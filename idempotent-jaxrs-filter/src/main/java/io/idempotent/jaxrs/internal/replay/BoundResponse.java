@@ -49,9 +49,10 @@ record BoundResponse(
     private static final int VERSION = 3;
 
     /**
-     * Returns the unfiltered response, to replay it to Java code that calls the resource method directly. Returns empty
-     * if that could reveal data that a provider hid from the HTTP client. This is assumed if a provider is not known to
-     * be repeatable (see {@code @RepeatableProvider}), unless the sent body equals the unfiltered body.
+     * Returns the unfiltered response, to replay it to Java code that calls the resource method directly. No response
+     * filter runs for such a call, so the response could reveal data that a provider hid from the HTTP client. It is
+     * therefore returned only if the providers are known to be repeatable (see {@code @RepeatableProvider}), or if its
+     * body equals the body that the HTTP client got. Otherwise the result is empty.
      */
     Optional<StoredResponse> forJavaCaller() {
         return draft.filter(unfiltered -> rebuild != Rebuild.IF_RESPONSE_IS_EQUAL

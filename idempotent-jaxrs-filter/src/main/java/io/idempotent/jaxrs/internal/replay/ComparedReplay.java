@@ -59,18 +59,19 @@ final class ComparedReplay implements ResponseHooks {
          */
         DIVERTED,
         /**
-         * The response filters have finished. The response's output stream is the runtime's own again, until the writer
-         * interceptors begin and the body is buffered.
+         * The response filters have finished, and the response has the runtime's own output stream again. The buffer
+         * for the comparison is put back in place when the writer interceptors begin.
          */
         FILTERED,
         /**
-         * The buffer was removed from the response, because a runtime-specific writer (see {@link DirectWriters}) needs
-         * the runtime's own stream. This happens only if no filter has wrapped the buffer and no interceptor can.
+         * The buffer that holds the body back for the comparison is not the response's output stream any more. A
+         * runtime-specific writer (see {@link DirectWriters}) works only with the runtime's own stream. This stage is
+         * reached only if no filter has wrapped the buffer, and there is no interceptor that could wrap it.
          */
         UNWRAPPED,
         /**
-         * The rebuilt response has been compared, or has failed. If the runtime produces another response for this
-         * request, that is an error response, and is sent without a comparison.
+         * The response that was rebuilt for this caller has been compared with the first caller's, or could not be
+         * produced. Any further response to this request is an error response, and is sent without a comparison.
          */
         OVER
     }

@@ -12,7 +12,10 @@ import io.idempotent.WhenSucceeded;
 import io.idempotent.spi.Attempts;
 import io.idempotent.spi.Binding;
 
-/** Warns with IDEMPOTENT-485, once for each resource method, that a replay lacks a cookie that the method has set. Thread-safe. */
+/**
+ * Warns with IDEMPOTENT-485 if a resource method sets a cookie. Cookies are never stored, so a replay of the response
+ * lacks the cookie. The warning is logged once for each method. Thread-safe.
+ */
 final class CookieCheck {
     private final Resource resource;
     private final Attempts attempts;

@@ -111,9 +111,9 @@ final class Duplicate {
 
     /**
      * Rebuilds the response for a caller other than the first. A {@link ComparedReplay} then sends it only if it equals
-     * the response that the first caller got, and otherwise rejects the request. A stored exception is not rethrown,
-     * but is mapped to a response here. The runtime maps only one exception per request, and may still have to map that
-     * rejection.
+     * the response that the first caller got, and otherwise rejects the request with an exception. The runtime maps
+     * only one exception per request to a response, and that must remain possible for the rejection. So if the record
+     * holds an exception, this method maps it to a response itself instead of rethrowing it.
      */
     private @Nullable Object compared(Finding finding) {
         Optional<ResponseHooks> comparison =
@@ -151,8 +151,9 @@ final class Duplicate {
     private Finding findIn(StoredResponse response) {
         Found found;
         if (response.tag().isEmpty()) {
-            // The record holds a whole response. If the operation now stores results instead, the method was changed to
-            // return an entity, and the old response cannot be replayed as its result.
+            // The stored response has no tag, so it is not tied to one caller. An operation that stores results finds
+            // such a response only if its method returned a Response earlier and was then changed to return an entity.
+            // The old response cannot be replayed as the changed method's result.
             found = policy.storesResults() ? Found.FOREIGN_RESPONSE : Found.RESPONSE;
         } else if (response.isFinished() || policy.storesResults()) {
             found = facts.recipient().has(response.tag().get()) ? Found.RESPONSE : Found.FOREIGN_RESPONSE;
@@ -216,9 +217,9 @@ final class Duplicate {
     }
 
     /**
-     * Replays the response that the first caller got, for a method whose result is stored too. The response filters are
-     * given the stored result, because they may cast the entity to its class. After the filters have run, the stored
-     * response replaces that result.
+     * Replays the response that the first caller got, if the record holds both that response and the method's result.
+     * The response filters get the result as their entity, because they may cast it to its class. After the filters
+     * have run, the stored response is sent in place of whatever they have produced.
      */
     private @Nullable Object inPlaceOfOutcome(StoredResponse sent) {
         Replay replay = replayOf(Optional.of(sent), null);
@@ -241,8 +242,8 @@ final class Duplicate {
     }
 
     /**
-     * Returns the exception that rejects a duplicate with {@code answer-gone}, because no response can safely be
-     * replayed to this caller. Logs the reason as IDEMPOTENT-481, once per method.
+     * Returns the exception that rejects a duplicate with the problem type {@code answer-gone}, because no response can
+     * safely be replayed to this caller. Logs the reason as IDEMPOTENT-481, once per method.
      */
     private IdempotencyException withheld(Finding finding) {
         String text = "a duplicate gets answer-gone, because no response was sent to its caller, and ";

@@ -23,13 +23,16 @@ import io.idempotent.spi.Bytes;
 
 /**
  * Serializes a response entity into memory with the JAX-RS runtime's own writer, without affecting the real response.
- * The application's own writers are never called here. An extra call could use up the entity, or a JSON view that was
- * chosen for the request, before the real response is written.
+ * The application's own writers are never called here. Such a writer could consume an entity that can be read only
+ * once, or clear the JSON view that was chosen for the request, before the real response is written.
  */
 record EntityWriter(
         Providers providers, Optional<DirectWriters> direct, Resource resource, JacksonViews views, int maxBody) {
 
-    /** A class that no writer knows. If a writer accepts it, that writer is a general serializer for any object. */
+    /**
+     * A class for which no specific message body writer exists. It is used as a probe: a writer that accepts this class
+     * must be a general serializer for any object.
+     */
     private record Anything() {}
 
     @SuppressWarnings("unchecked") // The writer is looked up by the entity's own class.
@@ -58,8 +61,9 @@ record EntityWriter(
             }
             return Optional.of(Bytes.of(body.toByteArray()));
         } catch (IOException | RuntimeException | StackOverflowError | LinkageError unwritable) {
-            // Ignore the failure. When the runtime writes the real response, it either reports the same failure, or
-            // succeeds because the writer then has the full request context.
+            // This serialization only makes a copy for storage, so ignore its failure. When the runtime writes the real
+            // response, it either reports the same failure, or succeeds because the writer then has the full request
+            // context.
             return Optional.empty();
         } finally {
             views.restore(chosen);
@@ -67,8 +71,9 @@ record EntityWriter(
     }
 
     /**
-     * Returns whether a writer belongs to the runtime. An application's subclass without methods counts, too, because
-     * its constructor only configures the runtime's writer.
+     * Returns whether a message body writer is one of the JAX-RS runtime's own. An application's subclass of such a
+     * writer counts as the runtime's if it declares no methods, because it can then only configure the writer in its
+     * constructor.
      */
     private static boolean isOfRuntime(Object writer) {
         return Runtimes.applicationClasses(writer.getClass()).allMatch(type -> type.getDeclaredMethods().length == 0);

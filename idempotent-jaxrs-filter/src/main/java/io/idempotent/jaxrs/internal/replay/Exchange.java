@@ -27,8 +27,8 @@ public final class Exchange implements ServedRequest {
 
     /**
      * The function that creates the {@link ResponseHooks} when the response reaches the response filters. It is cleared
-     * after its first use. If the runtime produces a second response for this request, that is only an error response,
-     * because sending the first has failed.
+     * after its first use. The runtime runs the filters again only for an error response, after sending the real
+     * response has failed, and no hooks must be created for that error response.
      */
     private final AtomicReference<@Nullable Function<ContainerResponseContext, Optional<ResponseHooks>>> onResponse =
             new AtomicReference<>();
@@ -85,8 +85,8 @@ public final class Exchange implements ServedRequest {
     }
 
     /**
-     * Returns whether the response is copied for storage while it is sent, so that the sending thread may block on the
-     * store.
+     * Returns whether the response is copied and stored while it is sent. If so, the thread that sends it may have to
+     * wait for the store, and must not be an event loop.
      */
     public boolean storesResponse() {
         return hooks.filter(ResponseCopier.class::isInstance).isPresent();

@@ -42,8 +42,8 @@ final class FirstRequest {
     /**
      * Describes how the resource method has ended.
      *
-     * @param resultDigest the digest of the serialized result, if the result must serialize identically before another
-     *     caller gets it; otherwise an empty string
+     * @param resultDigest the digest of the serialized result, which shows later whether the result serializes to the
+     *     same bytes for another caller; an empty string if that check is not needed
      */
     private record Ending(Route route, boolean isThrown, String resultDigest) {}
 
@@ -58,7 +58,7 @@ final class FirstRequest {
         this.onEnd = onEnd;
     }
 
-    // The following methods run before the commit.
+    // The following methods run before the resource method's transaction commits.
 
     /**
      * Reports the result or exception with which the resource method has just ended. Returns what must be stored for a
@@ -66,8 +66,9 @@ final class FirstRequest {
      */
     Storage ended(Object outcome) {
         Route route = facts.path().of(outcome);
-        // A digest of the result shows later whether it serializes identically for another caller. If the application
-        // has no providers, the sent body already is the serialized result, so no digest is needed.
+        // Store a digest of the serialized result. If another caller sends the key, the result is serialized again, and
+        // the digest shows whether that caller would get the same bytes. If no application provider processes the
+        // response, the sent body is the serialized result and can be compared instead.
         boolean comparesResult = policy.storesResults()
                 && policy.audience(route) == Audience.CALLER
                 && policy.rebuild(route) == Rebuild.IF_ENTITY_IS_EQUAL
@@ -81,7 +82,7 @@ final class FirstRequest {
 
     /**
      * Makes this request store only the response that is sent, and not the method's result. This is called if the
-     * serialized result could not be deserialized again.
+     * result was serialized for storage but could not be deserialized again, so that a replay could not use it.
      */
     void withholdOutcome() {
         ending = new Ending(new Route(Filtering.DEPENDS_ON_METHOD, Code.UNDECLARED, Code.UNDECLARED), false, "");
@@ -107,8 +108,8 @@ final class FirstRequest {
     }
 
     private Amendment amendment(Ending known) {
-        // An exception that is configured for replay is stored as an exception. A replay then needs no response that
-        // was rendered before the commit, so none counts as missing.
+        // If the method threw an exception that is configured for replay, the record stores that exception. A replay is
+        // built from the exception and needs no stored response, so report the draft as complete.
         return policy.amendment(
                 known.route(),
                 known.isThrown()
@@ -127,8 +128,9 @@ final class FirstRequest {
             return draft.flatMap(StoredResponse::write);
         }
         entityType = facts.renderer().typeTag(result);
-        // If the sent response is not certain to be stored later, store the caller's identity now, with the commit. A
-        // replay needs it to tell the first caller from other callers.
+        // A replay must tell the first caller from other callers, so it needs the first caller's identity. That is
+        // normally stored after the commit, together with the sent response. If the sent response may not be stored,
+        // store the identity now, in the method's transaction.
         boolean isBoundNow =
                 amendment(known) != Amendment.ALWAYS && policy.rebuild(known.route()) == Rebuild.IF_ENTITY_IS_EQUAL;
         return isBoundNow ? bound(known, Optional.empty()).write() : draft.flatMap(StoredResponse::write);
@@ -144,7 +146,7 @@ final class FirstRequest {
                 draft);
     }
 
-    // The following methods run after the commit.
+    // The following methods run after the resource method's transaction has committed, while the response is sent.
 
     /**
      * Returns the callbacks that copy the response while it is sent, and then report the copy to the attempt so that it
@@ -213,8 +215,8 @@ final class FirstRequest {
 
     /**
      * Returns the bytes to store after the response was sent. They replace the content that the method's transaction
-     * has stored. An empty {@code Optional} leaves the record as it is, and zero bytes mean that the record must not be
-     * replayed any more.
+     * has stored. An empty {@code Optional} leaves the record as it is. A {@link Bytes} value of length 0 means that
+     * the record must not be replayed any more.
      */
     private Optional<Bytes> content(Ending known, Amendment amendment, Sent sent) {
         if (amendment == Amendment.NEVER) {
@@ -243,9 +245,10 @@ final class FirstRequest {
     }
 
     /**
-     * Returns whether the unfiltered response that is already stored would be replayed exactly like the sent response,
-     * which then need not be stored. On a runtime with {@code DirectWriters}, the parameters of the content types must
-     * be equal too, because that runtime does not add a charset to a replay.
+     * Returns whether replaying the draft (the unfiltered response that the method's transaction has stored) gives
+     * exactly the response that was sent. If so, the sent response need not be stored. A runtime with
+     * {@code DirectWriters} adds no charset to a replay's content type, so on that runtime the parameters of the two
+     * content types must be equal too.
      */
     private boolean isDraft(StoredResponse sent) {
         return draft.filter(stored -> stored.tag().isEmpty()

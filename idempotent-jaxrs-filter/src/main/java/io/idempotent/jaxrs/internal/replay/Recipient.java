@@ -40,8 +40,9 @@ record Recipient(String principal, String client, String exact) {
     private static final String ARRIVED_HEADERS = "io.idempotent.jaxrs.arrived-headers";
 
     /**
-     * Saves the request's headers before any request filter has changed them. A filter may remove the header that
-     * identifies an anonymous caller, so {@link #exact} is computed from both the original and the filtered headers.
+     * Saves the request's headers before any request filter has changed them. Anonymous callers are told apart by their
+     * headers, and a filter may remove the very header in which two callers differ. So the digest that identifies such
+     * a caller ({@link #exact}) covers both the original and the filtered headers.
      */
     static void rememberHeaders(ContainerRequestContext request) {
         request.setProperty(ARRIVED_HEADERS, new TreeMap<>(ResponsePath.headersOf(request)));

@@ -95,9 +95,11 @@ final class Replay implements ResponseHooks {
     }
 
     /**
-     * Turns {@code made} into this replay, by overwriting its status, its headers and, unless {@code keepsEntity} is
-     * set, its entity. {@code made} is the response that the runtime has built from the value that the library's CDI
-     * interceptor returned.
+     * Overwrites the status and headers of a response with those of this replay.
+     *
+     * @param made the response to overwrite, which the runtime has built from the value that the library's CDI
+     *     interceptor returned
+     * @param keepsEntity true to leave the entity of {@code made} as it is, false to overwrite it too
      */
     void replace(ContainerResponseContext made, boolean keepsEntity) {
         made.setStatus(response.getStatus());
@@ -108,8 +110,9 @@ final class Replay implements ResponseHooks {
     }
 
     /**
-     * Builds the replay for Java code that calls the resource method directly. The entity is a string or a byte array.
-     * If the application did not set a content type for such an entity, the replay has none either.
+     * Builds the replay for Java code that calls the resource method directly, without an HTTP request. The replay's
+     * entity is the stored body, as a string or a byte array. If the original entity was a string or bytes and the
+     * application set no content type for it, the replay has no content type either.
      */
     static Response withoutRequest(StoredResponse recorded) {
         Response.ResponseBuilder builder = head(recorded).header(HEADER, "true");
@@ -141,9 +144,9 @@ final class Replay implements ResponseHooks {
     }
 
     /**
-     * Returns the content type to set on the replay. Returns empty if the runtime chose the stored type and will choose
-     * the same type again. The header is then left to the runtime, which formats it in its own way, just as for the
-     * first response.
+     * Returns the content type to set on the replay. Returns empty if the runtime chose the first response's type and
+     * will choose the same type again. The runtime then writes the {@code Content-Type} header itself, so the header is
+     * formatted exactly as in the first response.
      */
     private Optional<MediaType> type(StoredResponse recorded) {
         Optional<MediaType> type =
@@ -180,8 +183,9 @@ final class Replay implements ResponseHooks {
     }
 
     /**
-     * Returns whether the runtime has a JSON writer for the entity. Some runtimes require one before they call the
-     * interceptors that would substitute the stored bytes.
+     * Returns whether the runtime has a JSON writer for the entity. A replay may not need that writer, because the
+     * library's interceptor can send the stored bytes instead. But some runtimes call no interceptor unless they have
+     * found a writer.
      */
     private boolean isWritable(Object entity) {
         return writing.map(runtime -> runtime.writer()
@@ -242,8 +246,9 @@ final class Replay implements ResponseHooks {
         unfiltered = given.getEntity();
         given.getHeaders().putSingle(HEADER, "true");
         if (isVerbatim() && client == null) {
-            // The stored body is sent as it is, so give the filters a dummy stream. Their stream wrappers must not
-            // write to the client, and gzip, for example, writes as soon as it is created.
+            // The stored body already includes the changes of the filters' stream wrappers, and is sent directly to the
+            // client. Give the filters a dummy stream to wrap, so that their wrappers add nothing to the response. A
+            // gzip stream, for example, writes its header as soon as it is created.
             client = direct.map(DirectWriters::connection).orElseGet(given::getEntityStream);
             given.setEntityStream(new ByteArrayOutputStream());
         }
@@ -290,10 +295,10 @@ final class Replay implements ResponseHooks {
     }
 
     /**
-     * Makes the writer send the stored bytes instead of serializing the entity. If the response was stored after the
-     * filters, this always happens, whatever the interceptors do to the entity now. If it was stored before the
-     * filters, it happens only if no provider has changed the entity. Serializing an unchanged entity again could alter
-     * the notation of a value.
+     * Makes the writer send the stored bytes instead of serializing the entity. A response that was stored after the
+     * filters had run is always sent this way, whatever the interceptors do to the entity now. A response that was
+     * stored before the filters is sent this way only if no provider has changed the entity. The stored bytes are
+     * preferred because serializing again could write a value in another notation.
      */
     @Override
     public void aroundWriter(WriterInterceptorContext context) throws IOException {
@@ -321,9 +326,10 @@ final class Replay implements ResponseHooks {
     }
 
     /**
-     * Returns whether the entity was parsed from the stored JSON and no provider has changed it, so that the stored
-     * bytes can be sent. An entity that was deserialized into its own class always counts as changed, because a filter
-     * can modify it in place or choose a JSON view for it.
+     * Returns whether a replay can send the stored bytes without serializing the entity again. That requires that the
+     * filters were given the parsed JSON as the entity, and that no provider has changed it. If they were given an
+     * object of the entity's original class, the result is always false, because a filter can modify that object in
+     * place or choose a JSON view for it.
      */
     private boolean isUnchanged(StoredResponse recorded, Object entity) {
         return recorded.entity() == StoredResponse.Entity.OBJECT

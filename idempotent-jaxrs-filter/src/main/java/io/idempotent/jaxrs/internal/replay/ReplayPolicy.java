@@ -105,17 +105,19 @@ record ReplayPolicy(boolean isExact, boolean isStrict, boolean storesResults, Ke
         /** Every node can build a replay from the unfiltered response that was stored with the commit. */
         COMPLETE,
         /**
-         * The unfiltered response is stored without its entity's class. The filters seem not to look at that class, so
-         * a replay may give them the parsed JSON instead of the original object.
+         * The stored, unfiltered response does not record the class of its entity. The response filters seem not to
+         * depend on that class, so a replay may give them the parsed JSON instead of the original object.
          */
         UNTYPED,
         /**
-         * The filters of a replay need the stored body deserialized into the entity's class. A node that has not run
-         * the method may not find that class.
+         * For a replay, the stored body must be deserialized into the entity's class, because the response filters need
+         * that object. The class is not the method's declared type, so a node that has not run the method may not find
+         * it.
          */
         NEEDS_CLASS,
         /**
-         * No response is stored with the commit, because the entity can only be serialized while the response is sent.
+         * The method's transaction has stored no response, because the entity can only be serialized later, while the
+         * response is sent.
          */
         MISSING
     }
@@ -127,7 +129,10 @@ record ReplayPolicy(boolean isExact, boolean isStrict, boolean storesResults, Ke
     enum Amendment {
         NEVER,
         IF_DIFFERENT,
-        /** The sent response is always stored, and duplicates wait until it is. */
+        /**
+         * The response that was sent to the client is always stored after the commit. Duplicates wait until it has been
+         * stored.
+         */
         ALWAYS
     }
 
@@ -146,9 +151,9 @@ record ReplayPolicy(boolean isExact, boolean isStrict, boolean storesResults, Ke
          */
         CLIENT,
         /**
-         * The response that was sent is replayed only to the principal who first got it, or to an anonymous request
-         * with the same URL and headers. Other callers may get a response that is rebuilt for them; see
-         * {@link BoundResponse}.
+         * The response that was sent is replayed only to the caller who first got it. Two anonymous requests count as
+         * the same caller only if they have the same URL and headers. Other callers may get a response that is rebuilt
+         * for them; see {@link BoundResponse}.
          */
         CALLER
     }
@@ -162,8 +167,8 @@ record ReplayPolicy(boolean isExact, boolean isStrict, boolean storesResults, Ke
         ALWAYS,
         /**
          * A caller other than the first gets a rebuilt response only if the entity serializes to the same bytes as for
-         * the first caller. This applies if the entity's class, unlike the providers, is not declared with
-         * {@code @RepeatableProvider}.
+         * the first caller. This applies if all providers are declared with {@code @RepeatableProvider} but the
+         * entity's class is not, so that only the entity's getters may depend on the caller.
          */
         IF_ENTITY_IS_EQUAL,
         /**
@@ -173,13 +178,14 @@ record ReplayPolicy(boolean isExact, boolean isStrict, boolean storesResults, Ke
         IF_RESPONSE_IS_EQUAL
     }
 
-    /** Describes what the stored record offers to the caller of a duplicate. */
+    /** Describes what a duplicate finds in the stored record, and whether the duplicate's caller may get it. */
     enum Found {
         /** The record has a response that this caller may get as it is. */
         RESPONSE,
         /**
-         * The record has a response that was sent to another caller, and that this caller may not get. It was stored
-         * without {@code idempotent.http.exact-replay}, so it is not used to check a rebuilt response.
+         * The record has a response that the current caller may not get, because it was sent to another caller. It was
+         * stored without {@code idempotent.http.exact-replay}. So, unlike with {@link #COMPARABLE_OUTCOME}, a response
+         * that is rebuilt for the current caller is not compared with it.
          */
         FOREIGN_RESPONSE,
         /**
@@ -193,12 +199,13 @@ record ReplayPolicy(boolean isExact, boolean isStrict, boolean storesResults, Ke
          */
         OPAQUE_OUTCOME,
         /**
-         * The stored response was sent to another caller. The record has enough data to rebuild a response for this
-         * caller, and to check that both responses are equal.
+         * The stored response was sent to another caller. The record has enough data to build a new response for the
+         * current caller, and to check that the new response equals the stored one.
          */
         COMPARABLE_OUTCOME,
         /**
-         * The response was sent to another caller, and the record has too little to rebuild and check a new response.
+         * The stored response was sent to another caller. The record lacks the data to build a new response for the
+         * current caller and to compare it with the stored one.
          */
         NO_OUTCOME
     }
@@ -225,9 +232,10 @@ record ReplayPolicy(boolean isExact, boolean isStrict, boolean storesResults, Ke
     }
 
     Storage storage(Route route) {
-        // Could application code produce a different response in a replay? The entity's getters can do so only if the
-        // method's result is stored, because every replay serializes that result again. A stored response is serialized
-        // only once, at the commit.
+        // Find out whether application code could produce a different response in a replay. Providers that are not
+        // declared repeatable could. The entity's getters could too, but only if the record holds the method's result,
+        // which every replay serializes again. If the record holds a response instead, the getters run only once, when
+        // that response is stored.
         boolean canChange =
                 route.providers() == Code.UNDECLARED || (storesResults && route.entity() == Code.UNDECLARED);
         Storage ifStrict =
@@ -264,8 +272,8 @@ record ReplayPolicy(boolean isExact, boolean isStrict, boolean storesResults, Ke
         if (!sharesKeys() || storage == Storage.OUTCOME || (!isStrict && !storesResults)) {
             return Audience.EVERYONE;
         }
-        // For compatibility, use PRINCIPAL if only the sent response is stored and strict-replay is off. Release 1.0.0
-        // replayed that response to every anonymous caller, and PRINCIPAL does so too.
+        // Release 1.0.0 made no difference between anonymous callers if only the sent response was stored. To stay
+        // compatible while strict-replay is off, use PRINCIPAL, which treats them all as one caller.
         return !isStrict && storage == Storage.RESPONSE ? Audience.PRINCIPAL : Audience.CLIENT;
     }
 
@@ -282,9 +290,9 @@ record ReplayPolicy(boolean isExact, boolean isStrict, boolean storesResults, Ke
     }
 
     /**
-     * Returns whether the entity's getters must be checked, because they could return other data for another caller.
-     * That applies only to keys from the method's arguments. If the key is in a header, whoever has the key may get
-     * what the getters returned the first time.
+     * Returns whether the entity's getters could return other data for another caller, so that the serialized entity
+     * must be compared before that caller gets it. This is checked only if the key comes from the method's arguments.
+     * If the key is in a header, whoever sends the key may get what the getters returned the first time.
      */
     private boolean entityMayDiffer(Route route) {
         return sharesKeys() && route.entity() == Code.UNDECLARED;

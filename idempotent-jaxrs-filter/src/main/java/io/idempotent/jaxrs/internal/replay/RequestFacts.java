@@ -26,7 +26,11 @@ final class RequestFacts {
     private final ResultRenderer renderer;
     private volatile @Nullable Recipient recipient;
 
-    /** Collects the facts of a request. The flag {@code isAnonymous} is ignored unless the key is in a header. */
+    /**
+     * Collects what is known of a request before its method runs.
+     *
+     * @param isAnonymous whether the caller has no name; ignored if the key comes from the method's arguments
+     */
     RequestFacts(
             ContainerRequestContext request,
             KeyedOperation operation,

@@ -164,8 +164,8 @@ final class ResponseCopier implements ResponseHooks {
             context.proceed();
             return;
         }
-        // Record the status and headers now, because an interceptor can write the body itself and never call the
-        // writer.
+        // Record the status and headers before the application's interceptors run. They are normally recorded when the
+        // message body writer is called, but an interceptor can write the body itself and never call the writer.
         StoredResponse.Entity entity = StoredResponse.Entity.of(context.getEntity());
         copy.written(Optional.of(head.with(type(context, entity), entity, Bytes.empty())));
         try {

@@ -70,8 +70,9 @@ final class ResponseHeaders {
             List.of("access-control-", "proxy-", "ratelimit", "x-b3-", "x-rate-limit", "x-ratelimit");
 
     /**
-     * The headers that describe the body or its location. They are stored even if a filter or an interceptor added
-     * them. That provider may compute them from the entity object, which a replay does not have.
+     * The headers that describe the body or its location. They are stored even if a filter or an interceptor has added
+     * them. That filter or interceptor may be unable to add them again in a replay, because it may compute them from
+     * the original entity object, which a replay does not have.
      */
     private static final Set<String> OF_BODY = Set.of(
             "content-digest",
@@ -114,7 +115,7 @@ final class ResponseHeaders {
         return texts;
     }
 
-    @SuppressWarnings("unchecked") // The delegate is looked up by the value's own class.
+    @SuppressWarnings("unchecked") // The header delegate is looked up by the value's own class.
     private static String text(@Nullable Object value) {
         if (value == null) {
             return "";
@@ -189,8 +190,9 @@ final class ResponseHeaders {
 
     /**
      * Compares the headers of a response that was rebuilt for another caller with the headers that the first caller
-     * got, and removes those that differ. A difference in a header that a filter has added is tolerated, because it may
-     * just be a request id. That header is still removed, because it could reveal a field that is hidden in the body.
+     * got, and removes the differing headers from the rebuilt response. If a filter has added the differing header, the
+     * response may still be sent, because the header may just be a request id. The header is removed all the same,
+     * because it could reveal a field that is hidden in the body.
      *
      * @param own the names of the headers that the method has set, in lower case
      * @return false if a header differs that the method has set, or that describes the body

@@ -85,8 +85,10 @@ final class ResponsePath {
         }
         Code providers = code(providers(outcome));
         Object entity = outcome instanceof Throwable ? null : entity(outcome);
-        // Finding the application's classes inside the entity takes time. Do it only if ReplayPolicy needs them: if all
-        // callers share the keys, or if all providers are declared with @RepeatableProvider.
+        // Finding the application's classes inside the entity takes time, so skip it unless ReplayPolicy needs them. It
+        // does if any caller can send the key, because a getter may return other data for another caller. It also does
+        // if all providers are declared with @RepeatableProvider, because the entity's classes then decide whether the
+        // sent response must be stored.
         boolean isAsked = policy.sharesKeys() || providers == Code.DECLARED;
         return new Route(
                 filtering(outcome), providers, entity != null && isAsked ? code(chain.codeIn(entity)) : Code.NONE);
@@ -125,8 +127,9 @@ final class ResponsePath {
     }
 
     /**
-     * Returns, for a warning, the names of the providers and entity classes that are not declared with
-     * {@code @RepeatableProvider}. Because of these classes, a caller other than the first may get no replay.
+     * Returns the names of the providers and entity classes that are not declared with {@code @RepeatableProvider}.
+     * These classes may be the reason why a duplicate from another caller gets no replay, so the warning about that
+     * rejection lists them.
      */
     List<String> undeclared(Optional<Object> outcome) {
         Stream<ClassifiedProvider> ofOutcome = outcome.stream()
@@ -152,14 +155,16 @@ final class ResponsePath {
         }
         List<ClassifiedProvider> writing = writing(outcome);
         if (!chain.isOpaque(writing)) {
-            // The analysis assumes that a provider which reads only the request behaves the same in a replay. That does
-            // not hold if the request's headers were changed while the method ran.
+            // No provider seems to read state that the method sets. But a provider may read the request's headers. If
+            // those were changed while the method ran, a replay lacks that change, and the provider may behave
+            // differently.
             return chain.all().findAny().isEmpty() || headers.equals(headersOf(request))
                     ? Filtering.REPEATABLE
                     : Filtering.OPAQUE;
         }
-        // Storing the result would run the serializer one extra time, before the commit. That must not happen if the
-        // serializer changes state, for example by clearing a flag.
+        // Storing the result would run the serializer before the commit, and sending the response would run it again. A
+        // serializer that changes state, for example by clearing a flag, must run only once, because its second run
+        // could write something else.
         boolean isWrittenOnce = writing.stream()
                 .anyMatch(writer ->
                         writer.has(Trait.CHANGES_STATE) && !MessageBodyWriter.class.isAssignableFrom(writer.type()));
@@ -250,8 +255,9 @@ final class ResponsePath {
             try {
                 task.run();
             } finally {
-                // Restore the thread-local's previous value, unless the task ran on the original thread with that same
-                // value. Restoring it then would set a flag again that a provider has just cleared.
+                // Restore the value that the thread-local had before the task. The exception is a task that ran on the
+                // thread that created it, where the thread-local still had the captured value. A provider may have just
+                // cleared that value, and restoring it would undo that.
                 if (Thread.currentThread() != source || before != value) {
                     local.set(before);
                 }

@@ -39,9 +39,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Lets the library copy or replay the responses of one resource method. It registers providers at four points: before
- * and after the application's response filters, and outside and inside its writer interceptors. Each calls the
- * {@link ResponseHooks} of the current request. They are found through a request property that holds the
- * {@link Exchange}, because the request scope is not active if another thread responds. Thread-safe.
+ * and after the application's response filters, and outside and inside the application's writer interceptors. Each of
+ * these providers calls the {@link ResponseHooks} of the current request. The hooks are in the request's
+ * {@link Exchange}, which is stored as a request property. A request-scoped bean would not work, because that scope is
+ * not active if another thread sends the response. Thread-safe.
  */
 public final class ResponsePipeline {
     /** The name of the request property that holds the {@link Exchange}. */
@@ -66,8 +67,8 @@ public final class ResponsePipeline {
     private volatile @Nullable Endpoint endpoint;
 
     /**
-     * Holds the settings, providers and checks of the resource method. Its first request creates them, because only
-     * then are all providers registered.
+     * Holds the settings, providers and checks of one resource method. They are created during the method's first
+     * request, because some providers are not registered yet at startup.
      */
     record Endpoint(
             boolean isExact,
@@ -189,9 +190,10 @@ public final class ResponsePipeline {
     }
 
     /**
-     * Creates the analysis of whether the resource method changes state that providers read. The result only matters if
-     * a provider may hide response data depending on such state ({@link Trait#OPAQUE}). The analysis still covers every
-     * filter that reads state, because any filter can pass state on to that provider.
+     * Creates the analysis of whether the resource method changes state that providers read. The result matters only
+     * for an opaque provider ({@link Trait#OPAQUE}), which may hide response data depending on such state. The analysis
+     * still covers every filter that reads state, because a filter that is not opaque can pass the state on to an
+     * opaque provider.
      */
     private MethodAnalysis analysis(ProviderChain chain) {
         List<Class<?>> writers = chain.writers()
@@ -206,9 +208,9 @@ public final class ResponsePipeline {
     }
 
     /**
-     * Warns of each filter or interceptor whose priority makes it run outside the library's own providers. The
-     * library's copy of the response misses that provider's changes, so a replay could reveal data that the provider
-     * hides from the client.
+     * Warns of each filter or interceptor whose priority makes it run before the library's first provider or after its
+     * last. The library's copy of the response misses the changes that such a filter or interceptor makes. So a replay
+     * could reveal data that it hides from the client.
      */
     private void warnOfUnobservedFilters(ProviderChain chain) {
         for (ClassifiedProvider filter : chain.filters().toList()) {

@@ -19,14 +19,14 @@ public enum ResponseStatus {
 
     /**
      * The rule for a request whose key anyone can send, and whose method may check something that is not compared
-     * between retries, such as a signature header. A 400 releases the key. Otherwise a request with a forged signature
-     * would block the real request with that key.
+     * between retries, such as a signature header. A 400 response releases the key and is not stored. Otherwise the 400
+     * for a request with a forged signature would be replayed to the real request with the same key.
      */
     OF_UNVERIFIED_REQUEST,
 
     /**
-     * The rule for a one-time token. Only a success uses the token up, so that a user can correct a form and send it
-     * again.
+     * The rule for a request whose key is a one-time token. Only a successful response uses the token up. After an
+     * error, a user can therefore correct a form and send it again with the same token.
      */
     OF_TOKEN;
 
@@ -40,8 +40,8 @@ public enum ResponseStatus {
     /**
      * Returns whether a response of this kind is stored and replayed to duplicates.
      *
-     * @param isOutcome whether the method has returned the response, or has thrown an exception that is configured for
-     *     replay
+     * @param isOutcome whether the response comes from the method's result or from an exception that is configured for
+     *     replay; only then is an ordinary 4xx response stored
      */
     static boolean isStored(Kind kind, boolean isOutcome) {
         return kind == Kind.SUCCESS || kind == Kind.LISTED || (kind == Kind.REFUSAL && isOutcome);
@@ -49,8 +49,9 @@ public enum ResponseStatus {
 
     /**
      * Classifies a response status, which decides whether the response is stored or the key is released. If the key is
-     * a one-time token, a 4xx means that nothing was done. A 5xx is classified differently, because the call may have
-     * taken effect, and an operation with a reconciler must then check whether it did.
+     * a one-time token, every 4xx counts as {@code NOT_DONE}: the call had no effect. Every 5xx then counts as
+     * {@code UNAVAILABLE}: the call may have taken effect, and the operation's reconciler, if it has one, must find out
+     * whether it did.
      */
     Kind kind(int status, Set<Integer> replayStatuses) {
         if (this == OF_TOKEN && status >= 400) {

@@ -117,9 +117,10 @@ record ResultRenderer(
     }
 
     /**
-     * Returns whether a replay can be built from {@code draft}, the stored response before any filter. The result is
-     * {@code COMPLETE} if every node can do so, and {@code UNTYPED} if the entity's class was not recorded. It is
-     * {@code NEEDS_CLASS} if a replay needs an entity class other than the method's declared type.
+     * Returns what a node needs in order to build a replay from {@code draft}, the stored response before any filter.
+     * {@code COMPLETE} means that every node can build it. {@code UNTYPED} means that the entity's class was not
+     * recorded. {@code NEEDS_CLASS} means that the node must find the entity's class, which differs from the method's
+     * declared type.
      */
     Draft quality(StoredResponse draft) {
         if (draft.tag().isEmpty()) {
@@ -146,8 +147,9 @@ record ResultRenderer(
     }
 
     /**
-     * Returns whether an entity that was deserialized from a stored response serializes to the same body again for the
-     * current request. It may not, for example if its getters depend on the caller.
+     * Returns whether an entity that was deserialized from the stored response {@code draft} serializes to the stored
+     * body again in the current request. The bodies can differ, for example if the entity's getters depend on the
+     * caller.
      */
     boolean isWrittenAs(GenericEntity<Object> entity, StoredResponse draft) {
         return draft.type()
@@ -206,8 +208,9 @@ record ResultRenderer(
     private Optional<StoredResponse> render(StoredResponse head, Source source, Optional<MediaType> named) {
         boolean isInspected = hasFilter(Trait.INSPECTS_ENTITY) || isPreparedByFilter(source);
         boolean isFiltered = isInspected || hasFilter(Trait.REPLACES_ENTITY);
-        // Store no response with the commit if this thread has set a JSON view. A replay would deserialize the entity
-        // for the filters, and then serialize it again without that view.
+        // Store no response in the method's transaction if the filters need the entity as an object and a JSON view is
+        // set on this thread. A replay would deserialize the entity for the filters, and then serialize it again
+        // without the view, which may be hiding fields.
         if (isFiltered && !writing.orElseThrow().writer().views().current().isEmpty()) {
             return Optional.empty();
         }
@@ -225,8 +228,9 @@ record ResultRenderer(
         Writing runtime = writing.orElseThrow();
         return rendered.flatMap(stored ->
                         runtime.restorer().restorable(stored, source.entity(), source.type(), runtime.writer()))
-                // If the entity cannot be deserialized again, store the JSON anyway, unless a filter inspects the
-                // entity. A filter that only wraps the entity in an envelope also works with the parsed JSON.
+                // The stored JSON cannot be deserialized into the entity's class. Store it anyway, unless a filter
+                // inspects the entity. In a replay the filters then get the parsed JSON, which is enough for a filter
+                // that only wraps the entity in an envelope.
                 .or(() -> rendered.filter(stored -> !isInspected && stored.isJson()));
     }
 
@@ -235,8 +239,8 @@ record ResultRenderer(
     }
 
     /**
-     * Returns whether a response filter may set state that a serializer reads. A replay must then serialize the entity
-     * again, after the filters.
+     * Returns whether a response filter and a serializer both use shared state, such as a thread-local. The filter may
+     * then control what the serializer writes, so a replay must serialize the entity again after the filters.
      */
     private boolean isPreparedByFilter(Source source) {
         return hasFilter(Trait.READS_STATE)

@@ -19,8 +19,8 @@ import io.idempotent.spi.Attempts;
 import io.idempotent.spi.Binding;
 
 /**
- * Warns with IDEMPOTENT-300 if one user can get a response that was built for another. That can happen if the key comes
- * from the method's arguments, because all callers then share it.
+ * Warns with IDEMPOTENT-300 if one user can get a response that was built for another user. That can happen if the key
+ * comes from the method's arguments, because different users who send the same arguments then reach the same record.
  */
 public final class SharedResponseCheck {
     private final Resource resource;

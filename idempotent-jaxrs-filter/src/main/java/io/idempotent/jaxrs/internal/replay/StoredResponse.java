@@ -37,13 +37,14 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  *   byte    format version, 2
- *   byte    1 if the application's filters are done with it, 2 if nothing named its content type,
- *           4 if the last header holds more, see {@link HeaderLines}; added
+ *   byte    the sum of these flags: 1 if the response has passed the application's filters,
+ *           2 if the application set no content type,
+ *           4 if the last header line holds further headers, see {@link HeaderLines}
  *   short   status
  *   byte    body: the ordinal of {@link Entity}
  *   text    content type; empty if there is none
- *   short, then text and text each   headers
- *   int, then the body
+ *   short   the number of header lines, followed by the name (text) and value (text) of each
+ *   int     the length of the body, followed by the body
  * </pre>
  *
  * <p>Strings are encoded by {@link DataOutputStream#writeUTF}. The format contains only data and names no class. Bytes
@@ -153,8 +154,8 @@ public record StoredResponse(
         }
 
         /**
-         * Returns the value in the type that filters expect from a resource method: a {@link URI} for a URL, else a
-         * string.
+         * Returns the header's value as the Java type that filters expect from a resource method: a {@link URI} for a
+         * header such as {@code Location}, and otherwise a string.
          */
         Object typed() {
             return isUrl(name) ? URI.create(value) : value;
@@ -208,8 +209,8 @@ public record StoredResponse(
     }
 
     /**
-     * Returns a copy with the headers that the body's writer has set, such as a file name or a multipart boundary. If
-     * the writer has only repeated the content type that it was given, the stored type stays as it is.
+     * Returns a copy of this response with the headers that the message body writer has set, such as a file name or a
+     * multipart boundary. The writer's content type replaces the stored content type only if the two differ.
      *
      * @param written the writer's headers, in a map that ignores the case of names
      */

@@ -95,7 +95,8 @@ final class WireCopy {
         if (outer.equals(inner.body()) || decoded.equals(Optional.of(inner.body()))) {
             return inner;
         }
-        // This body is replayed without running the writer interceptors, so also store the headers that they have set.
+        // A stream wrapper has changed the body, so store the wrapper's output. A replay of that output skips the
+        // writer interceptors, so also store the headers that they have set.
         Map<String, List<String>> added = ResponseHeaders.changed(before, headers);
         added.put(HttpHeaders.CONTENT_ENCODING, decoded.isPresent() ? List.of() : encoding);
         return inner.with(inner.type().orElseThrow(), inner.entity(), decoded.orElse(outer))
@@ -103,7 +104,10 @@ final class WireCopy {
                 .noting(StoredResponse.VERBATIM, "true");
     }
 
-    /** Returns a body without its gzip or deflate encoding, or nothing if it has none or is larger than the limit. */
+    /**
+     * Decompresses a body that is encoded with gzip or deflate. Returns empty if the body has no such encoding, is
+     * malformed, or exceeds the limit after decompression.
+     */
     static Optional<Bytes> decoded(Bytes body, Map<String, List<Object>> headers, int limit) {
         String encoding =
                 String.join(",", ResponseHeaders.texts(headers).getOrDefault(HttpHeaders.CONTENT_ENCODING, List.of()));

@@ -132,8 +132,8 @@ public final class ComparisonCheck {
                                     .flatMap(constructor -> inParameters(constructor, seen)))
                     .flatMap(found -> found);
         } catch (LinkageError memberOfAMissingClass) {
-            // A member refers to a missing class. No runtime can inject into this class, so it reads no headers or
-            // cookies.
+            // A field, method or constructor of the inspected class refers to a class that is missing. No runtime can
+            // inject into such a class, so it receives no headers or cookies.
             return Stream.empty();
         }
     }

@@ -10,8 +10,9 @@ import io.idempotent.spi.Fingerprint;
 
 /**
  * Recognizes a retry whose first request was stored before the application changed its {@code @RequestComparison}. The
- * change may have added a compared header or cookie, or ignored body fields. The retry is compared under the earlier
- * rules, because a 422 response would tell the client to send the request again with a new key, and so to pay twice.
+ * change may have added a compared header or cookie, or ignored body fields, so the retry's fingerprint differs from
+ * the stored one. This class therefore also compares under the earlier rules. Otherwise the retry would get a 422, the
+ * client would send it again with a new key, and the method would run twice.
  *
  * @param rules the current rules
  * @param current the request's fingerprint under the current rules

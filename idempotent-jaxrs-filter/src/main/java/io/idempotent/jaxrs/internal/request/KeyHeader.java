@@ -80,8 +80,10 @@ public final class KeyHeader {
     }
 
     /**
-     * Returns whether {@code part}, the description of a key's source in a {@link KeyInvalidException}, refers to a
-     * request header. An error response may tell the client a header's name, but not any other source of a key.
+     * Returns whether the key that a {@link KeyInvalidException} concerns comes from a request header. An error
+     * response may name that header to the client, but must not name any other source of a key.
+     *
+     * @param part the exception's description of where the key comes from
      */
     public static boolean isPart(String part) {
         return part.startsWith(PLACE);

@@ -43,7 +43,8 @@ final class MultipartDigest {
         if (boundary.isEmpty()) {
             delimiter.limit(0);
         } else {
-            // The first delimiter has no line break before it, so the CRLF counts as already matched.
+            // The delimiter is CRLF, "--" and the boundary. At the start of the body it comes without the CRLF, so
+            // begin as if those two bytes had already been matched.
             delimiter.position(2);
         }
     }

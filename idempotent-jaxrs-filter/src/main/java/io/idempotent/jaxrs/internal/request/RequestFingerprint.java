@@ -57,9 +57,9 @@ final class RequestFingerprint {
                         request,
                         List.of(
                                 VERSION,
-                                // A one-time token may be accepted by any operation, but must be used for only one.
-                                // Hashing the operation's name makes a second use with another operation a different
-                                // request.
+                                // A one-time token may be valid for any operation, but must be used for only one. With
+                                // the operation's name in the fingerprint, a second use of the token for another
+                                // operation does not match the record, and is rejected.
                                 operation.type() == KeyType.TOKEN ? operation.name() : "",
                                 request.getMethod(),
                                 path(request.getUriInfo()),
@@ -80,9 +80,10 @@ final class RequestFingerprint {
     }
 
     /**
-     * Returns whether the stored fingerprint matches this request when any subset of the given headers and cookies is
-     * compared, including none. This recognizes a record that was stored when the operation compared fewer of them. It
-     * cannot skip a header or cookie that the record did compare, because their names are hashed into the fingerprint.
+     * Returns whether this request matches the stored fingerprint if only some, or none, of the given headers and
+     * cookies are compared. This recognizes a record that was stored when the operation compared fewer of them. A
+     * request with another value in a header or cookie that the record did compare still does not match. A subset that
+     * leaves that header or cookie out gives another fingerprint, because the names are hashed too.
      */
     boolean matchesWithSubsetOf(List<HeaderOrCookie> compared, Fingerprint stored) {
         if (compared.size() > MAX_COMBINED) {

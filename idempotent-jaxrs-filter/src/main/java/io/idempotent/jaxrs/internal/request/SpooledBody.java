@@ -145,8 +145,8 @@ public final class SpooledBody implements AutoCloseable {
                 ? new BufferedInputStream(new Content(file.get()), PIECE) {
                     @Override
                     public void close() {
-                        // Closing does nothing, just as for a body in memory: a filter may close the stream before the
-                        // method reads it.
+                        // Do not close the temporary file. A filter may close this stream before the resource method
+                        // reads it, and that is harmless for a body in memory too.
                     }
                 }
                 : new ByteArrayInputStream(beginning);
