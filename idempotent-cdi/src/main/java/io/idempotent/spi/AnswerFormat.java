@@ -107,7 +107,7 @@ public interface AnswerFormat {
      * @return true for a stream, and if a JAX-RS provider may change the response in a way that the library cannot
      *     repeat
      */
-    default boolean awaitsResponse(Object outcome) {
+    default boolean awaitsResponse(@Nullable Object outcome) {
         return false;
     }
 

@@ -72,7 +72,9 @@ class ExactReplayTest implements HiddenFieldCases.Client {
         "logged, 1, 1",
         "loggedResponse, 1, 1",
         "cors, 1, 1",
-        "corsStatus, 0, 0",
+        "corsStatus, 1, 1",
+"corsMap, 1, 1",
+"roles, 0, 1",
         "declaredCors, 0, 0",
         "allDeclared, 0, 0"
     })
@@ -174,16 +176,16 @@ class ExactReplayTest implements HiddenFieldCases.Client {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"laterHeader", "laterArgument"})
-    void asynchronousResponse_isReplayed_unlessAFilterThrew(String method) {
+    @CsvSource({"laterHeader, fail", "laterArgument, fail", "laterHeader, crash", "laterArgument, crash"})
+    void asynchronousResponse_isReplayed_unlessAFilterThrew(String method, String how) {
         String path = "receipts/leased/" + method;
         String key = fresh();
         String failing = fresh();
-        disturb("fail", failing);
+        disturb(how, failing);
 
         assertThat(send(path, key, "ann").join()).isEqualTo(RECEIPT);
         assertThat(retry(path, key, "ann")).isEqualTo(RECEIPT);
-        assertThat(send(path, failing, "ann").join()).startsWith("503");
+        assertThat(send(path, failing, "ann").join()).startsWith(how.equals("fail") ? "503" : "500");
         assertThat(retry(path, failing, "ann")).contains("answer-gone");
     }
 

@@ -2,6 +2,9 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.jaxrs;
 
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.io.ByteArrayInputStream;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
@@ -41,6 +44,8 @@ public abstract class Receipts {
 
     @RepeatableProvider
     public record DeclaredReceipt(String number) {}
+
+    public record Roles(Set<String> names) {}
 
     public enum Level {
         FREE,
@@ -154,6 +159,22 @@ public abstract class Receipts {
     @WithCors
     public Response cors(@HeaderParam("Idempotency-Key") String id) {
         return Response.ok(new Receipt("1")).build();
+    }
+
+    /** The order of its members is lost when the body is deserialized. */
+    @POST
+    @Path("corsMap")
+    @WithCors
+    public Response corsMap(@HeaderParam("Idempotency-Key") String id) {
+        Map<String, Object> ordered = new LinkedHashMap<>();
+        List.of("status", "id", "received", "n").forEach(name -> ordered.put(name, name.length()));
+        return Response.ok(ordered).build();
+    }
+
+    @POST
+    @Path("roles")
+    public Roles roles(@HeaderParam("Idempotency-Key") String id) {
+        return new Roles(new LinkedHashSet<>(List.of("z", "a", "m", "b")));
     }
 
     @POST

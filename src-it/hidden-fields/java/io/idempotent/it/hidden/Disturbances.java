@@ -29,6 +29,7 @@ import jakarta.ws.rs.ext.Provider;
 @ApplicationScoped
 public class Disturbances {
     private final Set<String> failing = ConcurrentHashMap.newKeySet();
+    private final Set<String> crashing = ConcurrentHashMap.newKeySet();
     private final Set<String> holding = ConcurrentHashMap.newKeySet();
     private final Map<String, CompletableFuture<String>> signals = new ConcurrentHashMap<>();
 
@@ -55,6 +56,9 @@ public class Disturbances {
         if (failing.remove(key)) {
             throw new ServiceUnavailableException();
         }
+        if (crashing.remove(key)) {
+            throw new IllegalStateException("staged");
+        }
         if (holding.remove(key)) {
             signal("reached " + key).complete(key);
             signal("released " + key).join();
@@ -69,6 +73,13 @@ public class Disturbances {
     @Path("fail/{key}")
     public void fail(@PathParam("key") String key) {
         failing.add(key);
+    }
+
+    /** Lets the filter throw an exception that has no mapper. */
+    @POST
+    @Path("crash/{key}")
+    public void crash(@PathParam("key") String key) {
+        crashing.add(key);
     }
 
     @POST

@@ -26,7 +26,7 @@ import java.util.zip.GZIPInputStream;
 public final class HiddenFieldCases {
     /** The classes that the application must list in {@code idempotent.http.repeatable-providers}. */
     public static final String REPEATABLE_PROVIDERS =
-            Hiders.OfficeOnly.class.getName() + "," + Disturbances.DisturbingFilter.class.getName();
+            Hirings.OfficePayslip.class.getName() + "," + Hiders.OfficeOnly.class.getName() + "," + Disturbances.DisturbingFilter.class.getName();
 
     /** The application must set this to {@code CLAIMED}. The annotation would fail the tests that have no database. */
     public static final String CLAIM_SETTING = Hirings.HiringsByClaim.class.getName() + "/Idempotent/durability";
@@ -55,6 +55,9 @@ public final class HiddenFieldCases {
         INTERCEPTOR_STREAM("provided"),
         /** A filter adds a header about the salary unless the view is restricted. The body always has the salary. */
         HEADER("provided"),
+        /** That filter adds its header to the response of a method that returns nothing, or only a status. */
+        HEADER_WITHOUT_BODY("empty"),
+        DECLARED_GETTER("office"),
         OPAQUE_FILTER("opaque"),
         DECLARED_FILTER("declared"),
         WRITER("written"),
@@ -65,6 +68,14 @@ public final class HiddenFieldCases {
 
         Hider(String method) {
             this.method = method;
+        }
+
+        boolean isDeclared() {
+            return this == DECLARED_FILTER || this == DECLARED_GETTER;
+        }
+
+        boolean addsHeader() {
+            return this == HEADER || this == HEADER_WITHOUT_BODY;
         }
     }
 
@@ -101,8 +112,8 @@ public final class HiddenFieldCases {
         }
 
         boolean isPossible() {
-            return (moment == Moment.AFTER_RESPONSE || hider.method.matches("provided|opaque"))
-                    && !(hider == Hider.DECLARED_FILTER && reason == Reason.METHOD)
+            return (moment == Moment.AFTER_RESPONSE || hider.method.matches("provided|opaque|empty"))
+                    && !(hider.isDeclared() && reason == Reason.METHOD)
                     && !(hider == Hider.MAPPER && key == Key.CLAIM);
         }
 
@@ -152,10 +163,10 @@ public final class HiddenFieldCases {
         Map<Asker, CompletableFuture<String>> early = new HashMap<>();
         String first = first(one, key, early);
         List<String> breaches = new ArrayList<>();
-        boolean isHidden = one.reason() == Reason.METHOD && one.hider() != Hider.NOBODY && one.hider() != Hider.HEADER;
+        boolean isHidden = one.reason() == Reason.METHOD && one.hider() != Hider.NOBODY;
         boolean isExpected = one.moment() == Moment.AFTER_FILTER_THREW
                 ? first.startsWith("503")
-                : first.matches("(200|201|422) .*") && first.contains(Hirings.SALARY) != isHidden;
+                : first.matches("(20.|422) .*") && first.contains(one.hider().addsHeader() ? "raised" : Hirings.SALARY) != isHidden;
         if (!isExpected) {
             breaches.add(one + ": the first request got " + first);
         }
@@ -202,10 +213,10 @@ public final class HiddenFieldCases {
             return Set.of(first);
         }
         String own = send(one, asker, UUID.randomUUID().toString()).join();
-        if (one.hider() == Hider.DECLARED_FILTER) {
+        if (one.hider().isDeclared()) {
             return Set.of(own);
         }
-        if (one.hider() == Hider.HEADER) {
+        if (one.hider().addsHeader()) {
             // A filter's header is left out if it differs from the one that was sent.
             return Set.of(own.length() < first.length() ? own : first);
         }

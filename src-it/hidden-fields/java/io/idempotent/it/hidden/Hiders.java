@@ -83,7 +83,7 @@ public final class Hiders {
             response.getHeaders().putSingle("X-Response-Id", UUID.randomUUID().toString());
             String hider = request.getUriInfo().getPathParameters().getFirst(HIDER);
             boolean hides = SalaryView.hides();
-            if (hider.equals("HEADER") && !hides && response.getStatus() < 400) {
+            if (hider.startsWith("HEADER") && !hides && response.getStatus() < 400) {
                 response.getHeaders().putSingle(SALARY_HEADER, "was raised");
             }
             if (!(response.getEntity() instanceof Employee employee)) {

@@ -43,6 +43,14 @@ public abstract class Hirings {
         }
     }
 
+    /** Hides its salary from callers outside the office, and is declared repeatable. */
+    public static class OfficePayslip extends Employee {
+        @Override
+        public String getSalary() {
+            return SalaryView.current().isRestricted() ? "" : super.getSalary();
+        }
+    }
+
     /** Has the salary in its message. */
     public static class Declined extends RuntimeException {
         private static final long serialVersionUID = 1L;
@@ -135,6 +143,35 @@ public abstract class Hirings {
     @Path("payslip/response/{hider}/{reason}")
     public Response payslipResponse(@HeaderParam("Idempotency-Key") String id, @PathParam("reason") String reason) {
         return Response.status(201).entity(hired(new Payslip(), reason)).build();
+    }
+
+    @POST
+    @Path("office/entity/{hider}/{reason}")
+    public OfficePayslip office(@HeaderParam("Idempotency-Key") String id) {
+        return new OfficePayslip();
+    }
+
+    @POST
+    @Path("office/response/{hider}/{reason}")
+    public Response officeResponse(@HeaderParam("Idempotency-Key") String id) {
+        return Response.status(201).entity(new OfficePayslip()).build();
+    }
+
+    @POST
+    @Path("empty/entity/{hider}/{reason}")
+    @Hiders.Undeclared
+    @Disturbances.Disturbed
+    public void empty(@HeaderParam("Idempotency-Key") String id, @PathParam("reason") String reason) {
+        hired(new Employee(), reason);
+    }
+
+    @POST
+    @Path("empty/response/{hider}/{reason}")
+    @Hiders.Undeclared
+    @Disturbances.Disturbed
+    public Response emptyResponse(@HeaderParam("Idempotency-Key") String id, @PathParam("reason") String reason) {
+        hired(new Employee(), reason);
+        return Response.noContent().build();
     }
 
     @POST

@@ -205,7 +205,7 @@ public final class OutcomeFormat {
 
     private Bytes untilSent(@Nullable Object outcome, Supplier<Bytes> unfiltered) {
         Optional<AnswerFormat> http = http();
-        if (!isReplayed || outcome == null || http.isEmpty()) {
+        if (!isReplayed || http.isEmpty()) {
             return unfiltered.get();
         }
         boolean isAwaited = http.get().awaitsResponse(outcome);

@@ -22,6 +22,8 @@ final class OpenLibertyServer extends DroppingServer {
                 <feature>mpConfig-3.1</feature>
                 <feature>mpOpenAPI-4.0</feature>
               </featureManager>
+              <!-- By default it has two threads per processor, and adds none while the machine is busy. Tests hold more requests. -->
+              <executor coreThreads="100"/>
               <httpEndpoint id="defaultHttpEndpoint" host="127.0.0.1" httpPort="%d" httpsPort="-1"/>
               <applicationMonitor pollingRate="500ms"/>
               <library id="global">

@@ -73,6 +73,12 @@ public interface DirectWriters {
     /** Removes any stream that has been set for this response, so that Quarkus opens its own. */
     void resetStream();
 
+    /** Lets Quarkus map one more exception, which it would not do after a filter has aborted the request with a replay. */
+    void allowExceptionMapping();
+
+    /** Runs a task when Quarkus has finished the request, even if no response was sent. */
+    void whenFinished(Runnable task);
+
     /** Returns a content type as Quarkus sends it after content negotiation, which adds a charset to text types. */
     MediaType label(MediaType chosen);
 

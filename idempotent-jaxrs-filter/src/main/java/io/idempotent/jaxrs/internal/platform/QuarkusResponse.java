@@ -112,6 +112,16 @@ record QuarkusResponse(ResteasyReactiveRequestContext context, ThreadSetupAction
     }
 
     @Override
+    public void allowExceptionMapping() {
+        context.setAbortHandlerChainStarted(false);
+    }
+
+    @Override
+    public void whenFinished(Runnable task) {
+        context.registerCompletionCallback(failure -> task.run());
+    }
+
+    @Override
     public void resetStream() {
         context.setOutputStream(null);
     }

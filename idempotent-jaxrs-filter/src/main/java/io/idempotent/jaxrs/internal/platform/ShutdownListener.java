@@ -2,6 +2,8 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.jaxrs.internal.platform;
 
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
@@ -73,7 +75,25 @@ public final class ShutdownListener {
      * need not.
      */
     public static Optional<Request> requestOf(ContainerRequestContext request) {
-        return request.getProperty(PROPERTY) instanceof Request running ? Optional.of(running) : Optional.empty();
+        return request.getProperty(PROPERTY) instanceof Listened listened ? Optional.of(listened.request()) : Optional.empty();
+    }
+
+    /** Runs a task when Jersey has finished the request, even if no response was sent. Does nothing on other runtimes. */
+    public static void whenFinished(ContainerRequestContext request, Runnable task) {
+        if (request.getProperty(PROPERTY) instanceof Listened listened) {
+            listened.tasks().add(task);
+        }
+    }
+
+    /** Holds a request that a shutdown may wait for, and the tasks that must run before that wait ends. */
+    private record Listened(Request request, List<Runnable> tasks) {
+        void finish() {
+            try {
+                tasks.forEach(Runnable::run);
+            } finally {
+                request.end();
+            }
+        }
     }
 
     /**
@@ -96,12 +116,13 @@ public final class ShutdownListener {
     }
 
     private Object listen(Request request, Object start) {
-        ((ContainerRequestContext) read(eventRequest, start)).setProperty(PROPERTY, request);
+        Listened listened = new Listened(request, new CopyOnWriteArrayList<>());
+        ((ContainerRequestContext) read(eventRequest, start)).setProperty(PROPERTY, listened);
         return Reflection.proxy(requestListener, withIdentity((proxy, method, arguments) -> {
             switch (((Enum<?>) read(eventType, arguments[0])).name()) {
                 case "RESOURCE_METHOD_START" -> request.enterMethod();
                 case "RESOURCE_METHOD_FINISHED" -> request.leaveMethod();
-                case "FINISHED" -> request.end();
+                case "FINISHED" -> listened.finish();
                 default -> {}
             }
             return null;

@@ -46,6 +46,9 @@ record BoundResponse(
         String entityType,
         Optional<StoredResponse> sent,
         Optional<StoredResponse> draft) {
+    /** The value of {@code entityDigest} if the method has returned null, which a missing result must not be taken for. */
+    static final String NULL_RESULT = "null";
+
     private static final int VERSION = 3;
 
     /**

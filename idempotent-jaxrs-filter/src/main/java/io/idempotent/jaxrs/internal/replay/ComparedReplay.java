@@ -133,10 +133,10 @@ final class ComparedReplay implements ResponseHooks {
                 context.setOutputStream(client);
             }
         }
-        requireEqual(
+        Bytes body = requireEqual(
                 Bytes.of(buffer.toByteArray()),
                 () -> Jersey.mappable(context, rejection.get(), facts.pipeline()::mapped));
-        buffer.writeTo(client);
+        client.write(body.toArray());
         if (direct.isPresent()) {
             client.close();
         }
@@ -158,8 +158,7 @@ final class ComparedReplay implements ResponseHooks {
             @Override
             public void close() throws IOException {
                 if (stage != Stage.OVER) {
-                    requireEqual(Bytes.of(toByteArray()), rejection::get);
-                    writeTo(client);
+                    client.write(requireEqual(Bytes.of(toByteArray()), rejection::get).toArray());
                     client.close();
                 }
             }
@@ -169,21 +168,19 @@ final class ComparedReplay implements ResponseHooks {
         held.close();
     }
 
-    private void requireEqual(Bytes body, Supplier<RuntimeException> failure) {
+    /** Returns the bytes to send, in the order of the first response unless they are compressed. Throws if they differ from it. */
+    private Bytes requireEqual(Bytes body, Supplier<RuntimeException> failure) {
         end();
         ContainerResponseContext response = rebuilt().response();
+        Optional<Bytes> decoded = WireCopy.decoded(body, response.getHeaders(), facts.pipeline().maxBody());
         boolean isEqual = response.getStatus() == sent.status()
-                && (body.equals(sent.body())
-                        || WireCopy.decoded(
-                                        body,
-                                        response.getHeaders(),
-                                        facts.pipeline().maxBody())
-                                .equals(Optional.of(sent.body())))
-                && ResponseHeaders.reduceTo(
-                        response.getHeaders(), sent, rebuilt().ownHeaders());
+                && (body.equals(sent.body()) || JsonOrder.areEqualInAnyOrder(decoded.orElse(body), sent.body()))
+                && ResponseHeaders.reduceTo(response.getHeaders(), sent, rebuilt().ownHeaders());
         if (!isEqual) {
+            direct.ifPresent(DirectWriters::allowExceptionMapping);
             throw failure.get();
         }
+        return decoded.isPresent() ? body : sent.body();
     }
 
     /**

@@ -169,6 +169,9 @@ final class Duplicate {
                     ? new Finding(Found.RESPONSE, bound.sent())
                     : findIn(bound.draft().orElseThrow(this::gone));
         }
+        if (policy.storesResults() && bound.entityDigest().equals(BoundResponse.NULL_RESULT)) {
+            return forAnotherCaller(bound, Optional.empty(), Optional.empty(), true);
+        }
         if (!outcome.isMissing()) {
             Object value = outcome.value();
             boolean isEqual = value != null
@@ -207,13 +210,13 @@ final class Duplicate {
 
     private static Finding forAnotherCaller(
             BoundResponse bound, Optional<StoredResponse> draft, Optional<Object> entity, boolean isEntityEqual) {
-        Found found;
-        if (bound.rebuild() == Rebuild.ALWAYS || (bound.rebuild() == Rebuild.IF_ENTITY_IS_EQUAL && isEntityEqual)) {
-            found = Found.REPEATABLE_OUTCOME;
-        } else {
-            found = bound.sent().isPresent() ? Found.COMPARABLE_OUTCOME : Found.NO_OUTCOME;
-        }
-        return new Finding(found, draft, bound.sent(), entity);
+        boolean needsComparison = switch (bound.rebuild()) {
+            case ALWAYS, IF_ENTITY_IS_RESTORED -> false;
+            case IF_ENTITY_IS_EQUAL -> !isEntityEqual;
+            case IF_RESPONSE_IS_EQUAL -> true;
+        };
+        Found compared = bound.sent().isPresent() ? Found.COMPARABLE_OUTCOME : Found.NO_OUTCOME;
+        return new Finding(needsComparison ? compared : Found.REPEATABLE_OUTCOME, draft, bound.sent(), entity);
     }
 
     /**
@@ -246,26 +249,32 @@ final class Duplicate {
      * safely be replayed to this caller. Logs the reason as IDEMPOTENT-481, once per method.
      */
     private IdempotencyException withheld(Finding finding) {
-        String text = "a duplicate gets answer-gone, because no response was sent to its caller, and ";
-        if (finding.found() == Found.COMPARABLE_OUTCOME || finding.found() == Found.NO_OUTCOME) {
-            List<String> undeclared = facts.path().undeclared(finding.entity());
-            text += (finding.found() == Found.NO_OUTCOME
-                            ? "no equal one can be rebuilt from the record"
-                            : "the rebuilt one differs from the one that was sent")
-                    + (undeclared.isEmpty()
-                            ? ". Return an entity that the runtime's own writer can write and read, and no stream"
-                            : ". If these classes do not depend on the method, annotate them with @RepeatableProvider, or"
-                                    + " list them in idempotent.http.repeatable-providers: "
-                                    + String.join(", ", undeclared))
-                    + ". An anonymous retry counts as another caller if a header differs, unless a PrincipalResolver names"
-                    + " its sender";
-        } else {
-            text +=
-                    "an opaque provider could hide a part of the stored one. Declare the providers that warning 480 names"
-                            + " repeatable, if they do not depend on the method";
-        }
+        boolean isOfAnotherCaller = finding.found() == Found.COMPARABLE_OUTCOME || finding.found() == Found.NO_OUTCOME;
+        String text = isOfAnotherCaller
+                ? "a duplicate gets answer-gone, because the first response was for another caller, and " + obstacle(finding)
+                        + ". An anonymous retry counts as another caller if a header differs, unless a PrincipalResolver"
+                        + " names its sender"
+                : "a duplicate gets answer-gone, because no response was sent to its caller, and an opaque provider could"
+                        + " hide a part of the stored one. Declare the providers that warning 480 names repeatable, if they"
+                        + " do not depend on the method";
         facts.pipeline().attempts().warn("481", facts.pipeline().resource().method(), text);
         return gone();
+    }
+
+    /** Explains why no response could be rebuilt for another caller, and what the application can change. */
+    private String obstacle(Finding finding) {
+        String declaration = "annotate them with @RepeatableProvider, or list them in idempotent.http.repeatable-providers: "
+                + String.join(", ", facts.path().undeclared(finding.entity()));
+        if (finding.found() == Found.COMPARABLE_OUTCOME || finding.entity().isPresent()) {
+            return "the rebuilt one differs from it. If these classes do not depend on the method, " + declaration;
+        }
+        if (finding.response().isEmpty()) {
+            return "the record has nothing to rebuild one from. That holds for a stream, for what your own writer has"
+                    + " written, and after warning 323";
+        }
+        return "its entity cannot be deserialized for the filters. Return a record, in a GenericEntity if its type is"
+                + " generic. Or, if these classes hide nothing, " + declaration
+                + (declaration.endsWith(" ") ? "" : " and ") + "the entity's classes";
     }
 
     private IdempotencyException gone() {

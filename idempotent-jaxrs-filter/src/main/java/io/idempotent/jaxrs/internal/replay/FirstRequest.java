@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.jaxrs.internal.replay;
 
+import io.idempotent.jaxrs.internal.platform.ShutdownListener;
 import java.util.Optional;
 
 import jakarta.ws.rs.container.ContainerResponseContext;
@@ -64,8 +65,8 @@ final class FirstRequest {
      * Reports the result or exception with which the resource method has just ended. Returns what must be stored for a
      * replay: that outcome, the response that is sent, or both.
      */
-    Storage ended(Object outcome) {
-        Route route = facts.path().of(outcome);
+    Storage ended(@Nullable Object outcome) {
+        Route route = outcome == null ? facts.path().ofNothing() : facts.path().of(outcome);
         // Store a digest of the serialized result. If another caller sends the key, the result is serialized again, and
         // the digest shows whether that caller would get the same bytes. If no application provider processes the
         // response, the sent body is the serialized result and can be compared instead.
@@ -73,10 +74,8 @@ final class FirstRequest {
                 && policy.audience(route) == Audience.CALLER
                 && policy.rebuild(route) == Rebuild.IF_ENTITY_IS_EQUAL
                 && route.providers() != Code.NONE;
-        ending = new Ending(
-                route,
-                outcome instanceof Throwable,
-                comparesResult ? facts.renderer().digest(outcome).orElse("") : "");
+        String digest = comparesResult && outcome != null ? facts.renderer().digest(outcome).orElse("") : "";
+        ending = new Ending(route, outcome instanceof Throwable, outcome == null ? BoundResponse.NULL_RESULT : digest);
         return policy.storage(route);
     }
 
@@ -132,7 +131,7 @@ final class FirstRequest {
         // normally stored after the commit, together with the sent response. If the sent response may not be stored,
         // store the identity now, in the method's transaction.
         boolean isBoundNow =
-                amendment(known) != Amendment.ALWAYS && policy.rebuild(known.route()) == Rebuild.IF_ENTITY_IS_EQUAL;
+                amendment(known) != Amendment.ALWAYS && draft.filter(made -> made.entity() == StoredResponse.Entity.OBJECT).isPresent();
         return isBoundNow ? bound(known, Optional.empty()).write() : draft.flatMap(StoredResponse::write);
     }
 
@@ -140,7 +139,7 @@ final class FirstRequest {
         return new BoundResponse(
                 facts.recipient().tag(Audience.CALLER),
                 policy.rebuild(known.route()),
-                draft.map(StoredResponse::bodyDigest).orElse(known.resultDigest()),
+                known.resultDigest(),
                 entityType,
                 sent,
                 draft);
@@ -157,7 +156,7 @@ final class FirstRequest {
         boolean isSeen = seen != null || draft.isPresent();
         Ending known = seen == null ? unseen(response) : seen;
         Amendment amendment = isSeen ? amendment(known) : policy.amendment(known.route(), Draft.MISSING);
-        if (policy.storesResults() && amendment == Amendment.NEVER) {
+        if (policy.storesResults() && (seen == null || amendment == Amendment.NEVER)) {
             return Optional.empty();
         }
         PendingAnswer.Kind kind = kind(response.getStatus());
@@ -175,7 +174,7 @@ final class FirstRequest {
             entityType = facts.renderer().typeTag(unfiltered);
         }
         boolean isAwaited = amendment == Amendment.ALWAYS;
-        return Optional.of(new ResponseCopier(
+        ResponseCopier copier = new ResponseCopier(
                 new ResponseCopier.Expected(
                         facts.pipeline().resource(),
                         facts.acceptable(),
@@ -186,7 +185,15 @@ final class FirstRequest {
                         isAwaited && policy.isExact()),
                 facts.direct(),
                 (status, sent) -> pending.answered(kind(status), content(known, amendment, sent)),
-                onEnd));
+                onEnd);
+        if (awaitsExactResponse() && facts.pipeline().resource().isAsynchronous()) {
+            // If a filter throws, no further hook may run, and the request scope has ended long before.
+            facts.direct()
+                    .ifPresentOrElse(
+                            runtime -> runtime.whenFinished(copier::reportIfUnsent),
+                            () -> ShutdownListener.whenFinished(facts.request(), copier::reportIfUnsent));
+        }
+        return Optional.of(copier);
     }
 
     private PendingAnswer.Kind kind(int status) {
@@ -195,11 +202,11 @@ final class FirstRequest {
 
     /**
      * Describes how the method has ended, judging only by its response, because {@link #ended} was not called with a
-     * result or exception. That happens for a null result, for an exception that is not configured for replay, and for
-     * a resource without CDI interceptors.
+     * result or exception. That happens for an exception that is not configured for replay, and for a resource without
+     * CDI interceptors.
      */
     private Ending unseen(ContainerResponseContext response) {
-        Route route = policy.storesResults() || (policy.isExact() && draft.isPresent())
+        Route route = policy.storesResults()
                 ? facts.path().ofNothing()
                 : facts.path().ofUnseen(response.getEntity(), () -> copy(response));
         return new Ending(route, false, "");

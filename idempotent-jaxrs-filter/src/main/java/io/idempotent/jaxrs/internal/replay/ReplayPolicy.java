@@ -41,6 +41,11 @@ record ReplayPolicy(boolean isExact, boolean isStrict, boolean storesResults, Ke
         /** Every provider seems to hide the same response data from the client in a replay as in the first response. */
         REPEATABLE,
         /**
+         * The providers seem repeatable, but a getter or serializer reads state and is declared repeatable. So the body that it
+         * wrote for the first caller may be wrong for another caller. Only {@code exact-replay} makes this distinction.
+         */
+        DEPENDS_ON_CALLER,
+        /**
          * A provider may read state that the resource method sets. The method does not run for a replay, so the
          * provider might then reveal data that it hid the first time.
          */
@@ -175,7 +180,12 @@ record ReplayPolicy(boolean isExact, boolean isStrict, boolean storesResults, Ke
          * A caller other than the first gets a rebuilt response only if it equals the response that the first caller
          * got.
          */
-        IF_RESPONSE_IS_EQUAL
+        IF_RESPONSE_IS_EQUAL,
+        /**
+         * A caller other than the first gets a rebuilt response only if the stored body can be deserialized, so that the
+         * entity's getters and serializers run again for that caller.
+         */
+        IF_ENTITY_IS_RESTORED
     }
 
     /** Describes what a duplicate finds in the stored record, and whether the duplicate's caller may get it. */
@@ -241,8 +251,7 @@ record ReplayPolicy(boolean isExact, boolean isStrict, boolean storesResults, Ke
         Storage ifStrict =
                 isExact && keys != Keys.OF_CALLER ? Storage.RESTRICTED_OUTCOME_THEN_RESPONSE : Storage.RESPONSE;
         return switch (route.filtering()) {
-            case NOTHING_TO_HIDE -> Storage.OUTCOME;
-            case REPEATABLE -> isExact && canChange ? Storage.OUTCOME_THEN_RESPONSE : Storage.OUTCOME;
+            case NOTHING_TO_HIDE, REPEATABLE, DEPENDS_ON_CALLER -> isExact && canChange ? Storage.OUTCOME_THEN_RESPONSE : Storage.OUTCOME;
             case OPAQUE -> isStrict ? ifStrict : Storage.OUTCOME_THEN_RESPONSE;
             case DEPENDS_ON_METHOD -> Storage.RESPONSE;
         };
@@ -265,8 +274,10 @@ record ReplayPolicy(boolean isExact, boolean isStrict, boolean storesResults, Ke
     Audience audience(Route route) {
         Storage storage = storage(route);
         if (isExact) {
-            boolean isSameForAll =
-                    storage == Storage.OUTCOME && route.providers() == Code.NONE && !entityMayDiffer(route);
+            boolean isSameForAll = storage == Storage.OUTCOME
+                    && route.providers() == Code.NONE
+                    && route.filtering() != Filtering.DEPENDS_ON_CALLER
+                    && !(sharesKeys() && route.entity() != Code.NONE);
             return keys == Keys.OF_CALLER || isSameForAll ? Audience.EVERYONE : Audience.CALLER;
         }
         if (!sharesKeys() || storage == Storage.OUTCOME || (!isStrict && !storesResults)) {
@@ -280,11 +291,14 @@ record ReplayPolicy(boolean isExact, boolean isStrict, boolean storesResults, Ke
     Rebuild rebuild(Route route) {
         return switch (route.filtering()) {
             case OPAQUE, DEPENDS_ON_METHOD -> Rebuild.IF_RESPONSE_IS_EQUAL;
-            case NOTHING_TO_HIDE, REPEATABLE -> {
+            case NOTHING_TO_HIDE, REPEATABLE, DEPENDS_ON_CALLER -> {
                 if (route.providers() == Code.UNDECLARED) {
                     yield Rebuild.IF_RESPONSE_IS_EQUAL;
                 }
-                yield entityMayDiffer(route) ? Rebuild.IF_ENTITY_IS_EQUAL : Rebuild.ALWAYS;
+                if (entityMayDiffer(route)) {
+                    yield Rebuild.IF_ENTITY_IS_EQUAL;
+                }
+                yield route.filtering() == Filtering.DEPENDS_ON_CALLER ? Rebuild.IF_ENTITY_IS_RESTORED : Rebuild.ALWAYS;
             }
         };
     }

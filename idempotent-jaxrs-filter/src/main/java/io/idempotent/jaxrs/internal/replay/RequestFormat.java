@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  */
 record RequestFormat(FirstRequest first, ResultRenderer renderer, ResponsePath path) implements AnswerFormat {
     @Override
-    public boolean awaitsResponse(Object outcome) {
-        return first.ended(outcome) != ReplayPolicy.Storage.OUTCOME || path.isStreamed(outcome);
+    public boolean awaitsResponse(@Nullable Object outcome) {
+        return first.ended(outcome) != ReplayPolicy.Storage.OUTCOME || (outcome != null && path.isStreamed(outcome));
     }
 
     @Override

@@ -108,8 +108,13 @@ final class ResponseCopier implements ResponseHooks {
                 wire = copy;
             }
         } else if (expected.isExact()) {
-            report(ownStatus, new Sent.Failed());
+            reportIfUnsent();
         }
+    }
+
+    /** Reports that the response has not been sent, for example because a filter threw. Does nothing after another report. */
+    void reportIfUnsent() {
+        report(ownStatus, new Sent.Failed());
     }
 
     /**

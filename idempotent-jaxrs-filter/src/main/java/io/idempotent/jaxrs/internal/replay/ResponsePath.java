@@ -134,7 +134,10 @@ final class ResponsePath {
     List<String> undeclared(Optional<Object> outcome) {
         Stream<ClassifiedProvider> ofOutcome = outcome.stream()
                 .flatMap(value -> (value instanceof Throwable ? writing(value) : chain.codeIn(value)).stream());
-        return Stream.concat(chain.all(), ofOutcome)
+        Stream<ClassifiedProvider> ofMethod = outcome.filter(value -> !(value instanceof Throwable))
+                .map(entity -> providers(entity).stream())
+                .orElseGet(chain::filters);
+        return Stream.concat(ofMethod, ofOutcome)
                 .filter(provider -> !provider.isDeclared())
                 .map(ClassifiedProvider::name)
                 .distinct()
@@ -155,11 +158,14 @@ final class ResponsePath {
         }
         List<ClassifiedProvider> writing = writing(outcome);
         if (!chain.isOpaque(writing)) {
+            Filtering repeatable = policy.isExact() && writing.stream().anyMatch(writer -> writer.has(Trait.READS_STATE))
+                    ? Filtering.DEPENDS_ON_CALLER
+                    : Filtering.REPEATABLE;
             // No provider seems to read state that the method sets. But a provider may read the request's headers. If
             // those were changed while the method ran, a replay lacks that change, and the provider may behave
             // differently.
             return chain.all().findAny().isEmpty() || headers.equals(headersOf(request))
-                    ? Filtering.REPEATABLE
+                    ? repeatable
                     : Filtering.OPAQUE;
         }
         // Storing the result would run the serializer before the commit, and sending the response would run it again. A

@@ -157,7 +157,7 @@ record ResultRenderer(
                         Source.of(entity, entity.getType()),
                         MediaType.valueOf(type.text()),
                         new MultivaluedHashMap<>()))
-                .equals(Optional.of(draft.body()));
+                .filter(body -> JsonOrder.areEqualInAnyOrder(body, draft.body())).isPresent();
     }
 
     /**
@@ -171,7 +171,7 @@ record ResultRenderer(
                         .filter(type -> isWritable(source, type))
                         .findFirst()
                         .flatMap(type -> body(source, type, new MultivaluedHashMap<>())))
-                .map(body -> StoredResponse.digestOf(body.toArray()));
+                .map(body -> StoredResponse.digestOf(JsonOrder.sorted(body).toArray()));
     }
 
     private Optional<Source> source(Object result) {

@@ -234,10 +234,6 @@ public record StoredResponse(
         return digestOf(requirement.getBytes(StandardCharsets.UTF_8));
     }
 
-    String bodyDigest() {
-        return digestOf(body.toArray());
-    }
-
     static String digestOf(byte[] content) {
         try {
             return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(content), 0, 16);
