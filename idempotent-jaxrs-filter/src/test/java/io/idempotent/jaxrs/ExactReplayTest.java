@@ -73,8 +73,8 @@ class ExactReplayTest implements HiddenFieldCases.Client {
         "loggedResponse, 1, 1",
         "cors, 1, 1",
         "corsStatus, 1, 1",
-"corsMap, 1, 1",
-"roles, 0, 1",
+        "corsMap, 1, 1",
+        "roles, 0, 1",
         "declaredCors, 0, 0",
         "allDeclared, 0, 0"
     })

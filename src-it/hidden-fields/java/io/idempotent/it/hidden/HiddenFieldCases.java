@@ -25,8 +25,8 @@ import java.util.zip.GZIPInputStream;
  */
 public final class HiddenFieldCases {
     /** The classes that the application must list in {@code idempotent.http.repeatable-providers}. */
-    public static final String REPEATABLE_PROVIDERS =
-            Hirings.OfficePayslip.class.getName() + "," + Hiders.OfficeOnly.class.getName() + "," + Disturbances.DisturbingFilter.class.getName();
+    public static final String REPEATABLE_PROVIDERS = Hirings.OfficePayslip.class.getName() + ","
+            + Hiders.OfficeOnly.class.getName() + "," + Disturbances.DisturbingFilter.class.getName();
 
     /** The application must set this to {@code CLAIMED}. The annotation would fail the tests that have no database. */
     public static final String CLAIM_SETTING = Hirings.HiringsByClaim.class.getName() + "/Idempotent/durability";
@@ -166,7 +166,8 @@ public final class HiddenFieldCases {
         boolean isHidden = one.reason() == Reason.METHOD && one.hider() != Hider.NOBODY;
         boolean isExpected = one.moment() == Moment.AFTER_FILTER_THREW
                 ? first.startsWith("503")
-                : first.matches("(20.|422) .*") && first.contains(one.hider().addsHeader() ? "raised" : Hirings.SALARY) != isHidden;
+                : first.matches("(20.|422) .*")
+                        && first.contains(one.hider().addsHeader() ? "raised" : Hirings.SALARY) != isHidden;
         if (!isExpected) {
             breaches.add(one + ": the first request got " + first);
         }

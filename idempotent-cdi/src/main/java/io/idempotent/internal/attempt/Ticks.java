@@ -24,9 +24,9 @@ import io.idempotent.spi.Hold;
  * Prevents a late run of a periodic job from blocking the next run. The record of a run blocks the job for one period,
  * so the record of a late run would still exist when the timer fires again. Thread-safe.
  *
- * <p>To avoid that, the period is counted from the time at which the run was due, and not from its actual start. This
- * applies if the timer fires at most once per period. Sometimes a run only proves to have been late when the timer
- * fires next. This node then expires that run's record early. In this class, a tick is one firing of the timer.
+ * <p>To avoid that, the period is counted from the time at which the run was due, and not from its actual start. That
+ * correction is made if the timer fires at most once per period. Some timers do not report their interval, so a node
+ * sees only at their next firing that the last run was late. This node then expires that run's record early. In this class, a tick is one firing of the timer.
  */
 public final class Ticks {
     private static final int MAX_KEYS = 1000;

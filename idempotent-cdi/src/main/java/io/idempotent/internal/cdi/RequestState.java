@@ -50,10 +50,10 @@ public class RequestState {
     private volatile Optional<JoinedCalls> joinedCalls = Optional.empty();
 
     /**
-     * An HTTP request that a JAX-RS filter leaves for the interceptor of the resource method. The key is in the
+     * An HTTP request that a JAX-RS filter has put here, so that the interceptor of the resource method finds it. The key is in the
      * method's arguments, so only the interceptor can begin the attempt.
      *
-     * @param caller whether the method's caller may have a transaction, as the filter saw it
+     * @param caller what the filter has found out about a transaction that was open before the method
      * @param isOpen true until an idempotent call has taken this request in order to store its response. Only the first
      *     call may take it, since a request has only one response
      */

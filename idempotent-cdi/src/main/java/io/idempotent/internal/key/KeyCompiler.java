@@ -30,8 +30,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Compiles the key and payload templates of one method into a {@link KeyTemplate}, and collects all errors in them.
  *
- * <p>A template may mix plain text and expressions, as in <code>order-#{order.number}</code>. Each piece becomes a
- * separate part, so that no value can be mistaken for a delimiter. An expression is a parameter name followed by a
+ * <p>A template may mix plain text and expressions, as in <code>order-#{order.number}</code>. The text and each
+ * value are hashed separately instead of being joined, so that different values never give the same key. An expression is a parameter name followed by a
  * {@link PropertyPath}, optionally wrapped in {@link PartOptions}. It can also be a quoted string, as in
  * <code>#{'#1'}</code>.
  *
@@ -68,8 +68,8 @@ public final class KeyCompiler {
     private final Advice advice;
 
     /**
-     * The property paths that the key reads, or would read once the user has fixed its errors. An error message about
-     * the payload does not propose these paths, because the key already covers them.
+     * The property paths that the key reads, or would read if its expressions had no errors. An error message about
+     * the payload suggests properties to compare, and leaves these out because they are in the key already.
      */
     private final Set<String> keyPaths = new HashSet<>();
 

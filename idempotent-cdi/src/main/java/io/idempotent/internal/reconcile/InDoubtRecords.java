@@ -34,7 +34,7 @@ public interface InDoubtRecords {
      *
      * @param batch how many records are read at once; must be positive
      * @param ended receives each record as soon as its change is committed; must not throw
-     * @throws Exception if the store gave no clear reply, even for a single record; the other records are still
+     * @throws Exception if the store failed or timed out, even for a single record; the other records are still
      *     processed
      */
     void endExpired(int batch, Consumer<InDoubtRecord> ended) throws Exception;
@@ -43,7 +43,7 @@ public interface InDoubtRecords {
      * Lists the operations that have records in doubt, that is, calls whose outcome is unknown.
      *
      * @return for each such operation, the number of its records in doubt and the time of the oldest
-     * @throws Exception if the store gave no clear reply
+     * @throws Exception if the store failed or timed out
      */
     List<InDoubt> operations() throws Exception;
 
@@ -54,7 +54,7 @@ public interface InDoubtRecords {
      * @param operation the name of the operation whose records are returned
      * @param most the maximum number of records; must be positive
      * @return the records, with the longest overdue first
-     * @throws Exception if the store gave no clear reply
+     * @throws Exception if the store failed or timed out
      */
     List<InDoubtRecord> due(String operation, int most) throws Exception;
 
@@ -66,7 +66,7 @@ public interface InDoubtRecords {
      * @param turn how long the claim lasts; must be positive
      * @return the record with {@code timesAsked} increased by one; empty if another node claimed it first, it is no
      *     longer in doubt, or a transaction has locked it
-     * @throws Exception if the store gave no clear reply
+     * @throws Exception if the store failed or timed out
      */
     Optional<InDoubtRecord> claim(InDoubtRecord due, Duration turn) throws Exception;
 
@@ -78,7 +78,7 @@ public interface InDoubtRecords {
      * @param turn the record that {@link #claim} returned
      * @param ruling the decision to apply
      * @return whether the decision was applied
-     * @throws Exception if the store gave no clear reply
+     * @throws Exception if the store failed or timed out
      */
     boolean settle(InDoubtRecord turn, ReconciliationDecision ruling) throws Exception;
 

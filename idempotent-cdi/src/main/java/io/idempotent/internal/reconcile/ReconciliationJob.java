@@ -84,7 +84,7 @@ public final class ReconciliationJob implements AutoCloseable {
      * Scans the store once for expired leases, and marks the attempts that must not simply run again as in doubt
      * (outcome unknown). It publishes an event for each of those attempts.
      *
-     * @throws Exception if the store gave no clear reply
+     * @throws Exception if the store failed or timed out
      */
     public void endExpired() throws Exception {
         if (!closed) {

@@ -102,7 +102,7 @@ final class RedisSender implements AutoCloseable {
 
     /**
      * Sends a request to Redis over the {@link SharedConnection} if possible, and otherwise through Redisson's
-     * {@link RScript}. The future completes with null if the shared connection gets no clear reply. Pass the future to
+     * {@link RScript}. The future completes with null if the shared connection fails or Redis replies with an error. Pass the future to
      * {@link #awaitOrResend}, which resends the request in that case.
      */
     CompletableFuture<@Nullable List<?>> send(Step step) {

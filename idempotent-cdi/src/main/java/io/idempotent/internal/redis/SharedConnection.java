@@ -210,7 +210,7 @@ class SharedConnection extends ByteToMessageDecoder {
 
     /**
      * The future reply to one request on this connection. It completes with null if the connection closed first, or if
-     * Redis gave no clear reply.
+     * Redis replied with an error or with something unreadable.
      */
     final class PendingStep extends CompletableFuture<@Nullable List<?>> {
         private final Step step;

@@ -51,14 +51,14 @@ public enum OutcomeKind {
      */
     FILTERED_REJECTION(9, Outcome.REJECTED),
     /**
-     * The method's result together with the HTTP response that was sent for it, stored with the setting
-     * {@code idempotent.http.exact-replay}; see {@link FilteredOutcome}. Release 1.1.0 does not know this kind, and
+     * The method's result together with the HTTP response that was sent for it, if the setting
+     * {@code idempotent.http.exact-replay} is on; see {@link FilteredOutcome}. Release 1.1.0 does not know this kind, and
      * reads it as {@link #GONE}.
      */
     EXACT(10, Outcome.EXECUTED),
     /**
-     * An exception that {@code replayOn} lists, together with the HTTP response that was sent for it, stored with the
-     * setting {@code idempotent.http.exact-replay}; see {@link FilteredOutcome}.
+     * An exception that {@code replayOn} lists, together with the HTTP response that was sent for it, if the setting
+     * {@code idempotent.http.exact-replay} is on; see {@link FilteredOutcome}.
      */
     EXACT_REJECTION(11, Outcome.REJECTED);
 

@@ -146,9 +146,8 @@ final class TypedJson {
     }
 
     /**
-     * Writes a part of the result. If that fails, the part's place, such as a field's name, is put in front of the
-     * error message. A message that has no place yet begins with a space. Any other message already names a more deeply
-     * nested place, and stays unchanged.
+     * Writes a part of the result. If that fails, the name of the part, such as a field, is put in front of the error
+     * message. Only the innermost part does that: a message begins with a space until it has got such a name.
      */
     private static void at(Supplier<String> place, Runnable writing) {
         try {

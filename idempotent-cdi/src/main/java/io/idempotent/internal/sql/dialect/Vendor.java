@@ -65,8 +65,8 @@ record Vendor(
             Optional<String> transactionId) {
 
         /**
-         * Creates the syntax for a database whose queries never wait for writers, and that can compare one byte of a
-         * stored result.
+         * Creates the syntax for a database whose queries never wait for writers, and whose SQL can
+         * compare the byte of a stored result that says which kind of outcome it is.
          */
         Syntax(String clock, String oneRow, String bigint, String outcomeKind) {
             this(clock, oneRow, bigint, outcomeKind, outcomeKind + " <> :outcome_kind", "", Optional.empty());

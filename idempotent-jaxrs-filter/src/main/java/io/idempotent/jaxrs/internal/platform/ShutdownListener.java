@@ -2,13 +2,13 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.jaxrs.internal.platform;
 
-import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.spi.CDI;
@@ -75,7 +75,9 @@ public final class ShutdownListener {
      * need not.
      */
     public static Optional<Request> requestOf(ContainerRequestContext request) {
-        return request.getProperty(PROPERTY) instanceof Listened listened ? Optional.of(listened.request()) : Optional.empty();
+        return request.getProperty(PROPERTY) instanceof Listened listened
+                ? Optional.of(listened.request())
+                : Optional.empty();
     }
 
     /** Runs a task when Jersey has finished the request, even if no response was sent. Does nothing on other runtimes. */

@@ -158,7 +158,8 @@ final class ComparedReplay implements ResponseHooks {
             @Override
             public void close() throws IOException {
                 if (stage != Stage.OVER) {
-                    client.write(requireEqual(Bytes.of(toByteArray()), rejection::get).toArray());
+                    client.write(requireEqual(Bytes.of(toByteArray()), rejection::get)
+                            .toArray());
                     client.close();
                 }
             }
@@ -172,10 +173,12 @@ final class ComparedReplay implements ResponseHooks {
     private Bytes requireEqual(Bytes body, Supplier<RuntimeException> failure) {
         end();
         ContainerResponseContext response = rebuilt().response();
-        Optional<Bytes> decoded = WireCopy.decoded(body, response.getHeaders(), facts.pipeline().maxBody());
+        Optional<Bytes> decoded =
+                WireCopy.decoded(body, response.getHeaders(), facts.pipeline().maxBody());
         boolean isEqual = response.getStatus() == sent.status()
                 && (body.equals(sent.body()) || JsonOrder.areEqualInAnyOrder(decoded.orElse(body), sent.body()))
-                && ResponseHeaders.reduceTo(response.getHeaders(), sent, rebuilt().ownHeaders());
+                && ResponseHeaders.reduceTo(
+                        response.getHeaders(), sent, rebuilt().ownHeaders());
         if (!isEqual) {
             direct.ifPresent(DirectWriters::allowExceptionMapping);
             throw failure.get();

@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.jaxrs.internal.replay;
 
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -251,7 +250,8 @@ final class Duplicate {
     private IdempotencyException withheld(Finding finding) {
         boolean isOfAnotherCaller = finding.found() == Found.COMPARABLE_OUTCOME || finding.found() == Found.NO_OUTCOME;
         String text = isOfAnotherCaller
-                ? "a duplicate gets answer-gone, because the first response was for another caller, and " + obstacle(finding)
+                ? "a duplicate gets answer-gone, because the first response was for another caller, and "
+                        + obstacle(finding)
                         + ". An anonymous retry counts as another caller if a header differs, unless a PrincipalResolver"
                         + " names its sender"
                 : "a duplicate gets answer-gone, because no response was sent to its caller, and an opaque provider could"
@@ -263,8 +263,9 @@ final class Duplicate {
 
     /** Explains why no response could be rebuilt for another caller, and what the application can change. */
     private String obstacle(Finding finding) {
-        String declaration = "annotate them with @RepeatableProvider, or list them in idempotent.http.repeatable-providers: "
-                + String.join(", ", facts.path().undeclared(finding.entity()));
+        String declaration =
+                "annotate them with @RepeatableProvider, or list them in idempotent.http.repeatable-providers: "
+                        + String.join(", ", facts.path().undeclared(finding.entity()));
         if (finding.found() == Found.COMPARABLE_OUTCOME || finding.entity().isPresent()) {
             return "the rebuilt one differs from it. If these classes do not depend on the method, " + declaration;
         }

@@ -2,13 +2,13 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.jaxrs.internal.replay;
 
-import io.idempotent.jaxrs.internal.platform.ShutdownListener;
 import java.util.Optional;
 
 import jakarta.ws.rs.container.ContainerResponseContext;
 import jakarta.ws.rs.core.GenericEntity;
 import jakarta.ws.rs.core.Response;
 
+import io.idempotent.jaxrs.internal.platform.ShutdownListener;
 import io.idempotent.jaxrs.internal.replay.ReplayPolicy.Amendment;
 import io.idempotent.jaxrs.internal.replay.ReplayPolicy.Audience;
 import io.idempotent.jaxrs.internal.replay.ReplayPolicy.Code;
@@ -74,7 +74,9 @@ final class FirstRequest {
                 && policy.audience(route) == Audience.CALLER
                 && policy.rebuild(route) == Rebuild.IF_ENTITY_IS_EQUAL
                 && route.providers() != Code.NONE;
-        String digest = comparesResult && outcome != null ? facts.renderer().digest(outcome).orElse("") : "";
+        String digest = comparesResult && outcome != null
+                ? facts.renderer().digest(outcome).orElse("")
+                : "";
         ending = new Ending(route, outcome instanceof Throwable, outcome == null ? BoundResponse.NULL_RESULT : digest);
         return policy.storage(route);
     }
@@ -130,8 +132,9 @@ final class FirstRequest {
         // A replay must tell the first caller from other callers, so it needs the first caller's identity. That is
         // normally stored after the commit, together with the sent response. If the sent response may not be stored,
         // store the identity now, in the method's transaction.
-        boolean isBoundNow =
-                amendment(known) != Amendment.ALWAYS && draft.filter(made -> made.entity() == StoredResponse.Entity.OBJECT).isPresent();
+        boolean isBoundNow = amendment(known) != Amendment.ALWAYS
+                && draft.filter(made -> made.entity() == StoredResponse.Entity.OBJECT)
+                        .isPresent();
         return isBoundNow ? bound(known, Optional.empty()).write() : draft.flatMap(StoredResponse::write);
     }
 

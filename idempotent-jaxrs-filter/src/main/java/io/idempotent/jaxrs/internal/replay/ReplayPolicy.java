@@ -251,7 +251,8 @@ record ReplayPolicy(boolean isExact, boolean isStrict, boolean storesResults, Ke
         Storage ifStrict =
                 isExact && keys != Keys.OF_CALLER ? Storage.RESTRICTED_OUTCOME_THEN_RESPONSE : Storage.RESPONSE;
         return switch (route.filtering()) {
-            case NOTHING_TO_HIDE, REPEATABLE, DEPENDS_ON_CALLER -> isExact && canChange ? Storage.OUTCOME_THEN_RESPONSE : Storage.OUTCOME;
+            case NOTHING_TO_HIDE, REPEATABLE, DEPENDS_ON_CALLER ->
+                isExact && canChange ? Storage.OUTCOME_THEN_RESPONSE : Storage.OUTCOME;
             case OPAQUE -> isStrict ? ifStrict : Storage.OUTCOME_THEN_RESPONSE;
             case DEPENDS_ON_METHOD -> Storage.RESPONSE;
         };

@@ -158,9 +158,10 @@ final class ResponsePath {
         }
         List<ClassifiedProvider> writing = writing(outcome);
         if (!chain.isOpaque(writing)) {
-            Filtering repeatable = policy.isExact() && writing.stream().anyMatch(writer -> writer.has(Trait.READS_STATE))
-                    ? Filtering.DEPENDS_ON_CALLER
-                    : Filtering.REPEATABLE;
+            Filtering repeatable =
+                    policy.isExact() && writing.stream().anyMatch(writer -> writer.has(Trait.READS_STATE))
+                            ? Filtering.DEPENDS_ON_CALLER
+                            : Filtering.REPEATABLE;
             // No provider seems to read state that the method sets. But a provider may read the request's headers. If
             // those were changed while the method ran, a replay lacks that change, and the provider may behave
             // differently.

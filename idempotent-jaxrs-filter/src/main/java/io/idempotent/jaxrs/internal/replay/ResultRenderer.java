@@ -117,7 +117,7 @@ record ResultRenderer(
     }
 
     /**
-     * Returns what a node needs in order to build a replay from {@code draft}, the stored response before any filter.
+     * Rates how well a node can build a replay from {@code draft}, the stored response before any filter.
      * {@code COMPLETE} means that every node can build it. {@code UNTYPED} means that the entity's class was not
      * recorded. {@code NEEDS_CLASS} means that the node must find the entity's class, which differs from the method's
      * declared type.
@@ -157,7 +157,8 @@ record ResultRenderer(
                         Source.of(entity, entity.getType()),
                         MediaType.valueOf(type.text()),
                         new MultivaluedHashMap<>()))
-                .filter(body -> JsonOrder.areEqualInAnyOrder(body, draft.body())).isPresent();
+                .filter(body -> JsonOrder.areEqualInAnyOrder(body, draft.body()))
+                .isPresent();
     }
 
     /**

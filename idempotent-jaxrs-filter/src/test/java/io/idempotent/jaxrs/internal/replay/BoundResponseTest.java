@@ -29,7 +29,11 @@ class BoundResponseTest {
         assertThat(BOUND.write()).contains(STORED);
         assertThat(BoundResponse.read(STORED)).contains(BOUND);
         assertThat(Rebuild.values())
-                .containsExactly(Rebuild.ALWAYS, Rebuild.IF_ENTITY_IS_EQUAL, Rebuild.IF_RESPONSE_IS_EQUAL, Rebuild.IF_ENTITY_IS_RESTORED);
+                .containsExactly(
+                        Rebuild.ALWAYS,
+                        Rebuild.IF_ENTITY_IS_EQUAL,
+                        Rebuild.IF_RESPONSE_IS_EQUAL,
+                        Rebuild.IF_ENTITY_IS_RESTORED);
     }
 
     /** A reader that knows only {@link StoredResponse} must not give the response to everyone. */
