@@ -45,7 +45,7 @@ import io.idempotent.spi.PendingAnswer.Kind;
  * transaction, but its result is stored only when the transaction in which it started has committed.
  *
  * @param recordsInTransaction whether the store writes in the method's transaction, and so knows whether that committed
- * @param replaysStatuses whether {@code replayStatuses} can make the response to a failed call a stored result
+ * @param replaysStatuses whether {@code Idempotent.replayStatuses} can make the response to a failed call a stored result
  * @param isToken whether the key is a one-time token
  * @param onErrorStatus whether a returned error status rolls back
  */
