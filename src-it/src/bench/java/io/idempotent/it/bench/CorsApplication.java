@@ -9,7 +9,7 @@ import java.util.UUID;
 import javax.sql.DataSource;
 
 import jakarta.annotation.Resource;
-import jakarta.enterprise.context.RequestScoped;
+import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import jakarta.ws.rs.ApplicationPath;
 import jakarta.ws.rs.GET;
@@ -35,9 +35,12 @@ public class CorsApplication extends Application {
     /** The body of a response. */
     public record Receipt(String order, String number) {}
 
-    /** Inserts one row for each payment. */
+    /**
+     * Inserts one row for each payment. The bean is application-scoped, because Payara would otherwise spend much of
+     * each request on looking up the datasource.
+     */
     @Path("payments")
-    @RequestScoped
+    @ApplicationScoped
     public static class Payments {
         @Resource(lookup = DATASOURCE)
         DataSource database;

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
@@ -22,7 +23,12 @@ import io.idempotent.it.matrix.BenchWar;
 /** Measures what exact replay costs a first request behind a CORS filter, with three WARs in one Payara Micro on PostgreSQL. */
 final class CorsPart implements Part {
     /** The time is fixed, because {@link Load#untilCompiled} cannot see the server's JIT compiler. */
-    private static final int WARM_UP_SECONDS = 60;
+    private static final int WARM_UP_SECONDS = 90;
+
+    private static final int ROUNDS = 45;
+
+    /** A request takes much longer than a call in the other parts, so a slice is longer than {@link Rounds#SLICE}. */
+    private static final Duration SLICE = Duration.ofMillis(300);
 
     /** The settings of one deployment, and how often a request must update its record under them. */
     private enum Variant {
@@ -60,15 +66,8 @@ final class CorsPart implements Part {
             try (PayaraUnderTest server = PayaraUnderTest.start(directory, packWars(postgres, directory), Map.of())) {
                 connect(server);
                 warmUp(postgres, setting.length());
-                for (Variant variant : List.of(Variant.UNDECLARED, Variant.DECLARED)) {
-                    ratios.add(
-                            variant.label,
-                            "Payara Micro and PostgreSQL",
-                            Rounds.ratio(
-                                    setting.length(),
-                                    () -> slice(postgres, variant),
-                                    () -> slice(postgres, Variant.BASELINE)));
-                }
+                compareWithBaseline(postgres, setting.length())
+                        .forEach((variant, ratio) -> ratios.add(variant.label, "Payara Micro and PostgreSQL", ratio));
             }
             for (Variant variant : Variant.values()) {
                 checkUpdates(postgres, variant);
@@ -137,10 +136,31 @@ final class CorsPart implements Part {
         }
     }
 
+    /**
+     * Measures every WAR in each round, in rotating order. The JIT compiler is still at work during the rounds, so a WAR
+     * that got more requests than the others would become faster.
+     */
+    private Map<Variant, Series> compareWithBaseline(PostgresUnderTest postgres, Length length) throws Exception {
+        Map<Variant, Series> ratios = new EnumMap<>(Variant.class);
+        List<Variant> order = new ArrayList<>(List.of(Variant.values()));
+        for (int round = 0; round < Math.max(order.size(), length.inProportion(ROUNDS)); round++) {
+            Map<Variant, Double> rates = new EnumMap<>(Variant.class);
+            for (Variant variant : order) {
+                rates.put(variant, slice(postgres, variant));
+            }
+            double baseline = rates.remove(Variant.BASELINE);
+            rates.forEach((variant, rate) -> ratios.computeIfAbsent(variant, any -> new Series(new ArrayList<>()))
+                    .values()
+                    .add(rate / baseline));
+            Collections.rotate(order, 1);
+        }
+        return ratios;
+    }
+
     /** Returns the requests per second in one more slice. */
     private double slice(PostgresUnderTest postgres, Variant variant) throws Exception {
         return ways.get(variant)
-                .measure(() -> payments(postgres, variant), Load.of(Selection.callers(), Rounds.SLICE))
+                .measure(() -> payments(postgres, variant), Load.of(Selection.callers(), SLICE))
                 .perSecond();
     }
 
