@@ -50,7 +50,8 @@ public interface ServedRequest {
     }
 
     /**
-     * Asks the request to store its sent response, because the result that the method has just returned cannot be stored.
+     * Asks the request to store its sent response, because the result that the method has just returned cannot be
+     * stored.
      *
      * @return true if it will; {@link #withholdsResult} is true from then on
      * @since 1.2.0

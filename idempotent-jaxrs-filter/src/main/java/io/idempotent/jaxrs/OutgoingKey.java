@@ -12,8 +12,8 @@ import java.util.concurrent.TimeUnit;
 import io.idempotent.jaxrs.internal.client.CurrentKey;
 
 /**
- * The idempotency key of one logical call and all of its retries. Each request that is sent within {@link #during} carries
- * this key, if its client has an {@link OutgoingKeyFilter}.
+ * The idempotency key of one logical call and all of its retries. Each request that is sent within {@link #during}
+ * carries this key, if its client has an {@link OutgoingKeyFilter}.
  *
  * <pre>{@code
  * Receipt receipt = OutgoingKey.fresh().during(() -> retrying(() -> payments.pay(order)));

@@ -12,8 +12,8 @@ import io.idempotent.jaxrs.internal.client.MissingKeyCheck;
 import io.idempotent.jaxrs.internal.request.KeyHeader;
 
 /**
- * Adds the current {@link OutgoingKey} to every request but GET, HEAD, OPTIONS and TRACE, unless the request already has the
- * header. The filter never generates a key, because a retry would not repeat it. Register it with a client:
+ * Adds the current {@link OutgoingKey} to every request but GET, HEAD, OPTIONS and TRACE, unless the request already
+ * has the header. The filter never generates a key, because a retry would not repeat it. Register it with a client:
  * {@code ClientBuilder.newClient().register(OutgoingKeyFilter.class)} or
  * {@code @RegisterProvider(OutgoingKeyFilter.class)} on a MicroProfile Rest Client.
  *

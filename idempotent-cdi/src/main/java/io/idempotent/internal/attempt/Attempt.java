@@ -110,8 +110,9 @@ public final class Attempt {
     }
 
     /**
-     * Runs a task that reports the request's response. The task waits if the outcome of an asynchronous method has yet to be
-     * stored: that happens in the background after its caller's transaction has committed, and the response can come first.
+     * Runs a task that reports the request's response. The task waits if the outcome of an asynchronous method has yet
+     * to be stored: that happens in the background after its caller's transaction has committed, and the response can
+     * come first.
      */
     public void whenOutcomeIsStored(Runnable report) {
         AttemptState now = state;

@@ -26,7 +26,8 @@ import io.idempotent.spi.Hold;
  *
  * <p>To avoid that, the period is counted from the time at which the run was due, and not from its actual start. That
  * correction is made if the timer fires at most once per period. Some timers do not report their interval, so a node
- * sees only at their next firing that the last run was late. This node then expires that run's record early. In this class, a tick is one firing of the timer.
+ * sees only at their next firing that the last run was late. This node then expires that run's record early. In this
+ * class, a tick is one firing of the timer.
  */
 public final class Ticks {
     private static final int MAX_KEYS = 1000;

@@ -50,8 +50,8 @@ public class RequestState {
     private volatile Optional<JoinedCalls> joinedCalls = Optional.empty();
 
     /**
-     * An HTTP request that a JAX-RS filter has put here, so that the interceptor of the resource method finds it. The key is in the
-     * method's arguments, so only the interceptor can begin the attempt.
+     * An HTTP request that a JAX-RS filter has put here, so that the interceptor of the resource method finds it. The
+     * key is in the method's arguments, so only the interceptor can begin the attempt.
      *
      * @param caller what the filter has found out about a transaction that was open before the method
      * @param isOpen true until an idempotent call has taken this request in order to store its response. Only the first

@@ -31,8 +31,9 @@ import org.jspecify.annotations.Nullable;
  * Compiles the key and payload templates of one method into a {@link KeyTemplate}, and collects all errors in them.
  *
  * <p>A template may mix plain text and expressions, as in <code>order-#{order.number}</code>. The text and each
- * value are hashed separately instead of being joined, so that different values never give the same key. An expression is a parameter name followed by a
- * {@link PropertyPath}, optionally wrapped in {@link PartOptions}. It can also be a quoted string, as in
+ * value are hashed separately instead of being joined, so that different values never give the same key. An expression
+ * is a parameter name followed by a {@link PropertyPath}, optionally wrapped in {@link PartOptions}. It can also be a
+ * quoted string, as in
  * <code>#{'#1'}</code>.
  *
  * <p>Plain text that may have been meant as an expression is rejected. An expression in another language's syntax would

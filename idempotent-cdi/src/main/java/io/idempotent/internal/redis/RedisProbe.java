@@ -48,7 +48,8 @@ public final class RedisProbe {
                     + " set idempotent.redis.config-file to a Redisson file with clusterServersConfig";
 
     /**
-     * The timeout of the probes before the first reply from Redis. It is long because the client must first load its classes and connect.
+     * The timeout of the probes before the first reply from Redis. It is long because the client must first load its
+     * classes and connect.
      */
     private static final Duration FIRST_PROBE_TIMEOUT = Duration.ofSeconds(5);
 

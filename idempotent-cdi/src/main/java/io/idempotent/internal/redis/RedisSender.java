@@ -102,8 +102,8 @@ final class RedisSender implements AutoCloseable {
 
     /**
      * Sends a request to Redis over the {@link SharedConnection} if possible, and otherwise through Redisson's
-     * {@link RScript}. The future completes with null if the shared connection fails or Redis replies with an error. Pass the future to
-     * {@link #awaitOrResend}, which resends the request in that case.
+     * {@link RScript}. The future completes with null if the request has to be sent again, for example because the
+     * shared connection has failed. Pass the future to {@link #awaitOrResend}, which resends the request in that case.
      */
     CompletableFuture<@Nullable List<?>> send(Step step) {
         return withoutThreadLocals(() -> {

@@ -209,8 +209,8 @@ class SharedConnection extends ByteToMessageDecoder {
     }
 
     /**
-     * The future reply to one request on this connection. It completes with null if the connection closed first, or if
-     * Redis replied with an error or with something unreadable.
+     * The future reply to one request on this connection. It completes with null if the connection closed first, if
+     * Redis replied with an error, or if a reserved record was gone before it could be read.
      */
     final class PendingStep extends CompletableFuture<@Nullable List<?>> {
         private final Step step;

@@ -52,8 +52,8 @@ public enum OutcomeKind {
     FILTERED_REJECTION(9, Outcome.REJECTED),
     /**
      * The method's result together with the HTTP response that was sent for it, if the setting
-     * {@code idempotent.http.exact-replay} is on; see {@link FilteredOutcome}. Release 1.1.0 does not know this kind, and
-     * reads it as {@link #GONE}.
+     * {@code idempotent.http.exact-replay} is on; see {@link FilteredOutcome}. Release 1.1.0 does not know this kind,
+     * and reads it as {@link #GONE}.
      */
     EXACT(10, Outcome.EXECUTED),
     /**

@@ -94,7 +94,8 @@ final class PostgresStatements {
     /**
      * The assignment that moves {@code lease_until} into the future when a call with {@code Recovery.RECONCILE}
      * completes. A periodic scan looks for the expired leases of such calls. The index of that scan contains
-     * completed rows, too, in tables that have {@code migration-3.sql}, so without this assignment the scan would read those rows again and again.
+     * completed rows, too, in tables that have {@code migration-3.sql}, so without this assignment the scan would read
+     * those rows again and again.
      *
      * <p>The rows of all other calls keep their value, so that their update writes no index (a heap-only update).
      */

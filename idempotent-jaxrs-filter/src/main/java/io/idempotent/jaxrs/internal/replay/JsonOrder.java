@@ -14,8 +14,8 @@ import jakarta.json.stream.JsonParser;
 import io.idempotent.spi.Bytes;
 
 /**
- * Compares two bodies without regard to the order of JSON members and elements. A map or a set that is read from the record
- * can have another order than the one that the method returned, although nothing is hidden or revealed.
+ * Compares two bodies without regard to the order of JSON members and elements. A map or a set that is read from the
+ * record can have another order than the one that the method returned, although nothing is hidden or revealed.
  */
 final class JsonOrder {
     private JsonOrder() {}

@@ -41,8 +41,9 @@ record ReplayPolicy(boolean isExact, boolean isStrict, boolean storesResults, Ke
         /** Every provider seems to hide the same response data from the client in a replay as in the first response. */
         REPEATABLE,
         /**
-         * The providers seem repeatable, but a getter or serializer reads state and is declared repeatable. So the body that it
-         * wrote for the first caller may be wrong for another caller. Only {@code exact-replay} makes this distinction.
+         * The providers seem repeatable, but a getter or serializer reads state and is declared repeatable. So the body
+         * that it wrote for the first caller may be wrong for another caller. Only {@code exact-replay} makes this
+         * distinction.
          */
         DEPENDS_ON_CALLER,
         /**
