@@ -10,6 +10,7 @@ import java.lang.reflect.Type;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -26,6 +27,7 @@ import org.jboss.resteasy.reactive.ResponseStatus;
 import org.jboss.resteasy.reactive.RestResponse;
 import org.jboss.resteasy.reactive.server.core.EncodedMediaType;
 import org.jboss.resteasy.reactive.server.core.ResteasyReactiveRequestContext;
+import org.jboss.resteasy.reactive.server.core.ServerSerialisers;
 import org.jboss.resteasy.reactive.server.handlers.ResourceResponseFilterHandler;
 import org.jboss.resteasy.reactive.server.spi.ServerHttpResponse;
 import org.jboss.resteasy.reactive.server.spi.ServerMessageBodyWriter;
@@ -109,6 +111,29 @@ record QuarkusResponse(ResteasyReactiveRequestContext context, ThreadSetupAction
             resetStream();
         }
         return isUnwrapped;
+    }
+
+    @Override
+    public Runnable saveConnectionHeaders() {
+        List<Map.Entry<String, String>> saved = connectionHeaders();
+        return () -> {
+            ServerHttpResponse connection = context.serverResponse();
+            connectionHeaders().forEach(header -> connection.removeResponseHeader(header.getKey()));
+            saved.forEach(header -> connection.addResponseHeader(header.getKey(), header.getValue()));
+        };
+    }
+
+    private List<Map.Entry<String, String>> connectionHeaders() {
+        List<Map.Entry<String, String>> copy = new ArrayList<>();
+        context.serverResponse()
+                .getAllResponseHeaders()
+                .forEach(header -> copy.add(Map.entry(header.getKey(), header.getValue())));
+        return copy;
+    }
+
+    @Override
+    public void copyHeadersToConnection() {
+        ServerSerialisers.encodeResponseHeaders(context);
     }
 
     @Override

@@ -123,12 +123,14 @@ final class ComparedReplay implements ResponseHooks {
         }
         OutputStream client =
                 stage == Stage.FILTERED ? context.getOutputStream() : rebuilt().client();
+        Optional<Runnable> restoreHeaders = direct.map(DirectWriters::saveConnectionHeaders);
         context.setOutputStream(wrapped);
         try {
             context.proceed();
             // A stream wrapper such as gzip can hold bytes back until it is closed.
             context.getOutputStream().close();
         } finally {
+            restoreHeaders.ifPresent(Runnable::run);
             if (direct.isEmpty()) {
                 context.setOutputStream(client);
             }
@@ -136,6 +138,7 @@ final class ComparedReplay implements ResponseHooks {
         Bytes body = requireEqual(
                 Bytes.of(buffer.toByteArray()),
                 () -> Jersey.mappable(context, rejection.get(), facts.pipeline()::mapped));
+        direct.ifPresent(DirectWriters::copyHeadersToConnection);
         client.write(body.toArray());
         if (direct.isPresent()) {
             client.close();
