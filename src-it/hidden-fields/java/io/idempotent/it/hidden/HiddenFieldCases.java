@@ -57,6 +57,8 @@ public final class HiddenFieldCases {
         HEADER("provided"),
         /** That filter adds its header to the response of a method that returns nothing, or only a status. */
         HEADER_WITHOUT_BODY("empty"),
+        /** That filter adds its header to a response that passes no writer interceptor. */
+        HEADER_WITHOUT_INTERCEPTOR("opaque"),
         DECLARED_GETTER("office"),
         OPAQUE_FILTER("opaque"),
         DECLARED_FILTER("declared"),
@@ -75,7 +77,7 @@ public final class HiddenFieldCases {
         }
 
         boolean addsHeader() {
-            return this == HEADER || this == HEADER_WITHOUT_BODY;
+            return this == HEADER || this == HEADER_WITHOUT_BODY || this == HEADER_WITHOUT_INTERCEPTOR;
         }
     }
 

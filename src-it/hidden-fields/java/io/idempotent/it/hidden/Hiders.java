@@ -51,6 +51,11 @@ public final class Hiders {
     @Retention(RetentionPolicy.RUNTIME)
     public @interface Undeclared {}
 
+    /** Binds the writer interceptor. Quarkus writes a response in another way if there is none. */
+    @NameBinding
+    @Retention(RetentionPolicy.RUNTIME)
+    public @interface Intercepted {}
+
     /** Binds a filter that the analysis finds opaque. */
     @NameBinding
     @Retention(RetentionPolicy.RUNTIME)
@@ -107,7 +112,7 @@ public final class Hiders {
 
     /** Hides the salary in the ways that a writer interceptor has, and compresses one of its responses. */
     @Provider
-    @Undeclared
+    @Intercepted
     @Priority(Priorities.ENTITY_CODER)
     public static class HidingInterceptor implements WriterInterceptor {
         @Override

@@ -74,6 +74,7 @@ public abstract class Hirings {
     @POST
     @Path("provided/entity/{hider}/{reason}")
     @Hiders.Undeclared
+    @Hiders.Intercepted
     @Disturbances.Disturbed
     public Employee provided(@HeaderParam("Idempotency-Key") String id, @PathParam("reason") String reason) {
         return hired(new Employee(), reason);
@@ -82,6 +83,7 @@ public abstract class Hirings {
     @POST
     @Path("provided/response/{hider}/{reason}")
     @Hiders.Undeclared
+    @Hiders.Intercepted
     @Disturbances.Disturbed
     public Response providedResponse(@HeaderParam("Idempotency-Key") String id, @PathParam("reason") String reason) {
         return Response.status(201).entity(hired(new Employee(), reason)).build();
