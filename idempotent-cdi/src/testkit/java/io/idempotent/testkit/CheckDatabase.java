@@ -12,7 +12,7 @@ import io.idempotent.testkit.internal.CheckCommand;
  *
  * <pre>
  * java -cp idempotent-cdi.jar:idempotent-cdi-testkit.jar:jakarta.transaction-api.jar:driver.jar \
- *     io.idempotent.testkit.CheckDatabase JDBC_URL [SCHEMA] [--seconds=60]
+ *     io.idempotent.testkit.CheckDatabase JDBC_URL [SCHEMA] [--table-prefix=PREFIX] [--seconds=60]
  * </pre>
  *
  * <p>User and password come from the environment variables {@code JDBC_USER} and {@code JDBC_PASSWORD}. The command creates its tables
@@ -25,7 +25,7 @@ public final class CheckDatabase {
     /**
      * Runs the checks and ends the process.
      *
-     * @param arguments the URL, optionally a scratch schema, and for how many seconds calls race
+     * @param arguments the URL, optionally a scratch schema, a table prefix, and for how many seconds calls race
      */
     public static void main(String[] arguments) {
         // The checks provoke failures, whose stack traces would bury the report.

@@ -77,7 +77,8 @@ public final class RedisBackend implements AutoCloseable {
         this.ownsClient = ownsClient;
         this.keyPrefix = settings.keyPrefix();
         this.timeout = settings.timeout();
-        this.store = new RedisStore(client, keyPrefix, timeout, settings.sharing());
+        this.store = new RedisStore(
+                client, Scripts.load(keyPrefix).with(settings.tablePrefix()), timeout, settings.sharing());
     }
 
     /**

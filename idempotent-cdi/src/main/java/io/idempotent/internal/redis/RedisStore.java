@@ -56,13 +56,13 @@ public final class RedisStore implements IdempotencyStore, RecordCache, AutoClos
      * @throws IllegalArgumentException if the prefix is invalid
      */
     public RedisStore(RedissonClient client, String keyPrefix, Duration timeout) {
-        this(client, keyPrefix, timeout, Settings.Sharing.IF_SAFE);
+        this(client, Scripts.load(keyPrefix), timeout, Settings.Sharing.IF_SAFE);
     }
 
-    RedisStore(RedissonClient client, String keyPrefix, Duration timeout, Settings.Sharing sharing) {
+    RedisStore(RedissonClient client, Scripts scripts, Duration timeout, Settings.Sharing sharing) {
         this(
                 new RedisSender(client, sharing, (node, name) -> SharedConnection.to(node, name, timeout)),
-                Scripts.load(keyPrefix),
+                scripts,
                 renewalBatchSize(client),
                 timeout);
     }

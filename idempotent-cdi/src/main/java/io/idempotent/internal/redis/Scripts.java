@@ -20,6 +20,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.idempotent.internal.settings.TablePrefix;
 import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Digest;
 import io.idempotent.spi.Fingerprint;
@@ -59,13 +60,13 @@ final class Scripts {
     private final Map<String, Script> scripts;
 
     private Scripts(String prefix, Digest identity, Map<String, Script> scripts) {
-        requirePrefix(prefix);
         this.prefix = prefix;
         this.identity = identity;
         this.scripts = scripts;
     }
 
     static Scripts load(String prefix) {
+        requirePrefix(prefix);
         return new Scripts(
                 prefix,
                 NO_IDENTITY,
@@ -98,6 +99,14 @@ final class Scripts {
      */
     Scripts ofDatabase(Digest database) {
         return new Scripts(prefix, database, scripts);
+    }
+
+    /**
+     * Returns a copy of these scripts whose Redis keys also contain the application's table prefix. It follows the key
+     * prefix, so that access rules for the key prefix still match. Without a table prefix, the keys do not change.
+     */
+    Scripts with(TablePrefix tables) {
+        return tables.isEmpty() ? this : new Scripts(prefix + tables.text() + ":", identity, scripts);
     }
 
     static void requirePrefix(String prefix) {

@@ -17,6 +17,7 @@ import io.idempotent.spi.HttpSettings;
  * @param datasource the name of the datasource for the records; empty if there is no database
  * @param schema whether the library creates its tables, validates them, or does neither
  * @param schemaName the database schema that contains the tables; empty to detect it
+ * @param tablePrefix the text that precedes the names of the tables, indexes and constraints
  * @param lease the lease of operations that declare none
  * @param shutdownTimeout how long a shutdown waits for running calls
  * @param maxResult the maximum size of a stored result, in bytes
@@ -51,6 +52,7 @@ public record Settings(
         Optional<String> datasource,
         SchemaMode schema,
         Optional<String> schemaName,
+        TablePrefix tablePrefix,
         Duration lease,
         Duration shutdownTimeout,
         int maxResult,
@@ -119,11 +121,17 @@ public record Settings(
         ALWAYS
     }
 
-    /** The settings for the connection to Redis and for the records in it. */
+    /**
+     * The settings for the connection to Redis and for the records in it.
+     *
+     * @param tablePrefix follows {@code keyPrefix} in each Redis key, so that applications with different tables do not
+     *     share the records that are only in Redis
+     */
     public record Redis(
             Optional<String> address,
             Optional<String> configFile,
             String keyPrefix,
+            TablePrefix tablePrefix,
             Duration timeout,
             Duration maxDurableTimeout,
             Duration retention,

@@ -154,6 +154,7 @@ public final class SettingsReader {
                 choice("idempotent.store", List.of("auto", "memory")).equals("memory");
         int maxResult = number("idempotent.max-result", 1_048_576, 1, 64 * 1_048_576);
         DeprecatedSettings deprecated = DeprecatedSettings.read(this::text);
+        TablePrefix tablePrefix = tablePrefix(TablePrefix.SETTING);
         return new Settings(
                 isInMemory,
                 // The memory store overrides the datasource, so that a test can leave the rest of the configuration as
@@ -162,6 +163,7 @@ public final class SettingsReader {
                 SchemaMode.valueOf(choice("idempotent.schema", List.of("create", "validate", "none"))
                         .toUpperCase(Locale.ROOT)),
                 schemaName("idempotent.sql.schema-name"),
+                tablePrefix,
                 duration("idempotent.lease", "PT30S", SHORTEST_LEASE, LONGEST_LEASE),
                 duration("idempotent.shutdown-timeout", "PT20S", Duration.ZERO, Duration.ofDays(1)),
                 maxResult,
@@ -172,7 +174,7 @@ public final class SettingsReader {
                 flag("idempotent.http.reject-success-after-rollback", hasDefaultsOf("1.2")),
                 flag("idempotent.reject-reused-child-keys", hasDefaultsOf("1.1")),
                 waiting(deprecated),
-                redis(),
+                redis(tablePrefix),
                 duration("idempotent.sql.retention", "P7D", SHORTEST_LEASE, LONGEST),
                 number("idempotent.sql.max-nested", 8, 1, 10_000),
                 flag("idempotent.sql.auto-commit-reservation"),
@@ -203,6 +205,14 @@ public final class SettingsReader {
         return value;
     }
 
+    private TablePrefix tablePrefix(String name) {
+        Optional<TablePrefix> prefix = TablePrefix.parse(text(name).orElse(""));
+        if (prefix.isEmpty()) {
+            problem(name, TablePrefix.RULE);
+        }
+        return prefix.orElse(TablePrefix.NONE);
+    }
+
     private Settings.Waiting waiting(DeprecatedSettings deprecated) {
         return new Settings.Waiting(
                 duration(
@@ -218,11 +228,12 @@ public final class SettingsReader {
         return isAuto ? Optional.empty() : Optional.of(number(name, deprecated.orElse(256), 0, 100_000));
     }
 
-    private Settings.Redis redis() {
+    private Settings.Redis redis(TablePrefix tablePrefix) {
         return new Settings.Redis(
                 text("idempotent.redis.address"),
                 text("idempotent.redis.config-file"),
                 text("idempotent.redis.key-prefix").orElse("idempotent:"),
+                tablePrefix,
                 duration("idempotent.redis.timeout", "PT0.9S", Duration.ofMillis(10), Duration.ofMinutes(1)),
                 duration(
                         "idempotent.redis.max-durable-timeout", "PT0.4S", Duration.ofMillis(10), Duration.ofMinutes(1)),

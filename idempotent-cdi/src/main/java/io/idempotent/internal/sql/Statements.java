@@ -26,7 +26,7 @@ public final class Statements {
     private final Map<Sql, NamedSql> inCallersTransaction = new ConcurrentHashMap<>();
 
     Statements(Dialect dialect, Options options, Set<Migration> migrations) {
-        this(dialect, options, migrations, TableNames.UNQUALIFIED);
+        this(dialect, options, migrations, TableNames.DEFAULT);
     }
 
     private Statements(Dialect dialect, Options options, Set<Migration> migrations, TableNames tables) {
@@ -35,7 +35,7 @@ public final class Statements {
         this.tables = tables;
         this.migrations = Set.copyOf(migrations);
         placeholders.putAll(tables.placeholders());
-        dialect.placeholders(options).forEach((name, text) -> placeholders.put(name, tables.qualify(text)));
+        dialect.placeholders(options).forEach((name, text) -> placeholders.put(name, tables.render(text)));
     }
 
     /**

@@ -20,6 +20,7 @@ import io.idempotent.internal.operation.Call;
 import io.idempotent.internal.redis.RedisBackend;
 import io.idempotent.internal.result.OutcomeFormat;
 import io.idempotent.internal.settings.Settings;
+import io.idempotent.internal.settings.TablePrefix;
 import io.idempotent.spi.Fingerprint;
 import io.idempotent.spi.IdempotencyStore;
 import io.idempotent.spi.Renewal;
@@ -72,6 +73,7 @@ public class LeakTest {
                 Optional.of(address),
                 Optional.empty(),
                 "idempotent:",
+                TablePrefix.NONE,
                 Duration.ofSeconds(30),
                 Duration.ofSeconds(30),
                 Duration.ofHours(1),

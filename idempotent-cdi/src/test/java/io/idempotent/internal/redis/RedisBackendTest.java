@@ -14,6 +14,7 @@ import java.util.OptionalLong;
 
 import io.idempotent.internal.settings.Settings;
 import io.idempotent.internal.settings.SettingsReader;
+import io.idempotent.internal.settings.TablePrefix;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Hold;
 import io.idempotent.spi.Owner;
@@ -52,6 +53,7 @@ class RedisBackendTest {
                 address,
                 file.map(Path::toString),
                 keyPrefix,
+                TablePrefix.NONE,
                 Duration.ofSeconds(30),
                 Duration.ofSeconds(30),
                 Samples.RETENTION,

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 import io.idempotent.internal.settings.Settings;
+import io.idempotent.internal.settings.TablePrefix;
 import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Completion;
 import io.idempotent.spi.Digest;
@@ -59,6 +60,7 @@ final class Samples {
                 Optional.of(address),
                 Optional.empty(),
                 RedisStoreContract.PREFIX,
+                TablePrefix.NONE,
                 timeout,
                 timeout,
                 RETENTION,

@@ -28,7 +28,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class OracleDriverTest extends Samples {
     private final Dialect oracle = Dialects.of("Oracle");
     private final Statements statements = new Statements(oracle, SqlFixture.LONG_TIMEOUTS, Set.of(Migration.values()))
-            .naming(TableNames.in("SHOP", "\""));
+            .naming(TableNames.DEFAULT.in("SHOP", "\""));
 
     private static Object call(Object target, String name, Object... arguments) throws Exception {
         Class<?>[] types = Stream.of(arguments).map(Object::getClass).toArray(Class<?>[]::new);
@@ -66,9 +66,9 @@ class OracleDriverTest extends Samples {
         try (SqlFixture fixture = SqlFixture.start(TestDatabase.H2_ORACLE)) {
             fixture.server().execute("CREATE SCHEMA shop");
             SqlDatabase owner = fixture.database(SqlFixture.LONG_TIMEOUTS);
-            owner.useTables(TableNames.in("SHOP", "\""));
+            owner.useTables(TableNames.DEFAULT.in("SHOP", "\""));
             assertThat(new Schema(owner).apply(SchemaMode.CREATE)).isEmpty();
-            for (String table : List.of(TableNames.RESERVATION, TableNames.LEASE, TableNames.SERIES)) {
+            for (String table : TableNames.DEFAULT.tables()) {
                 fixture.server().execute("DROP TABLE " + table);
                 fixture.server().execute("CREATE SYNONYM " + table + " FOR shop." + table);
             }

@@ -3,6 +3,9 @@
 package io.idempotent.internal.sql;
 
 import io.agroal.api.AgroalDataSource;
+import io.idempotent.internal.settings.SchemaMode;
+import io.idempotent.internal.settings.TablePrefix;
+import io.idempotent.internal.sql.schema.Schema;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Digest;
 import io.idempotent.testing.JtaServer;
@@ -50,6 +53,21 @@ class TwoSchemasTest extends OnDatabase {
             server().inTransactionThatRollsBack(
                             () -> assertThat(claim(store)).isInstanceOf(Acquisition.InProgress.class));
         }
+    }
+
+    @Test
+    void claimWithATablePrefix_ignoresTheLockOfAnEarlierRelease_andExcludesItsOwnDuplicate() throws Exception {
+        SqlDatabase prefixed = fixture.database(SqlFixture.SHORT_TIMEOUTS);
+        prefixed.useTables(TableNames.with(new TablePrefix("shop_")));
+        assertThat(new Schema(prefixed).apply(SchemaMode.CREATE)).isEmpty();
+        other.runs(() -> {
+            server().userTransaction().begin();
+            assertThat(claim(new SqlStore(prefixed))).isInstanceOf(Acquisition.Acquired.class);
+        });
+
+        assertThat(earlierReleaseGetsTheKey()).isTrue();
+        server().inTransactionThatRollsBack(
+                        () -> assertThat(claim(new SqlStore(prefixed))).isInstanceOf(Acquisition.InProgress.class));
     }
 
     @Test

@@ -7,43 +7,50 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.Set;
+
+import io.idempotent.internal.settings.TablePrefix;
 
 /**
  * What the user asked for.
  *
  * @param url the JDBC URL, which can contain a password
  * @param schema the scratch schema, if it is not the connection's default
+ * @param prefix the prefix of the tables that the checks create
  * @param race for how long calls race
  * @param credentials user and password for the driver
  */
-record Arguments(String url, Optional<String> schema, Duration race, Properties credentials) {
+record Arguments(String url, Optional<String> schema, TablePrefix prefix, Duration race, Properties credentials) {
     static final String USAGE =
-            "Usage: CheckDatabase JDBC_URL [SCHEMA] [--seconds=60], with JDBC_USER and JDBC_PASSWORD in the environment";
+            "Usage: CheckDatabase JDBC_URL [SCHEMA] [--table-prefix=PREFIX] [--seconds=60], with JDBC_USER and JDBC_PASSWORD in the environment";
 
-    private static final String SECONDS = "--seconds=";
+    private static final String SECONDS = "--seconds";
 
-    /** Empty if the command line is not understood. */
+    /**
+     * Parses the command line, and returns empty if it does not match {@link #USAGE}. Throws {@link IllegalArgumentException} if the table prefix is invalid.
+     */
     static Optional<Arguments> parse(List<String> words, Map<String, String> environment) {
-        List<String> options =
-                words.stream().filter(word -> word.startsWith("-")).toList();
-        List<String> operands =
-                words.stream().filter(word -> !word.startsWith("-")).toList();
-        if (operands.isEmpty()
-                || operands.size() > 2
-                || !operands.get(0).startsWith("jdbc:")
-                || options.size() > 1
-                || !options.stream().allMatch(option -> option.matches(SECONDS + "[1-9]\\d{0,5}"))) {
-            return Optional.empty();
-        }
+        return CommandLine.parse(words, Set.of(SECONDS, CommandLine.TABLE_PREFIX))
+                .filter(line -> Set.of(1, 2).contains(line.operands().size())
+                        && line.operands().get(0).startsWith("jdbc:")
+                        && seconds(line).matches("[1-9]\\d{0,5}"))
+                .map(line -> of(line, environment));
+    }
+
+    private static String seconds(CommandLine line) {
+        return line.option(SECONDS).orElse("60");
+    }
+
+    private static Arguments of(CommandLine line, Map<String, String> environment) {
         Properties credentials = new Properties();
         Optional.ofNullable(environment.get("JDBC_USER")).ifPresent(user -> credentials.put("user", user));
         Optional.ofNullable(environment.get("JDBC_PASSWORD")).ifPresent(secret -> credentials.put("password", secret));
-        return Optional.of(new Arguments(
-                operands.get(0),
-                operands.stream().skip(1).findFirst(),
-                Duration.ofSeconds(
-                        options.isEmpty() ? 60 : Long.parseLong(options.get(0).substring(SECONDS.length()))),
-                credentials));
+        return new Arguments(
+                line.operands().get(0),
+                line.operands().stream().skip(1).findFirst(),
+                line.tablePrefix(),
+                Duration.ofSeconds(Long.parseLong(seconds(line))),
+                credentials);
     }
 
     /** Drivers quote the URL in their errors, and the output is meant to be published. */

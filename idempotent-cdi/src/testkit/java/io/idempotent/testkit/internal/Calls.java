@@ -18,6 +18,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import io.idempotent.Recovery;
 import io.idempotent.internal.sql.SqlDatabase;
 import io.idempotent.internal.sql.SqlStore;
+import io.idempotent.internal.sql.TableNames;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Completion;
@@ -47,6 +48,14 @@ final class Calls {
     Calls(SqlDatabase database, LocalTransactions transactions) {
         this.database = database;
         this.transactions = transactions;
+    }
+
+    TableNames tables() {
+        return database.tableNames();
+    }
+
+    String effectsTable() {
+        return ScratchTables.effects(tables());
     }
 
     /** The store of another node, which has not met any key. */
@@ -126,7 +135,7 @@ final class Calls {
     void write(int effect) throws SQLException {
         try (Connection connection = transactions.connection();
                 PreparedStatement insert =
-                        connection.prepareStatement("INSERT INTO " + ScratchTables.EFFECTS + " (effect) VALUES (?)")) {
+                        connection.prepareStatement("INSERT INTO " + effectsTable() + " (effect) VALUES (?)")) {
             insert.setInt(1, effect);
             insert.executeUpdate();
         }
@@ -139,7 +148,7 @@ final class Calls {
     /** How often each effect has been committed. */
     Map<Integer, Integer> timesWritten() throws SQLException {
         try (Connection connection = transactions.connection();
-                PreparedStatement query = connection.prepareStatement("SELECT effect FROM " + ScratchTables.EFFECTS);
+                PreparedStatement query = connection.prepareStatement("SELECT effect FROM " + effectsTable());
                 ResultSet rows = query.executeQuery()) {
             Map<Integer, Integer> times = new HashMap<>();
             while (rows.next()) {

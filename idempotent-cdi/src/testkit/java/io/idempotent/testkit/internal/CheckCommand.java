@@ -10,6 +10,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 import io.idempotent.internal.sql.Dialect;
+import io.idempotent.internal.sql.TableNames;
 
 /** The command line and the exit code. */
 public final class CheckCommand {
@@ -31,7 +32,13 @@ public final class CheckCommand {
             Map<String, String> environment,
             Consumer<String> out,
             Function<String, Dialect> dialects) {
-        Optional<Arguments> arguments = Arguments.parse(words, environment);
+        Optional<Arguments> arguments;
+        try {
+            arguments = Arguments.parse(words, environment);
+        } catch (IllegalArgumentException invalidPrefix) {
+            out.accept("The checks cannot start: " + invalidPrefix.getMessage());
+            return NOT_STARTED;
+        }
         if (arguments.isEmpty()) {
             out.accept(Arguments.USAGE);
             return NOT_STARTED;
@@ -39,7 +46,8 @@ public final class CheckCommand {
         Report report = new Report(line -> out.accept(arguments.get().withoutUrl(line)));
         try (ConnectionPool pool = new ConnectionPool(arguments.get())) {
             Class.forName("jakarta.transaction.Status");
-            new CheckRun(pool, dialects, report).run(arguments.get().race());
+            new CheckRun(pool, TableNames.with(arguments.get().prefix()), dialects, report)
+                    .run(arguments.get().race());
             return report.summarize() ? PASSED : FAILED;
         } catch (ClassNotFoundException missing) {
             out.accept("Add the jar of jakarta.transaction:jakarta.transaction-api to the class path.");

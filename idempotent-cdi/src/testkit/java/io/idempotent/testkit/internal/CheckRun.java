@@ -13,6 +13,7 @@ import java.util.function.Function;
 import io.idempotent.internal.settings.SchemaMode;
 import io.idempotent.internal.sql.Dialect;
 import io.idempotent.internal.sql.SqlDatabase;
+import io.idempotent.internal.sql.TableNames;
 import io.idempotent.internal.sql.admin.SqlAdmin;
 import io.idempotent.internal.sql.schema.HomeSchema;
 import io.idempotent.internal.sql.schema.SqlBackend;
@@ -32,7 +33,8 @@ final class CheckRun {
     private final Calls calls;
 
     @SuppressWarnings("try") // The second connection is opened so that the pool has two to lend in turn.
-    CheckRun(ConnectionPool pool, Function<String, Dialect> dialects, Report report) throws SQLException {
+    CheckRun(ConnectionPool pool, TableNames names, Function<String, Dialect> dialects, Report report)
+            throws SQLException {
         this.report = report;
         this.pool = pool;
         Dialect dialect;
@@ -44,9 +46,10 @@ final class CheckRun {
                     + server.getDriverName() + " " + server.getDriverVersion() + ", dialect " + dialect.name();
         }
         LocalTransactions transactions = new LocalTransactions(pool);
-        tables = new ScratchTables(pool, dialect);
+        tables = new ScratchTables(pool, dialect, names);
         database = SqlDatabase.open(
                 transactions.dataSource(), transactions, transactions, SqlDatabase.Options.nesting(8), any -> dialect);
+        database.useTables(names);
         calls = new Calls(database, transactions);
     }
 

@@ -247,7 +247,7 @@ final class RecordChecks {
 
     private long ofRow(String expression, Digest key) throws SQLException {
         return calls.number(
-                "SELECT " + expression + " FROM idempotency_reservation WHERE digest = ?",
+                "SELECT " + expression + " FROM " + calls.tables().reservation() + " WHERE digest = ?",
                 key.value().toArray());
     }
 }

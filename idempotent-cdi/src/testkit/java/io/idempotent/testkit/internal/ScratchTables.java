@@ -3,36 +3,38 @@
 package io.idempotent.testkit.internal;
 
 import java.sql.Connection;
-import java.sql.DatabaseMetaData;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.idempotent.internal.sql.Dialect;
+import io.idempotent.internal.sql.TableNames;
+import io.idempotent.internal.sql.schema.Catalog;
 
 /** The tables of one run. It drops them only if none of them existed before. */
 final class ScratchTables {
-    /** Stands for the business data. */
-    static final String EFFECTS = "idempotency_check";
-
-    private static final List<String> ALL =
-            List.of("idempotency_lease", "idempotency_reservation", "idempotency_series", EFFECTS);
-
-    /** Derby's script declares it. */
-    private static final String CLOCK = "idempotent_clock";
-
     private final ConnectionPool pool;
     private final Dialect dialect;
+    private final TableNames names;
     private final AtomicBoolean isOwner = new AtomicBoolean();
     private final AtomicBoolean hadClock = new AtomicBoolean();
 
-    ScratchTables(ConnectionPool pool, Dialect dialect) {
+    ScratchTables(ConnectionPool pool, Dialect dialect, TableNames names) {
         this.pool = pool;
         this.dialect = dialect;
+        this.names = names;
+    }
+
+    /** Returns the name of the table that stands for the business data. */
+    static String effects(TableNames names) {
+        return names.prefixed("idempotency_check");
+    }
+
+    /** Returns the name of the clock function, which only Derby's script declares. */
+    private String clock() {
+        return names.prefixed("idempotent_clock");
     }
 
     /** Takes the schema for this run. Of two runs at once, only one can create the table of effects. */
@@ -45,7 +47,7 @@ final class ScratchTables {
                     "The connection sees tables that this run did not create: " + String.join(", ", existing)
                             + ". Nothing was changed. Use an empty scratch schema.");
             hadClock.set(hasClock(connection));
-            statement.execute("CREATE TABLE " + EFFECTS + " (effect INTEGER NOT NULL)");
+            statement.execute("CREATE TABLE " + effects(names) + " (effect INTEGER NOT NULL)");
             isOwner.set(true);
         }
     }
@@ -63,7 +65,7 @@ final class ScratchTables {
                 statement.execute("DROP TABLE " + table);
             }
             if (!hadClock.get() && hasClock(connection)) {
-                statement.execute("DROP FUNCTION " + CLOCK);
+                statement.execute("DROP FUNCTION " + clock());
             }
             return "dropped " + String.join(", ", created);
         }
@@ -72,9 +74,9 @@ final class ScratchTables {
     /** Includes what a search path or synonym leads to, and what the user may not read. */
     private List<String> existing(Connection connection) throws SQLException {
         List<String> existing = new ArrayList<>();
-        for (String table : ALL) {
+        for (String table : List.of(names.lease(), names.reservation(), names.series(), effects(names))) {
             if (isReadable(connection, table)
-                    || isListed(connection, table)
+                    || new Catalog(connection).hasTable(table)
                     || dialect.schemaOf(connection, table).isPresent()) {
                 existing.add(table);
             }
@@ -83,14 +85,7 @@ final class ScratchTables {
     }
 
     private boolean hasClock(Connection connection) throws SQLException {
-        if (!dialect.name().equals("derby")) {
-            return false;
-        }
-        try (ResultSet functions = connection
-                .getMetaData()
-                .getFunctions(connection.getCatalog(), connection.getSchema(), CLOCK.toUpperCase(Locale.ROOT))) {
-            return functions.next();
-        }
+        return dialect.name().equals("derby") && new Catalog(connection).hasFunction(connection.getSchema(), clock());
     }
 
     private static boolean isReadable(Connection connection, String table) {
@@ -98,14 +93,6 @@ final class ScratchTables {
             return statement.execute("SELECT 1 FROM " + table + " WHERE 1 = 0");
         } catch (SQLException missing) {
             return false;
-        }
-    }
-
-    private static boolean isListed(Connection connection, String table) throws SQLException {
-        DatabaseMetaData catalog = connection.getMetaData();
-        String name = catalog.storesUpperCaseIdentifiers() ? table.toUpperCase(Locale.ROOT) : table;
-        try (ResultSet tables = catalog.getTables(connection.getCatalog(), connection.getSchema(), name, null)) {
-            return tables.next();
         }
     }
 }

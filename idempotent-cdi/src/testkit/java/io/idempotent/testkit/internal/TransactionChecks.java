@@ -60,7 +60,7 @@ final class TransactionChecks {
         boolean isDetected = calls.inTransaction(() -> {
             calls.write(effect);
             try {
-                calls.number("SELECT missing FROM " + ScratchTables.EFFECTS + " WHERE effect = ?", effect);
+                calls.number("SELECT missing FROM " + calls.effectsTable() + " WHERE effect = ?", effect);
             } catch (SQLException caught) {
                 return isAborted();
             }

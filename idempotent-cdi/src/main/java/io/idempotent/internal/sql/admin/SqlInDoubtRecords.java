@@ -75,11 +75,11 @@ final class SqlInDoubtRecords implements InDoubtRecords {
      * Logs that a row cannot be read. It names only the exception's class, because the message can quote the row's
      * data.
      */
-    private static void warnOfUnreadable(long row, Exception failure) {
+    private void warnOfUnreadable(long row, Exception failure) {
         Warnings.log(new Problem(
                 Message.UNREADABLE_ROW,
                 "idempotent.datasource",
-                "Row " + row + " of idempotency_reservation cannot be read ("
+                "Row " + row + " of " + database.tableNames().reservation() + " cannot be read ("
                         + failure.getClass().getName()
                         + ") and stays as it is: a later version of the library wrote it, or it was edited."
                         + " See docs/operations.md."));

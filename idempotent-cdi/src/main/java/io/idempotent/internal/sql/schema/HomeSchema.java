@@ -4,11 +4,8 @@ package io.idempotent.internal.sql.schema;
 
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
@@ -69,10 +66,13 @@ public final class HomeSchema {
      * again after the tables may have been created.
      */
     public void applyTo(SqlDatabase database) throws SQLException {
-        if (database.tableNames().schema().isEmpty()) {
+        TableNames unqualified = database.tableNames();
+        if (unqualified.schema().isEmpty()) {
             try (Connection connection = database.source().getConnection()) {
                 database.useTables(
-                        configured.isPresent() ? checked(connection, configured.get()) : detected(connection));
+                        configured.isPresent()
+                                ? checked(connection, unqualified, configured.get())
+                                : detected(connection, unqualified));
             }
         }
     }
@@ -81,20 +81,20 @@ public final class HomeSchema {
      * Returns the table names qualified with the given schema, whose name may differ in case from the database's
      * spelling. Throws {@link MissingSchemaException} if the schema does not exist.
      */
-    static TableNames named(Connection connection, String name) throws SQLException {
+    static TableNames named(Connection connection, TableNames unqualified, String name) throws SQLException {
         DatabaseMetaData metadata = connection.getMetaData();
         List<String> all = metadata.supportsSchemasInDataManipulation()
-                ? column(metadata.getSchemas(), "TABLE_SCHEM")
-                : column(metadata.getCatalogs(), "TABLE_CAT");
+                ? Catalog.column(metadata.getSchemas(), "TABLE_SCHEM")
+                : Catalog.column(metadata.getCatalogs(), "TABLE_CAT");
         Optional<String> schema = all.contains(name)
                 ? Optional.of(name)
                 : all.stream().filter(name::equalsIgnoreCase).findFirst();
-        return names(metadata, schema.orElseThrow(() -> new MissingSchemaException(name)));
+        return names(metadata, unqualified, schema.orElseThrow(() -> new MissingSchemaException(name)));
     }
 
-    private TableNames checked(Connection connection, String name) throws SQLException {
-        TableNames names = named(connection, name);
-        if (!hasTables(connection, names) && hasTables(connection, TableNames.UNQUALIFIED)) {
+    private TableNames checked(Connection connection, TableNames unqualified, String name) throws SQLException {
+        TableNames names = named(connection, unqualified, name);
+        if (!hasTables(connection, names) && hasTables(connection, unqualified)) {
             warnings.accept(
                     new Problem(
                             Message.SCHEMA_WITHOUT_TABLES,
@@ -111,52 +111,33 @@ public final class HomeSchema {
      * It does not search on a product whose schemas are whole databases. There, a routing datasource may lead to other
      * servers, on which the detected name could be wrong.
      */
-    private TableNames detected(Connection connection) throws SQLException {
+    private TableNames detected(Connection connection, TableNames unqualified) throws SQLException {
         DatabaseMetaData metadata = connection.getMetaData();
-        List<String> schemas = metadata.supportsSchemasInDataManipulation() ? schemasWithTables(connection) : List.of();
+        List<String> schemas = metadata.supportsSchemasInDataManipulation()
+                ? new Catalog(connection).schemasWith(unqualified.reservation())
+                : List.of();
         if (schemas.size() > 1) {
             warnOfSeveral(schemas);
         } else if (schemas.size() == 1 && QUOTABLE.matcher(schemas.get(0)).matches()) {
-            TableNames names = names(metadata, schemas.get(0));
-            if (hasTables(connection, TableNames.UNQUALIFIED)) {
+            TableNames names = names(metadata, unqualified, schemas.get(0));
+            if (hasTables(connection, unqualified)) {
                 return names;
             }
-            if (hasTenants && new Tables(connection, dialect, names).isReadable(TableNames.RESERVATION)) {
+            if (hasTenants && new Tables(connection, dialect, names).isReadable(names.reservation())) {
                 warnOfOtherSchema(schemas.get(0));
                 return names;
             }
         }
-        return TableNames.UNQUALIFIED;
+        return unqualified;
     }
 
     private boolean hasTables(Connection connection, TableNames names) throws SQLException {
-        return new Tables(connection, dialect, names).exists(TableNames.RESERVATION);
+        return new Tables(connection, dialect, names).exists(names.reservation());
     }
 
-    private static List<String> schemasWithTables(Connection connection) throws SQLException {
-        DatabaseMetaData metadata = connection.getMetaData();
-        String table = metadata.storesUpperCaseIdentifiers()
-                ? TableNames.RESERVATION.toUpperCase(Locale.ROOT)
-                : TableNames.RESERVATION;
-        String[] types = column(metadata.getTableTypes(), "TABLE_TYPE").stream()
-                .map(String::strip)
-                .filter(type -> !type.equals("SYNONYM"))
-                .toArray(String[]::new);
-        return column(metadata.getTables(connection.getCatalog(), null, table, types), "TABLE_SCHEM");
-    }
-
-    private static TableNames names(DatabaseMetaData metadata, String schema) throws SQLException {
-        return TableNames.in(schema, metadata.getIdentifierQuoteString().strip());
-    }
-
-    private static List<String> column(ResultSet rows, String name) throws SQLException {
-        try (rows) {
-            List<String> values = new ArrayList<>();
-            while (rows.next()) {
-                Optional.ofNullable(rows.getString(name)).ifPresent(values::add);
-            }
-            return values;
-        }
+    private static TableNames names(DatabaseMetaData metadata, TableNames unqualified, String schema)
+            throws SQLException {
+        return unqualified.in(schema, metadata.getIdentifierQuoteString().strip());
     }
 
     private void warnOfSeveral(List<String> schemas) {

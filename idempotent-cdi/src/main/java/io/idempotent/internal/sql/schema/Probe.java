@@ -23,6 +23,9 @@ import io.idempotent.spi.Reservation;
 final class Probe {
     static final Duration SHORT = Duration.ofMinutes(1);
 
+    /** The operation name in the test rows. */
+    static final String OPERATION = "enlistment probe";
+
     private Probe() {}
 
     /**
@@ -44,7 +47,7 @@ final class Probe {
                 Owner.fresh(),
                 SHORT,
                 SHORT,
-                new Reservation.Origin(Optional.empty(), "enlistment probe", "probe"));
+                new Reservation.Origin(Optional.empty(), OPERATION, "probe"));
     }
 
     /** Returns the parameters of {@link SqlStatement#RESERVE} for a reservation. */

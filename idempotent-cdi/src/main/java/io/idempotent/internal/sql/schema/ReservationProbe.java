@@ -38,13 +38,13 @@ final class ReservationProbe {
         database.dialect().reserve(session, Probe.values(witness));
         if (database.dialect().reserve(session, Probe.values(witness)) instanceof Insertion.Inserted) {
             return Optional.of("The database accepts the same key twice, so that duplicates would run. Give "
-                    + TableNames.RESERVATION
+                    + database.tableNames().reservation()
                     + ".digest the unique constraint that it has in schema.sql, enabled and not deferred.");
         }
         try {
             Optional<Row> row = database.dialect().read(session, witness.digest());
             return row.isPresent()
-                    ? checkTimeColumns(row.get())
+                    ? checkTimeColumns(row.get(), database.tableNames())
                     : Optional.of(lost("rolls the whole transaction back"));
         } catch (SQLException failure) {
             if (!isOfEndedTransaction(failure)) {
@@ -59,11 +59,11 @@ final class ReservationProbe {
      * columns are too small for milliseconds since 1970. Some databases then silently store the largest value that
      * fits, and the largest 32-bit value means a day in January 1970.
      */
-    private static Optional<String> checkTimeColumns(Row row) {
+    private static Optional<String> checkTimeColumns(Row row, TableNames names) {
         return Math.min(row.leaseLeft(), row.retentionLeft()) > -LONG_AGO.toMillis()
                 ? Optional.empty()
                 : Optional.of(
-                        "A new record has expired already, so that duplicates would run. Give " + TableNames.RESERVATION
+                        "A new record has expired already, so that duplicates would run. Give " + names.reservation()
                                 + ".lease_until and expires_at the 64-bit type that they have in schema.sql.");
     }
 

@@ -2,18 +2,12 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.sql.schema;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -32,10 +26,7 @@ import io.idempotent.internal.sql.TableNames;
  * It is used at startup and outside any transaction, because some databases commit whenever a table is created.
  */
 public final class Schema {
-    private static final String FIRST_SCRIPT = "schema.sql";
-    private static final Pattern END_OF_STATEMENT = Pattern.compile(";\\s*(?:\\R|$)");
     private static final Pattern CREATES = Pattern.compile("CREATE (TABLE|INDEX|FUNCTION) (?:IF NOT EXISTS )?(\\w+)");
-    private static final Pattern COMMENT = Pattern.compile("(?m)^--.*$");
 
     private static final int TRIES = 4;
 
@@ -46,6 +37,7 @@ public final class Schema {
     private static final Duration PAUSE = Duration.ofMillis(250);
 
     private final SqlDatabase database;
+    private final SchemaScripts scripts;
     private final int maxResult;
     private final int overhead;
     private final Consumer<Problem> warnings;
@@ -66,6 +58,7 @@ public final class Schema {
      */
     Schema(SqlDatabase database, int maxResult, int overhead, Consumer<Problem> warnings) {
         this.database = database;
+        this.scripts = new SchemaScripts(database.dialect().name());
         this.maxResult = maxResult;
         this.overhead = overhead;
         this.warnings = warnings;
@@ -103,15 +96,18 @@ public final class Schema {
         Optional<SQLException> failure = mode == SchemaMode.CREATE ? create(connection, tables) : Optional.empty();
         List<String> problems = new ArrayList<>();
         if (mode != SchemaMode.NONE) {
-            problems.addAll(
-                    tables.differences(maxResult, overhead, "run " + path(FIRST_SCRIPT) + " from the library's jar"));
+            problems.addAll(tables.differences(maxResult, overhead, "run " + source(SchemaScripts.SCHEMA)));
         }
         if (!problems.isEmpty()) {
             failure.ifPresent(why -> problems.add("The tables could not be created: " + why.getMessage()));
-        } else if (tables.exists(TableNames.RESERVATION)) {
+        } else if (tables.exists(database.tableNames().reservation())) {
             findMigrations(tables, failure);
         }
         return problems;
+    }
+
+    private String source(String script) {
+        return scripts.source(script, database.tableNames().prefix());
     }
 
     private void findMigrations(Tables tables, Optional<SQLException> failure) throws SQLException {
@@ -125,10 +121,10 @@ public final class Schema {
                         Message.PENDING_MIGRATION,
                         "idempotent.schema",
                         "a migration has not run: " + String.join(", ", differences)
-                                + (hasScript(migration)
-                                        ? ". Run " + path(migration.script())
-                                        : ". Add the columns as in " + path(FIRST_SCRIPT))
-                                + " from the library's jar, and restart. Until then, " + migration.withoutIt()
+                                + (scripts.has(migration.script())
+                                        ? ". Run " + source(migration.script())
+                                        : ". Add the columns as in " + source(SchemaScripts.SCHEMA))
+                                + ", and restart. Until then, " + migration.withoutIt()
                                 + failure.map(why -> ". The library tried to run it: " + why.getMessage())
                                         .orElse("")));
             }
@@ -176,7 +172,7 @@ public final class Schema {
         run(
                 connection,
                 pending.stream()
-                        .filter(ddl -> ddl.contains(TableNames.SERIES + " ("))
+                        .filter(ddl -> ddl.contains(TableNames.DEFAULT.series() + " ("))
                         .toList());
         try (SchemaLock lock = SchemaLock.acquire(connection, database.tableNames(), SchemaLock.ABANDONED_AFTER)) {
             run(connection, pending(connection, tables));
@@ -185,90 +181,43 @@ public final class Schema {
 
     private void run(Connection connection, List<String> statements) throws SQLException {
         for (String ddl : statements) {
-            database.dialect().executeDdl(connection, database.tableNames().qualify(ddl));
+            database.dialect().executeDdl(connection, database.tableNames().render(ddl));
         }
     }
 
     /**
-     * Returns the DDL statements for the tables, indexes, functions and migrations that are missing. Running all
+     * Returns the DDL statements for the tables, indexes, functions and migrations that are missing, with the default names. Running all
      * statements with IF NOT EXISTS would be simpler, but has two drawbacks. Such a statement waits for all open
      * transactions even if nothing is missing. It also checks only the current schema, so it could create an empty
      * table that hides the real one in another schema.
      */
     private List<String> pending(Connection connection, Tables tables) throws SQLException {
         List<String> pending = new ArrayList<>();
-        boolean isNew = !tables.exists(TableNames.RESERVATION);
-        for (String ddl : statements(isNew ? path(FIRST_SCRIPT) : originalScript())) {
+        TableNames names = database.tableNames();
+        boolean isNew = !tables.exists(names.reservation());
+        for (String ddl : isNew ? scripts.statements(SchemaScripts.SCHEMA) : scripts.originalStatements()) {
             Matcher creates = CREATES.matcher(ddl);
             if (!creates.lookingAt()) {
-                throw new IllegalStateException(FIRST_SCRIPT + " may only create tables, indexes and functions");
+                throw new IllegalStateException(
+                        SchemaScripts.SCHEMA + " may only create tables, indexes and functions");
             }
-            String name = creates.group(2);
+            String name = names.prefixed(creates.group(2));
             boolean exists = switch (creates.group(1)) {
                 // Reuse isNew instead of checking again whether the reservation table exists. A second check could give
                 // another result, because ALTER TABLE can hide a table for a moment.
-                case "TABLE" -> name.equals(TableNames.RESERVATION) ? !isNew : tables.exists(name);
-                case "INDEX" -> tables.hasIndex(name);
-                default -> hasFunction(connection, name);
+                case "TABLE" -> name.equals(names.reservation()) ? !isNew : tables.exists(name);
+                case "INDEX" -> tables.hasIndex(creates.group(2));
+                default -> new Catalog(connection).hasFunction(names.schema().orElse(connection.getSchema()), name);
             };
             if (!exists) {
                 pending.add(ddl);
             }
         }
         for (Migration migration : Migration.values()) {
-            if (!isNew && hasScript(migration) && !tables.hasColumnsOf(migration)) {
-                pending.addAll(statements(path(migration.script())));
+            if (!isNew && scripts.has(migration.script()) && !tables.hasColumnsOf(migration)) {
+                pending.addAll(scripts.statements(migration.script()));
             }
         }
         return pending;
-    }
-
-    private boolean hasFunction(Connection connection, String name) throws SQLException {
-        try (ResultSet functions = connection
-                .getMetaData()
-                .getFunctions(
-                        connection.getCatalog(),
-                        database.tableNames().schema().orElse(connection.getSchema()),
-                        name.toUpperCase(Locale.ROOT))) {
-            return functions.next();
-        }
-    }
-
-    /**
-     * Returns whether the dialect has a script for a migration. A dialect that was added after the migration has none,
-     * because its first script already includes the change.
-     */
-    private boolean hasScript(Migration migration) {
-        return Schema.class.getResource("/" + path(migration.script())) != null;
-    }
-
-    /**
-     * Returns the path of the schema script from which missing objects are added to a database that already has the
-     * tables. That is the dialect's script as it was first released, because the current script has different indexes.
-     * Existing tables must not get those automatically: building an index blocks writers, and nodes of an older release
-     * may need the original indexes.
-     */
-    private String originalScript() {
-        String original = "io/idempotent/internal/sql/" + database.dialect().name() + "/" + FIRST_SCRIPT;
-        return Schema.class.getResource("/" + original) != null ? original : path(FIRST_SCRIPT);
-    }
-
-    private String path(String script) {
-        return "io/idempotent/sql/" + database.dialect().name() + "/" + script;
-    }
-
-    /** Reads a script and splits it into statements, as an application's own migration tool would. */
-    private List<String> statements(String path) {
-        try (InputStream resource = Schema.class.getResourceAsStream("/" + path)) {
-            String text =
-                    new String(Optional.ofNullable(resource).orElseThrow().readAllBytes(), StandardCharsets.UTF_8);
-            return END_OF_STATEMENT
-                    .splitAsStream(COMMENT.matcher(text).replaceAll(""))
-                    .map(String::strip)
-                    .filter(ddl -> !ddl.isEmpty())
-                    .toList();
-        } catch (IOException failure) {
-            throw new UncheckedIOException(failure);
-        }
     }
 }

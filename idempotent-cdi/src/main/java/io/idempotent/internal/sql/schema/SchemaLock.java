@@ -95,7 +95,7 @@ final class SchemaLock implements AutoCloseable {
     }
 
     private OptionalLong holder() throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement(tables.qualify(HOLDER))) {
+        try (PreparedStatement statement = connection.prepareStatement(tables.render(HOLDER))) {
             statement.setBytes(1, new byte[Digest.LENGTH]);
             try (ResultSet row = statement.executeQuery()) {
                 return row.next() ? OptionalLong.of(row.getLong(1)) : OptionalLong.empty();
@@ -104,7 +104,7 @@ final class SchemaLock implements AutoCloseable {
     }
 
     private void update(String sql, long holder) throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement(tables.qualify(sql))) {
+        try (PreparedStatement statement = connection.prepareStatement(tables.render(sql))) {
             statement.setBytes(1, new byte[Digest.LENGTH]);
             statement.setLong(2, holder);
             statement.executeUpdate();

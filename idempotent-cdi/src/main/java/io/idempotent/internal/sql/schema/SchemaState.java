@@ -4,7 +4,6 @@ package io.idempotent.internal.sql.schema;
 
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import javax.sql.DataSource;
@@ -65,10 +64,13 @@ public enum SchemaState {
                         try (Connection connection = source.get().getConnection()) {
                             Dialect dialect =
                                     dialects.apply(connection.getMetaData().getDatabaseProductName());
+                            TableNames unqualified = TableNames.with(settings.tablePrefix());
                             TableNames names = settings.schemaName().isPresent()
                                     ? HomeSchema.named(
-                                            connection, settings.schemaName().get())
-                                    : TableNames.UNQUALIFIED;
+                                            connection,
+                                            unqualified,
+                                            settings.schemaName().get())
+                                    : unqualified;
                             return of(new Tables(connection, dialect, names), settings);
                         }
                     });
@@ -80,7 +82,7 @@ public enum SchemaState {
     }
 
     private static SchemaState of(Tables tables, Settings settings) throws SQLException {
-        for (String table : List.of(TableNames.RESERVATION, "idempotency_lease", TableNames.SERIES)) {
+        for (String table : TableNames.with(settings.tablePrefix()).tables()) {
             if (!tables.exists(table)) {
                 return MISSING;
             }

@@ -13,7 +13,6 @@ import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.sql.Route;
 import io.idempotent.internal.sql.SqlDatabase;
 import io.idempotent.internal.sql.SqlFailures;
-import io.idempotent.internal.sql.TableNames;
 
 /**
  * The {@link Route} of an application without {@code TenantDatabases}, which is expected to use one database. It warns
@@ -77,7 +76,7 @@ final class SingleDatabase implements Route {
             if (!isSchemaConfigured) {
                 // The schema was detected in the first database, and may not exist in this one. So stop qualifying the
                 // table names.
-                database.useTables(TableNames.UNQUALIFIED);
+                database.useTables(database.tableNames().unqualified());
             }
             if (hasWarned.compareAndSet(false, true)) {
                 warnings.accept(SECOND_DATABASE);

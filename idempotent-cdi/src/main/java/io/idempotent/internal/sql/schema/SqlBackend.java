@@ -32,6 +32,7 @@ import io.idempotent.internal.sql.Session;
 import io.idempotent.internal.sql.SqlDatabase;
 import io.idempotent.internal.sql.SqlStatement;
 import io.idempotent.internal.sql.SqlStore;
+import io.idempotent.internal.sql.TableNames;
 import io.idempotent.internal.sql.admin.AdminStatement;
 import io.idempotent.internal.tx.ContainerTransactions;
 import io.idempotent.internal.tx.OwnTransactions;
@@ -129,6 +130,7 @@ public final class SqlBackend {
         Callable<Optional<SqlStore>> opening = () -> {
             SqlDatabase database = SqlDatabase.open(
                     source.get(), transactions.get(), registry.get(), SqlDatabase.Options.of(settings), dialects);
+            database.useTables(TableNames.with(settings.tablePrefix()));
             List<String> found = checks.apply(database);
             found.forEach(problems);
             return found.isEmpty() ? Optional.of(new SqlStore(database)) : Optional.empty();
@@ -186,6 +188,7 @@ public final class SqlBackend {
             }
             database.findAborts();
             database.findTransactionIds();
+            new OtherPrefixes(database).warnings().forEach(warnings);
         }
         return problems;
     }

@@ -21,9 +21,6 @@ import io.idempotent.spi.Digest;
 import io.idempotent.spi.Fingerprint;
 import org.jspecify.annotations.Nullable;
 
-import static io.idempotent.internal.sql.TableNames.LEASE;
-import static io.idempotent.internal.sql.TableNames.RESERVATION;
-import static io.idempotent.internal.sql.TableNames.SERIES;
 import static io.idempotent.internal.sql.schema.Column.binary;
 import static io.idempotent.internal.sql.schema.Column.number;
 import static io.idempotent.internal.sql.schema.Column.text;
@@ -93,12 +90,13 @@ final class Tables {
      */
     List<String> differences(int maxResult, int overhead, String ifMissing) throws SQLException {
         List<String> problems = new ArrayList<>();
-        problems.addAll(differences(RESERVATION, RESERVATIONS, ifMissing));
-        problems.addAll(differences(LEASE, LEASES, ifMissing));
-        problems.addAll(differences(SERIES, NUMBERS, ifMissing));
+        problems.addAll(differences(names.reservation(), RESERVATIONS, ifMissing));
+        problems.addAll(differences(names.lease(), LEASES, ifMissing));
+        problems.addAll(differences(names.series(), NUMBERS, ifMissing));
         if (problems.isEmpty()) {
-            if (!indexes(RESERVATION, true).containsValue(List.of("digest"))) {
-                problems.add(RESERVATION + ".digest has no unique constraint (uk_idem) of its own");
+            if (!indexes(names.reservation(), true).containsValue(List.of("digest"))) {
+                problems.add(names.reservation() + ".digest has no unique constraint (" + names.prefixed("uk_idem")
+                        + ") of its own");
             }
             shortResult(maxResult, ENVELOPE + overhead).ifPresent(problems::add);
         }
@@ -111,7 +109,8 @@ final class Tables {
      */
     List<String> withoutPrimaryKey() throws SQLException {
         List<String> columns = new ArrayList<>();
-        for (Map.Entry<String, String> key : List.of(Map.entry(LEASE, "reservation_id"), Map.entry(SERIES, "digest"))) {
+        for (Map.Entry<String, String> key :
+                List.of(Map.entry(names.lease(), "reservation_id"), Map.entry(names.series(), "digest"))) {
             if (!indexes(key.getKey(), true).containsValue(List.of(key.getValue())) && isReadable(key.getKey())) {
                 columns.add(key.getKey() + "." + key.getValue());
             }
@@ -125,7 +124,7 @@ final class Tables {
      */
     List<String> differences(Migration migration) throws SQLException {
         return differences(
-                RESERVATION,
+                names.reservation(),
                 MIGRATED.stream()
                         .filter(column -> migration.columns().contains(column.name()))
                         .toList());
@@ -154,13 +153,13 @@ final class Tables {
      * without an error, so that duplicates would get only a part of the result.
      */
     private Optional<String> shortResult(int maxResult, int envelope) throws SQLException {
-        return Optional.ofNullable(columns(RESERVATION).get("result"))
+        return Optional.ofNullable(columns(names.reservation()).get("result"))
                 .filter(result -> result.isShorterThan(maxResult + envelope))
-                .map(result ->
-                        RESERVATION + ".result holds " + result.length() + " bytes, but idempotent.max-result is "
-                                + maxResult
-                                + ". Give the column the type that it has in schema.sql, or set idempotent.max-result to at most "
-                                + (result.length() - envelope));
+                .map(result -> names.reservation() + ".result holds " + result.length()
+                        + " bytes, but idempotent.max-result is "
+                        + maxResult
+                        + ". Give the column the type that it has in schema.sql, or set idempotent.max-result to at most "
+                        + (result.length() - envelope));
     }
 
     /**
@@ -182,14 +181,19 @@ final class Tables {
         }
     }
 
-    /** Returns whether the reservation table exists and has an index with this name. */
-    boolean hasIndex(String name) throws SQLException {
-        return exists(RESERVATION) && indexes(RESERVATION, false).containsKey(name);
+    /**
+     * Returns whether the reservation table exists and has the index with this default name. Any prefix counts, because
+     * a table that was renamed to another prefix keeps the names of its indexes, and must not get them a second time.
+     */
+    boolean hasIndex(String defaultName) throws SQLException {
+        return exists(names.reservation())
+                && indexes(names.reservation(), false).keySet().stream().anyMatch(name -> name.endsWith(defaultName));
     }
 
     /** Returns whether the reservation table has all columns of a migration. Their types are not checked. */
     boolean hasColumnsOf(Migration migration) throws SQLException {
-        return exists(RESERVATION) && columns(RESERVATION).keySet().containsAll(migration.columns());
+        return exists(names.reservation())
+                && columns(names.reservation()).keySet().containsAll(migration.columns());
     }
 
     private Map<String, Column> columns(String table) throws SQLException {
@@ -201,8 +205,7 @@ final class Tables {
 
     /** Returns the column names of each index of a table, by index name. All names are in lower case. */
     private Map<String, List<String>> indexes(String name, boolean onlyUnique) throws SQLException {
-        boolean upper = connection.getMetaData().storesUpperCaseIdentifiers();
-        String table = upper ? name.toUpperCase(Locale.ROOT) : name;
+        String table = new Catalog(connection).stored(name);
         Map<String, List<String>> columnsOfIndex = new HashMap<>();
         try (ResultSet indexes = connection.getMetaData().getIndexInfo(catalog(), schema(), table, onlyUnique, true)) {
             while (indexes.next()) {
@@ -220,7 +223,8 @@ final class Tables {
      * Returns the catalog for metadata queries. That is the schema of the tables if the driver calls a schema a
      * catalog.
      */
-    private @Nullable String catalog() throws SQLException {
+    @Nullable
+    String catalog() throws SQLException {
         return names.schema().isEmpty() || connection.getMetaData().supportsSchemasInDataManipulation()
                 ? connection.getCatalog()
                 : names.schema().get();
@@ -232,7 +236,7 @@ final class Tables {
      */
     private @Nullable String schema() throws SQLException {
         Optional<String> found =
-                names.schema().isPresent() ? names.schema() : dialect.schemaOf(connection, RESERVATION);
+                names.schema().isPresent() ? names.schema() : dialect.schemaOf(connection, names.reservation());
         return found.isPresent() ? found.get() : connection.getSchema();
     }
 }

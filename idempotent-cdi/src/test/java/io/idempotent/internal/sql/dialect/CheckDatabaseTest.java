@@ -101,6 +101,27 @@ class CheckDatabaseTest {
 
     @Tag("databases")
     @Test
+    void tablePrefix_isChecked_besideTablesThatStayAsTheyAre() throws SQLException {
+        String url = TestDatabase.POSTGRESQL.newUrl();
+        execute(url, "CREATE TABLE idempotency_reservation (id INT)", "CREATE TABLE abidempotency_lease (id INT)");
+
+        check(Dialects::of, url, SHORT_RACE, "--table-prefix=A_");
+
+        assertThat(lines)
+                .endsWith("17 passed, 0 failed")
+                .anyMatch(line -> line.contains("dropped a_idempotency_lease"));
+        assertThat(tables(url)).containsExactly("idempotency_reservation");
+    }
+
+    @Test
+    void invalidTablePrefix_stopsBeforeConnecting() {
+        assertThat(check(Dialects::of, "jdbc:none:", "--table-prefix=a;b")).isEqualTo(2);
+
+        assertThat(lines).singleElement().asString().contains("--table-prefix must begin with a letter");
+    }
+
+    @Tag("databases")
+    @Test
     void postgresInSimpleQueryMode_passes() {
         check(Dialects::of, TestDatabase.POSTGRESQL.newUrl() + "&preferQueryMode=simple", SHORT_RACE);
 

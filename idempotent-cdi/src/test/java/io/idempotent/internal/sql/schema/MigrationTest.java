@@ -354,8 +354,8 @@ class MigrationTest extends OnDatabase {
     @Test
     void lockOfACrashedNode_isTakenOver() throws Exception {
         try (Connection connection = server().dataSource().getConnection()) {
-            SchemaLock crashed = SchemaLock.acquire(connection, TableNames.UNQUALIFIED, Duration.ZERO);
-            SchemaLock next = SchemaLock.acquire(connection, TableNames.UNQUALIFIED, Duration.ZERO);
+            SchemaLock crashed = SchemaLock.acquire(connection, TableNames.DEFAULT, Duration.ZERO);
+            SchemaLock next = SchemaLock.acquire(connection, TableNames.DEFAULT, Duration.ZERO);
 
             crashed.close();
             assertThat(server().number("SELECT COUNT(*) FROM idempotency_series"))
