@@ -19,7 +19,7 @@ import org.junit.jupiter.api.RepeatedTest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-@IdempotentTest(scripts = "sales.sql")
+@IdempotentTest(scripts = "sales.sql", settings = "idempotent.sql.table-prefix=shop_")
 class JdbcTest {
     @Inject
     Sales sales;
@@ -33,11 +33,11 @@ class JdbcTest {
     void rowAndRecord_commitTogether(Mail mail) throws Exception {
         Deliveries.crashBeforeCommit(() -> sales.sell("S-1"));
         assertThat(sales.rows("sale")).isZero();
-        assertThat(sales.rows("idempotency_reservation")).isZero();
+        assertThat(sales.rows("shop_idempotency_reservation")).isZero();
         assertThat(mail.sent()).isEmpty();
 
         Deliveries.assertOnce(() -> sales.sell("S-1"), () -> sales.rows("sale"));
-        assertThat(sales.rows("idempotency_reservation")).isOne();
+        assertThat(sales.rows("shop_idempotency_reservation")).isOne();
         assertThat(mail.sent()).containsExactly("S-1");
     }
 
