@@ -144,11 +144,22 @@ final class OtherPrefixes {
                         + other.series() + " " + evidence
                         + ". If they are this application's, retries of earlier calls run"
                         + " again, and document numbers repeat: "
-                        + (other.prefix().isEmpty()
-                                ? "remove the prefix"
-                                : "set the prefix to " + other.prefix().text())
-                        + ", or rename the tables (docs/tables.md#changing-the-prefix). If they are another application's, add "
+                        + wayBack(other.prefix())
+                        + "rename the tables (docs/tables.md#changing-the-prefix). If they are another application's, add "
                         + TablePrefix.SETTING + ":" + Message.RECORDS_UNDER_OTHER_PREFIX.number()
                         + " to idempotent.suppress-checks");
+    }
+
+    /**
+     * Returns the remedy of using the other tables as they are. There is none if their names have upper-case letters
+     * that the database distinguishes, because the setting is always used in lower case.
+     */
+    private static String wayBack(TablePrefix other) {
+        if (other.isEmpty()) {
+            return "remove the prefix, or ";
+        }
+        return TablePrefix.parse(other.text()).equals(Optional.of(other))
+                ? "set the prefix to " + other.text() + ", or "
+                : "";
     }
 }

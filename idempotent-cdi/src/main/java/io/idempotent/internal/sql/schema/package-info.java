@@ -4,9 +4,9 @@
  * Opens a database: creates, migrates and validates the tables, and runs the startup checks.
  *
  * <p>{@link SqlBackend} runs the steps in order. {@link HomeSchema} decides which schema the statements name.
- * {@link Schema} compares the tables with the scripts through {@code Tables}, and creates what is missing under a
+ * {@link Schema} compares the tables with the {@link SchemaScripts} through {@code Tables}, and creates what is missing under a
  * {@code SchemaLock}. {@code DatabaseCheck} then checks the statements and settings, with the help of the probes and
- * {@link StatementCheck}. Afterwards {@code SingleDatabase} warns if a connection leads to another database.
+ * {@link StatementCheck}. {@code OtherPrefixes} warns if the table prefix hides records. Afterwards {@code SingleDatabase} warns if a connection leads to another database.
  * {@link SchemaState} inspects the tables without opening the store.
  */
 @NullMarked
