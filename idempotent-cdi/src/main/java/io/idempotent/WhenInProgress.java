@@ -12,8 +12,10 @@ public enum WhenInProgress {
     /**
      * The duplicate waits up to {@link Idempotent#waitLimit()} for the first call to finish, and is then handled as if
      * it had arrived after that call. The duplicate is rejected as under {@link #REJECT} if the limit is reached, too
-     * many calls are waiting, or its thread is interrupted. It is also rejected if it runs in a transaction, because
-     * one transaction must not wait for another.
+     * many calls are waiting, or its thread is interrupted.
+     *
+     * <p>The duplicate also waits inside a transaction, and holds that transaction's connection and locks meanwhile. It
+     * is rejected early if the connection pool runs out, and at once if its own thread holds the key.
      */
     WAIT,
 

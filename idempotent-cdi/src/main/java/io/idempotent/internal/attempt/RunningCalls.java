@@ -3,22 +3,29 @@
 package io.idempotent.internal.attempt;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+
+import io.idempotent.internal.state.TransactionState;
+import io.idempotent.spi.Digest;
 
 /**
  * Tracks this node's attempts whose end is not recorded yet, and the HTTP requests around them, so that a shutdown can
  * wait for them. Thread-safe.
  */
 public final class RunningCalls {
-    private final Set<Attempt> attempts = ConcurrentHashMap.newKeySet();
+    /** The thread on which each attempt began. */
+    private final Map<Attempt, Thread> threads = new ConcurrentHashMap<>();
+
+    private final Set<Attempt> attempts = threads.keySet();
     private final OpenRequests requests = new OpenRequests();
 
     RunningCalls() {}
 
     public void add(Attempt attempt) {
-        attempts.add(attempt);
+        threads.put(attempt, Thread.currentThread());
     }
 
     void remove(Attempt attempt) {
@@ -28,6 +35,18 @@ public final class RunningCalls {
     /** Removes the attempts that have lost their key or exceeded {@code maximumHold}, since they may never end. */
     public void dropAbandoned() {
         attempts.removeIf(attempt -> !attempt.isRenewable());
+    }
+
+    /**
+     * Returns whether a synchronous call of the calling thread holds the key until a transaction ends. That transaction
+     * may be suspended.
+     */
+    public boolean isInTransactionOfThisThread(Digest digest) {
+        return attempts.stream()
+                .anyMatch(attempt -> attempt.call().digest().equals(digest)
+                        && Thread.currentThread().equals(threads.get(attempt))
+                        && !attempt.call().operation().isAsync()
+                        && attempt.state().transaction() instanceof TransactionState.Active);
     }
 
     public OpenRequests requests() {

@@ -65,7 +65,7 @@ public final class Drivers {
         OutcomeRecorder recorder = new OutcomeRecorder(renewals, background, events, unreleased);
         this.running = recorder.running();
         renewals.afterEachRound(running::dropAbandoned);
-        this.gate = new Gate(transactions, renewals, waiting, ticker, events, recorder);
+        this.gate = new Gate(transactions, renewals, waiting, new RecordReads(background), ticker, events, recorder);
         this.sync = new SyncDriver(transactions, gate, recorder, events, joinedCalls);
         this.async = new AsyncDriver(transactions, gate, recorder, events, joinedCalls, background);
         this.http = new HttpDriver(transactions, gate, recorder, events, sync, async);

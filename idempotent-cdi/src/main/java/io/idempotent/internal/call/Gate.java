@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -47,6 +48,8 @@ import io.idempotent.internal.store.KeyHint;
 import io.idempotent.internal.store.LayeredStore;
 import io.idempotent.internal.store.MisconfiguredStoreException;
 import io.idempotent.internal.store.ProvisionalClaim;
+import io.idempotent.internal.store.RecordWatch;
+import io.idempotent.internal.store.StaleSnapshotException;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Completion;
@@ -65,10 +68,17 @@ final class Gate {
     private static final String JOINED_RECONCILIATION =
             "recovery = RECONCILE must survive a rollback, but the method joins the transaction of its caller. Give the"
                     + " method NOT_SUPPORTED, or REQUIRES_NEW if it writes to the database, too.";
+    private static final String STALE_SNAPSHOT =
+            "another call with this key committed after the caller's transaction had taken its snapshot (REPEATABLE READ"
+                    + " or SERIALIZABLE). That transaction cannot see what the other call wrote, so it is rolled back, and"
+                    + " the method did not run. Retry in a new transaction, which gets the result. To avoid this, use READ"
+                    + " COMMITTED, or REQUIRES_NEW on the method.";
 
     private final Supplier<Optional<Transaction>> transactions;
     private final Renewals renewals;
     private final Waiters waiting;
+    private final RecordReads reads;
+    private final TransactionWaiters waitingInTransaction;
     private final LongSupplier ticker;
     private final EventPublisher events;
     private final OutcomeRecorder recorder;
@@ -88,12 +98,15 @@ final class Gate {
             Supplier<Optional<Transaction>> transactions,
             Renewals renewals,
             Waiters waiting,
+            RecordReads reads,
             LongSupplier ticker,
             EventPublisher events,
             OutcomeRecorder recorder) {
         this.transactions = transactions;
         this.renewals = renewals;
         this.waiting = waiting;
+        this.reads = reads;
+        this.waitingInTransaction = new TransactionWaiters(waiting, reads);
         this.ticker = ticker;
         this.events = events;
         this.recorder = recorder;
@@ -113,6 +126,16 @@ final class Gate {
 
         /** An enclosing call on this thread has the same key, so the method runs as a part of that call's attempt. */
         record Join() implements Decision {}
+    }
+
+    /** The ways in which a call can reach the gate. */
+    private enum Entry {
+        /** A single call, which claims its key if it joins a transaction. */
+        CALL,
+        /** A single call that always reserves its key. */
+        RESERVING_CALL,
+        /** An item of a batch. It never waits inside a transaction, because the batch holds the keys of other items. */
+        BATCH_ITEM
     }
 
     /** An entry in a thread's stack of running attempts. It links to the entry of the enclosing attempt. */
@@ -145,12 +168,12 @@ final class Gate {
     }
 
     /**
-     * Decides whether a call runs or gets a replay, or rejects the call with an exception.
+     * Decides whether an item of a batch runs or gets a replay, or rejects the item with an exception.
      *
      * @param begin the time at which the call began, which its events need
      */
     Decision admit(Call call, long begin) {
-        return reported(call, () -> decide(call, true), begin);
+        return reported(call, () -> decide(call, Entry.BATCH_ITEM), begin);
     }
 
     /**
@@ -165,7 +188,7 @@ final class Gate {
                 && caller == CallDriver.Caller.WITHOUT_TRANSACTION
                 && call.definition().durability() != Durability.CLAIMED;
         Call planned = call.definition().hasPeriod() ? recorder.ticks().plan(call) : call;
-        return reported(planned, () -> decide(planned, !reserves), begin);
+        return reported(planned, () -> decide(planned, reserves ? Entry.RESERVING_CALL : Entry.CALL), begin);
     }
 
     /**
@@ -173,7 +196,7 @@ final class Gate {
      * transaction, because the key must stay held after the transaction until the response is known.
      */
     Decision admitRequest(Call call, long begin) {
-        return reported(call, () -> decide(call, false), begin);
+        return reported(call, () -> decide(call, Entry.RESERVING_CALL), begin);
     }
 
     /**
@@ -225,7 +248,7 @@ final class Gate {
         return decision;
     }
 
-    private Decision decide(Call call, boolean mayClaim) {
+    private Decision decide(Call call, Entry entry) {
         Optional<Transaction> transaction = transactions.get();
         boolean joins = transaction.isPresent() && call.operation().joins();
         if (joins && !transaction.get().isActive()) {
@@ -264,16 +287,16 @@ final class Gate {
         // not acquire the key.
         Owner owner = held.map(attempt -> attempt.hold().owner()).orElseGet(Owner::fresh);
         long askedAt = ticker.getAsLong();
-        return joins && mayClaim && call.operation().recordsInTransaction()
-                ? claim(call, transaction.get(), owner, askedAt)
-                : decide(call, ask(call, transaction.isPresent(), owner, askedAt), askedAt);
+        return joins && entry != Entry.RESERVING_CALL && call.operation().recordsInTransaction()
+                ? claim(call, entry, transaction.get(), owner, askedAt)
+                : decide(call, ask(call, entry, transaction, owner, askedAt), askedAt);
     }
 
     /**
      * Claims the key in the caller's transaction, which the method joins. The record then commits or rolls back with
      * that transaction.
      */
-    private Decision claim(Call call, Transaction transaction, Owner owner, long askedAt) {
+    private Decision claim(Call call, Entry entry, Transaction transaction, Owner owner, long askedAt) {
         Operation operation = call.operation();
         if (operation.reconciles()) {
             throw IdempotencyException.of(Refusal.INVALID_OPERATION, operation.name(), JOINED_RECONCILIATION, null);
@@ -281,15 +304,61 @@ final class Gate {
         Acquisition reply;
         if (SkipCheck.appliesTo(call)) {
             // A failed attempt may have left a claim that a background thread is about to release. Wait for that
-            // release, or this call would be skipped as "in progress" although nothing runs. Only calls with
-            // whenInProgress = SKIP wait, because waiting occupies a connection. Other calls are rejected, and their
-            // callers retry them.
+            // release, or this call would be skipped as "in progress" although nothing runs. Other calls do
+            // not wait here, because waiting occupies a connection, and a rejection loses nothing.
             recorder.awaitEnd(call);
-            reply = SkipCheck.ask(call, recorder.unreleased(), store -> claimIn(store, call, owner));
+            reply = SkipCheck.pastSnapshot(
+                    call, SkipCheck.ask(call, recorder.unreleased(), store -> claimIn(store, call, owner)), reads);
         } else {
             reply = claimIn(operation.store(), call, owner);
         }
+        if (waitsInTransaction(call, entry, reply)) {
+            Acquisition last = awaitIn(transaction, call, reply, true, released -> claimAgain(call, released));
+            return claimed(call, transaction, last, ticker.getAsLong());
+        }
         return claimed(call, transaction, reply, askedAt);
+    }
+
+    private boolean waitsInTransaction(Call call, Entry entry, Acquisition first) {
+        return call.definition().waitsInTransaction()
+                && entry != Entry.BATCH_ITEM
+                && TransactionWaiters.canOutwait(untilSent(call, first))
+                && !wouldWaitForItself(call);
+    }
+
+    /**
+     * Returns whether the calling thread holds the key, in an enclosing call or in a suspended transaction. The key
+     * then cannot be released while the thread waits.
+     */
+    private boolean wouldWaitForItself(Call call) {
+        return running(call.digest()).isPresent() || recorder.running().isInTransactionOfThisThread(call.digest());
+    }
+
+    private Acquisition awaitIn(
+            Transaction transaction,
+            Call call,
+            Acquisition first,
+            boolean claims,
+            Function<Optional<Owner>, Acquisition> askAgain) {
+        Acquisition last = waitingInTransaction.await(
+                call,
+                transaction,
+                untilSent(call, first),
+                new TransactionWaiters.Retry(claims, askAgain, reply -> untilSent(call, reply)));
+        // The transaction may have timed out during the wait. An acquired key goes on to its attempt, which notices
+        // that and releases the key.
+        if (call.operation().joins() && !transaction.isActive() && !(last instanceof Acquisition.Acquired)) {
+            throw CommitPoint.lost(call.operation().name());
+        }
+        return last;
+    }
+
+    private Acquisition claimAgain(Call call, Optional<Owner> released) {
+        IdempotencyStore store = call.operation().store();
+        Optional<RecordWatch> watch = RecordWatch.of(store);
+        return released.isPresent() && watch.isPresent()
+                ? watch.get().claimAfter(released.get(), call.reservation(Owner.fresh()), call.completionAtClaim(clock))
+                : claimIn(store, call, Owner.fresh());
     }
 
     private Acquisition claimIn(IdempotencyStore store, Call call, Owner owner) {
@@ -315,22 +384,26 @@ final class Gate {
             transaction.setRollbackOnly();
             throw new TransactionLostException(
                     call.operation().name(),
-                    "its key could not be claimed in the caller's transaction, which is rolled back. The method did not run.",
+                    StaleSnapshotException.in(reply).isPresent()
+                            ? STALE_SNAPSHOT
+                            : "its key could not be claimed in the caller's transaction, which is rolled back. The method did not run.",
                     rejected.cause().orElse(null));
         }
         return decide(call, reply, askedAt);
     }
 
-    private Acquisition ask(Call call, boolean inTransaction, Owner owner, long askedAt) {
+    private Acquisition ask(Call call, Entry entry, Optional<Transaction> transaction, Owner owner, long askedAt) {
         recorder.awaitEnd(call);
         Acquisition first = SkipCheck.appliesTo(call)
                 ? SkipCheck.ask(call, recorder.unreleased(), store -> acquire(store, call, owner))
                 : acquire(call.operation().store(), call, owner);
-        if (inTransaction) {
-            // Do not wait inside a transaction, which may hold locks or a connection that the other attempt needs.
-            return first;
+        if (transaction.isPresent()) {
+            return waitsInTransaction(call, entry, first)
+                    ? awaitIn(transaction.get(), call, first, false, released -> askAgain(call, askedAt))
+                    : first;
         }
         return waitLimit(call, first)
+                .filter(any -> !wouldWaitForItself(call))
                 .map(limit ->
                         waiting.until(limit, untilSent(call, first), () -> untilSent(call, askAgain(call, askedAt))))
                 .orElse(first);

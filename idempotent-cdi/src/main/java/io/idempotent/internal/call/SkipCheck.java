@@ -12,9 +12,13 @@ import io.idempotent.internal.operation.Call;
 import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.store.LayeredStore;
 import io.idempotent.internal.store.ProvisionalClaim;
+import io.idempotent.internal.store.RecordWatch;
+import io.idempotent.internal.store.RecordWatch.Sighting;
+import io.idempotent.internal.store.StaleSnapshotException;
 import io.idempotent.internal.store.TransactionGuard;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.IdempotencyStore;
+import io.idempotent.spi.Owner;
 
 /**
  * Verifies that another call really holds the key before a call is skipped under {@code whenInProgress = SKIP}. Nobody
@@ -25,6 +29,7 @@ import io.idempotent.spi.IdempotencyStore;
 final class SkipCheck {
     private static final int TRIES = 4;
     private static final Duration PAUSE = Duration.ofMillis(50);
+    private static final Duration READ_TIMEOUT = Duration.ofSeconds(2);
 
     private SkipCheck() {}
 
@@ -82,6 +87,23 @@ final class SkipCheck {
                 && TransactionGuard.of(call.operation().store())
                         .filter(guard -> !guard.isCommitted(call.digest()))
                         .isPresent();
+    }
+
+    /**
+     * Replaces the reply "stale snapshot" if the caller's transaction has survived it, and another call really has the
+     * key or has done the work. A call that has failed is no reason to skip, so the reply stands in that case.
+     */
+    static Acquisition pastSnapshot(Call call, Acquisition reply, RecordReads reads) {
+        if (!StaleSnapshotException.isSurvived(reply)) {
+            return reply;
+        }
+        Sighting seen = RecordWatch.of(call.operation().store())
+                .flatMap(watch -> reads.read(watch, call.reservation(Owner.fresh()), READ_TIMEOUT))
+                .orElseGet(Sighting.Free::new);
+        if (seen instanceof Sighting.Released released && released.hasSucceeded()) {
+            return new Acquisition.InProgress(call.definition().retryAfter());
+        }
+        return seen instanceof Sighting.Taken taken ? taken.reply() : reply;
     }
 
     private static Acquisition unavailable(String reason) {

@@ -5,6 +5,7 @@ package io.idempotent.internal.call;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -49,21 +50,26 @@ public final class Waiters {
      * too many calls are already waiting, returns the reply {@code first} at once.
      */
     Acquisition until(Duration limit, Acquisition first, Supplier<Acquisition> again) {
+        return until(limit, first, again, () -> true);
+    }
+
+    /** Polls the store until its reply is not "in progress", the time limit is reached, or {@code goesOn} is false. */
+    Acquisition until(Duration limit, Acquisition first, Supplier<Acquisition> again, BooleanSupplier goesOn) {
         if (!places.tryAcquire()) {
             return first;
         }
         try {
-            return poll(ticker.getAsLong() + limit.toNanos(), first, again);
+            return poll(ticker.getAsLong() + limit.toNanos(), first, again, goesOn);
         } finally {
             places.release();
         }
     }
 
-    private Acquisition poll(long deadline, Acquisition first, Supplier<Acquisition> again) {
+    private Acquisition poll(long deadline, Acquisition first, Supplier<Acquisition> again, BooleanSupplier goesOn) {
         Acquisition last = first;
         Duration next = FIRST_PAUSE;
         for (long left = deadline - ticker.getAsLong();
-                last instanceof Acquisition.InProgress && left > 0;
+                last instanceof Acquisition.InProgress && left > 0 && goesOn.getAsBoolean();
                 left = deadline - ticker.getAsLong()) {
             pause.accept(Duration.ofNanos(Math.min(left, jittered(next))));
             if (Thread.currentThread().isInterrupted()) {

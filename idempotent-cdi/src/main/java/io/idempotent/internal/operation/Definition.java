@@ -40,6 +40,8 @@ import io.idempotent.spi.Binding;
  * attribute through {@link Operation}.
  *
  * @param keyHeader the header that carries the key; empty to use the header from the settings
+ * @param waitsInTransaction whether the application itself has chosen {@link WhenInProgress#WAIT}. The default wait of a
+ *     header key does not apply inside a transaction
  * @param onErrorStatus what a returned error status does to the transaction; it is {@link OnErrorStatus#DEFAULT} only
  *     if neither the operation nor the settings specify a value
  * @param durability how records are stored; {@link Durability#AUTO} is replaced by a concrete value unless the records
@@ -58,6 +60,7 @@ public record Definition(
         List<String> payload,
         boolean includePrincipal,
         WhenInProgress whenInProgress,
+        boolean waitsInTransaction,
         Duration waitLimit,
         Duration retryAfter,
         WhenSucceeded whenSucceeded,
@@ -208,6 +211,9 @@ public record Definition(
                     choice(
                             "whenInProgress",
                             resolved(declared.whenInProgress(), skips, headerWait.isPresent() && !waitLimit.isZero())),
+                    override("whenInProgress")
+                            .map(WhenInProgress.WAIT.name()::equalsIgnoreCase)
+                            .orElse(declared.whenInProgress() == WhenInProgress.WAIT),
                     waitLimit,
                     retryAfter,
                     whenSucceeded,

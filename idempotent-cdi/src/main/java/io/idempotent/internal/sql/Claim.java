@@ -2,8 +2,11 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.sql;
 
+import java.util.Optional;
+
 import io.idempotent.internal.sql.Row.State;
 import io.idempotent.spi.Completion;
+import io.idempotent.spi.Owner;
 import io.idempotent.spi.Reservation;
 
 /**
@@ -15,14 +18,21 @@ import io.idempotent.spi.Reservation;
  * @param readsFirst whether the key's row is read before the insert is tried; see {@link Dialect#readsFirst}
  * @param recurs whether the key belongs to a periodic job, so that another transaction that changes its row counts as
  *     another run of the job
+ * @param released an attempt that is known to have released the key, although the transaction's snapshot may still show
+ *     it as running
  * @param onRowFound runs if the key turns out to have a row
  */
 public record Claim(
-        Reservation reservation, Completion presumed, boolean readsFirst, boolean recurs, Runnable onRowFound) {
+        Reservation reservation,
+        Completion presumed,
+        boolean readsFirst,
+        boolean recurs,
+        Optional<Owner> released,
+        Runnable onRowFound) {
 
     /** Creates a claim for a key that does not belong to a periodic job. */
     public Claim(Reservation reservation, Completion presumed, boolean readsFirst, Runnable onRowFound) {
-        this(reservation, presumed, readsFirst, false, onRowFound);
+        this(reservation, presumed, readsFirst, false, Optional.empty(), onRowFound);
     }
 
     /** Returns the parameters of {@link SqlStatement#CLAIM}. */

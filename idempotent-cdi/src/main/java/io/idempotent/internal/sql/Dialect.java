@@ -114,6 +114,14 @@ public interface Dialect {
 
     Fault fault(SQLException error);
 
+    /**
+     * Returns whether the error has aborted a transaction because another transaction has changed a row since the
+     * snapshot of the aborted one.
+     */
+    default boolean isSnapshotConflict(SQLException error) {
+        return false;
+    }
+
     // Timeouts
 
     /**
@@ -300,6 +308,11 @@ public interface Dialect {
      * not, or if the database cannot report that without waiting.
      */
     default boolean claimWouldWait(Session session, Digest digest) throws SQLException {
+        return false;
+    }
+
+    /** Returns whether the current transaction holds a lock on each row that it has read, until it ends. */
+    default boolean holdsReadLocks(Session session) throws SQLException {
         return false;
     }
 

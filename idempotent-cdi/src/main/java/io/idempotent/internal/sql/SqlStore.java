@@ -21,6 +21,8 @@ import io.idempotent.internal.store.HintedStore;
 import io.idempotent.internal.store.JobStore;
 import io.idempotent.internal.store.KeyHint;
 import io.idempotent.internal.store.LruMaps;
+import io.idempotent.internal.store.RecordWatch;
+import io.idempotent.internal.store.StaleSnapshotException;
 import io.idempotent.internal.store.TransactionGuard;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Bytes;
@@ -39,7 +41,13 @@ import io.idempotent.spi.Transition;
  * commits together with the business data or not at all. All times come from the database's clock. Thread-safe.
  */
 public final class SqlStore
-        implements HintedStore, AsyncCommit.Store, BatchStore, JobStore, TransactionGuard.Source, ChildKeyUse.Store {
+        implements HintedStore,
+                AsyncCommit.Store,
+                BatchStore,
+                JobStore,
+                TransactionGuard.Source,
+                RecordWatch.Source,
+                ChildKeyUse.Store {
 
     private final SqlDatabase database;
     private final RecentKeys recentKeys = new RecentKeys();
@@ -109,12 +117,26 @@ public final class SqlStore
             if (confirmed.isPresent()) {
                 return confirmed.get();
             }
-            Claim claim = newClaim(reservation, presumed, hint);
+            return claim(newClaim(reservation, presumed, hint));
+        } catch (Exception failure) {
+            return failedClaim(failure);
+        }
+    }
+
+    Acquisition claim(Claim claim) {
+        try {
             return counted(
                     database.inCallersTransaction(session -> database.dialect().claim(session, claim)));
-        } catch (Exception failure) {
-            return Acquisition.unavailable(database.reported(failure));
+        } catch (SQLException | RuntimeException failure) {
+            return failedClaim(failure);
         }
+    }
+
+    private Acquisition failedClaim(Exception failure) {
+        Exception reported = database.reported(failure);
+        return RedactedSqlError.databaseErrors(failure).stream().anyMatch(database.dialect()::isSnapshotConflict)
+                ? StaleSnapshotException.ofAbort(reported)
+                : Acquisition.unavailable(reported);
     }
 
     private Claim newClaim(Reservation reservation, Completion presumed, KeyHint hint) throws Exception {
@@ -122,7 +144,12 @@ public final class SqlStore
         boolean readsFirst =
                 database.dialect().readsFirst(recentKeys.forClaim(digest, hint), true, database::isSerializable);
         return new Claim(
-                reservation, presumed, readsFirst, hint == KeyHint.RECURRING, () -> recentKeys.rowFound(digest));
+                reservation,
+                presumed,
+                readsFirst,
+                hint == KeyHint.RECURRING,
+                Optional.empty(),
+                () -> recentKeys.rowFound(digest));
     }
 
     @Override
@@ -136,7 +163,7 @@ public final class SqlStore
                     .map(this::counted)
                     .toList();
         } catch (Exception failure) {
-            return List.of(Acquisition.unavailable(database.reported(failure)));
+            return List.of(failedClaim(failure));
         }
     }
 
@@ -377,6 +404,11 @@ public final class SqlStore
     @Override
     public TransactionGuard guard() {
         return new SqlTransactionGuard(database);
+    }
+
+    @Override
+    public RecordWatch watch() {
+        return new SqlRecordWatch(this);
     }
 
     @Override

@@ -44,6 +44,7 @@ import io.idempotent.calls.Steps;
 import io.idempotent.testing.Application;
 import io.idempotent.testing.Eventually;
 import io.idempotent.testing.JtaServer;
+import io.idempotent.testing.LogBook;
 import io.idempotent.testing.OtherThread;
 import io.idempotent.testing.RedisProcess;
 import io.idempotent.testing.TestDatabase;
@@ -257,9 +258,12 @@ class JoinedCallsTest {
     }
 
     /** No further try in this transaction could see the first call's result. */
-    @Test
-    void duplicateOfACallAfterItsSnapshot_mustRetryItsTransaction() throws Exception {
-        try (Application application = start(TestDatabase.H2, "", 20, TransactionIsolation.SERIALIZABLE);
+    @Tag("databases")
+    @ParameterizedTest
+    @CsvSource({"H2,SERIALIZABLE", "POSTGRESQL,REPEATABLE_READ", "MARIADB,REPEATABLE_READ"})
+    void duplicateOfACallAfterItsSnapshot_mustRetryItsTransaction(TestDatabase database, TransactionIsolation isolation)
+            throws Exception {
+        try (Application application = start(database, "", 20, isolation);
                 OtherThread other = new OtherThread()) {
             Facade facade = application.bean(Facade.class);
             String order = anyOrder();
@@ -269,10 +273,53 @@ class JoinedCallsTest {
                         facade.book(anyOrder(), true);
                         other.does(() -> facade.book(order, false));
                         return facade.book(order, false);
-                    }));
+                    }))
+                    .withMessageContainingAll("snapshot", "Retry in a new transaction", "READ COMMITTED");
 
             facade.book(order, false);
             assertThat(application.bean(Ledger.class).rows(order)).isOne();
+        }
+    }
+
+    @Test
+    void duplicateOfACallAfterItsSnapshot_getsTheResultUnderWait_withAWarning() throws Exception {
+        try (LogBook log = LogBook.open();
+                Application application = start(TestDatabase.H2, "", 20, TransactionIsolation.SERIALIZABLE);
+                OtherThread other = new OtherThread()) {
+            Facade facade = application.bean(Facade.class);
+            Desk desk = application.bean(Desk.class);
+            String order = anyOrder();
+
+            facade.within(() -> {
+                facade.book(anyOrder(), true);
+                Receipt first = other.does(() -> desk.bookWaiting(order, BigDecimal.ONE));
+                return assertThat(desk.bookWaiting(order, BigDecimal.ONE)).isEqualTo(first);
+            });
+
+            assertThat(log.warnings()).anyMatch(warning -> warning.startsWith("IDEMPOTENT-731"));
+        }
+    }
+
+    /** The duplicate has read the row of the first call, and InnoDB locks what a serializable transaction reads. */
+    @Tag("databases")
+    @Test
+    void duplicateThatBlocksTheFirstCall_doesNotWait() throws Exception {
+        try (LogBook log = LogBook.open();
+                Application application = start(TestDatabase.MARIADB, "", 20, TransactionIsolation.SERIALIZABLE);
+                OtherThread other = new OtherThread()) {
+            Facade facade = application.bean(Facade.class);
+            Desk desk = application.bean(Desk.class);
+            String order = anyOrder();
+            application
+                    .bean(Steps.class)
+                    .on(
+                            order,
+                            () -> assertInProgress(
+                                    other, () -> facade.within(() -> desk.bookWaiting(order, BigDecimal.ONE))));
+
+            desk.bookWaiting(order, BigDecimal.ONE);
+
+            assertThat(log.warnings()).anyMatch(warning -> warning.matches("IDEMPOTENT-730.*SERIALIZABLE.*"));
         }
     }
 

@@ -3,8 +3,10 @@
 package io.idempotent.calls.transactions;
 
 import java.math.BigDecimal;
+import java.time.Duration;
 import java.time.LocalDate;
 import java.util.Map;
+import java.util.concurrent.Future;
 
 import io.idempotent.TransactionLostException;
 import io.idempotent.calls.Desk;
@@ -99,6 +101,32 @@ class PortableCallsTest {
         assertThat(ledger.rows("before"))
                 .isEqualTo(ledger.rows("after"))
                 .isEqualTo(database == TestDatabase.DERBY ? 0 : 1);
+    }
+
+    /**
+     * The first run ends between the duplicate's lock timeout of one second and its check for a lock, which takes
+     * another second. No latch can mark that moment, but the assertions also hold if the first run misses it.
+     */
+    @Test
+    void jobThatEndsJustAfterTheLockTimeout_isNotRunAgain_andItsCallerCommits() throws Exception {
+        Jobs jobs = application.bean(Jobs.class);
+        LocalDate day = LocalDate.of(2026, 2, 2);
+        Duration hold = Duration.ofMillis(database == TestDatabase.DERBY ? 0 : 1500);
+        try (OtherThread other = new OtherThread()) {
+            Future<Long> duplicate = facade.within(() -> {
+                jobs.closeDay(day);
+                Future<Long> begun = other.begins(() -> facade.within(() -> {
+                    jobs.closeDay(day);
+                    return ledger.add("after the lock");
+                }));
+                Thread.sleep(hold.toMillis());
+                return begun;
+            });
+            duplicate.get();
+        }
+
+        assertThat(ledger.rows(day.toString())).isOne();
+        assertThat(ledger.rows("after the lock")).isOne();
     }
 
     private void writeAround(Jobs jobs, LocalDate day) throws Exception {

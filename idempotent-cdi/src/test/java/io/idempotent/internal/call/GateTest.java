@@ -205,12 +205,13 @@ public class GateTest {
     }
 
     @Test
-    void withinATransaction_nobodyWaits() {
+    void withinATransaction_aDuplicateWaitsUpToItsLimit() {
         application.waiting(Duration.ofSeconds(2));
         store.onAcquire(any -> new Acquisition.InProgress(Duration.ofSeconds(9)));
         application.transactions.begin();
+        long begin = application.ticker.getAsLong();
         assertThatExceptionOfType(OperationInProgressException.class).isThrownBy(this::call);
-        assertThat(store.reservations).hasSize(1);
+        assertThat(Duration.ofNanos(application.ticker.getAsLong() - begin)).hasSeconds(2);
     }
 
     @Test

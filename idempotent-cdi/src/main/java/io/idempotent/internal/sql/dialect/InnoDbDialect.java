@@ -356,6 +356,16 @@ abstract class InnoDbDialect extends StandardDialect {
     }
 
     @Override
+    public boolean isSnapshotConflict(SQLException error) {
+        return error.getErrorCode() == ROW_CHANGED_SINCE_SNAPSHOT;
+    }
+
+    @Override
+    public boolean holdsReadLocks(Session session) throws SQLException {
+        return session.connection().getTransactionIsolation() == Connection.TRANSACTION_SERIALIZABLE;
+    }
+
+    @Override
     public String serverName(Session session) throws SQLException {
         return query(session.connection(), "SELECT CONCAT_WS('/', @@hostname, @@port, DATABASE())");
     }

@@ -51,7 +51,9 @@ final class MariaDbDialect extends InnoDbDialect {
         if (statement.equals(SqlStatement.CLAIM) || statement.equals(MariaDbBatch.INSERT_RETURNING)) {
             return waiting("0", statement.template());
         }
-        return statement.equals(ADD_EXPIRED_LEASE) ? waiting("1", statement.template()) : statement.template();
+        return statement.equals(ADD_EXPIRED_LEASE) || statement.equals(SqlStatement.DISCARD)
+                ? waiting("1", statement.template())
+                : statement.template();
     }
 
     /**

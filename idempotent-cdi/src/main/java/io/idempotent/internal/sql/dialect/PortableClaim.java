@@ -49,6 +49,10 @@ final class PortableClaim {
      * reply is "unavailable". Otherwise the caller might skip the call and commit, although its earlier work is lost.
      */
     Acquisition run() throws SQLException {
+        return run(true);
+    }
+
+    private Acquisition run(boolean mayTryAgain) throws SQLException {
         try {
             return rounds();
         } catch (SQLException failure) {
@@ -60,10 +64,22 @@ final class PortableClaim {
             if (fault == Fault.LOCKED && dialect.isLockedByCall(session, digest)) {
                 return IN_PROGRESS;
             }
-            // Fail instead of trying the claim again. The check above may have locked the key's row, and that lock is
-            // released only when the caller's transaction rolls back.
+            if (fault == Fault.LOCKED && mayTryAgain && !isReserved()) {
+                // The transaction that held the key has ended during the check above.
+                return run(false);
+            }
             throw failure;
         }
+    }
+
+    /**
+     * Returns whether a running call has reserved the key. The claim must then fail: the check for a lock may have
+     * locked that call's row, and only a rollback of the caller's transaction releases the row in time.
+     */
+    private boolean isReserved() throws SQLException {
+        return dialect.read(session, digest)
+                .filter(row -> row.state() == State.IN_PROGRESS)
+                .isPresent();
     }
 
     private Acquisition rounds() throws SQLException {

@@ -270,6 +270,11 @@ final class PostgresDialect extends StandardDialect {
     }
 
     @Override
+    public boolean isSnapshotConflict(SQLException error) {
+        return "40001".equals(error.getSQLState());
+    }
+
+    @Override
     public boolean complete(Session session, Parameters completion) throws SQLException {
         return session.isOwn() ? super.complete(session, completion) : completions.ofReservation(session, completion);
     }

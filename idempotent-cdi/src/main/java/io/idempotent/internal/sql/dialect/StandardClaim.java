@@ -7,14 +7,19 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
+import io.idempotent.internal.settings.Message;
+import io.idempotent.internal.settings.Problem;
+import io.idempotent.internal.settings.Warnings;
 import io.idempotent.internal.sql.Claim;
 import io.idempotent.internal.sql.Dialect;
+import io.idempotent.internal.sql.Dialect.Fault;
 import io.idempotent.internal.sql.Parameters;
 import io.idempotent.internal.sql.Row;
 import io.idempotent.internal.sql.Row.State;
 import io.idempotent.internal.sql.Session;
 import io.idempotent.internal.sql.SqlDatabase;
 import io.idempotent.internal.sql.SqlStatement;
+import io.idempotent.internal.store.StaleSnapshotException;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Digest;
 
@@ -47,6 +52,15 @@ class StandardClaim {
         /** The insert was rejected, because the key has a committed row. */
         DUPLICATE,
         LOCKED
+    }
+
+    /** The result of trying to delete a key's released or expired row. */
+    private enum Discard {
+        DONE,
+        /** Another transaction has locked, changed or removed the row. */
+        MISSED,
+        /** The deletion waited too long for the transaction of a rejected duplicate. Only the statement has failed. */
+        TIMED_OUT
     }
 
     final Session session;
@@ -85,24 +99,26 @@ class StandardClaim {
             }
             claim.onRowFound().run();
             Optional<Row> row = dialect.read(session, digest);
-            if (row.isPresent() && !row.get().canBeTakenOver()) {
+            boolean isReleased = row.isPresent()
+                    && claim.released().equals(Optional.of(row.get().owner()));
+            if (row.isPresent() && !row.get().canBeTakenOver() && !isReleased) {
                 return row.get().replyTo(claim.reservation());
             }
             if (row.isEmpty() && insert == Insert.DUPLICATE) {
-                return claim.recurs()
-                        ? IN_PROGRESS
-                        : unavailable(
-                                "Another call with this key has committed since this transaction took its snapshot,"
-                                        + " or the table has a unique constraint besides those of the schema script");
+                return claim.recurs() ? IN_PROGRESS : StaleSnapshotException.ofInvisibleRow();
             }
             if (!lockKey()) {
                 return IN_PROGRESS;
             }
-            if (row.isPresent() && discard(row.get())) {
-                tookOver = row.get().state() == State.IN_PROGRESS;
-            } else if (row.isPresent() && isSafeFromPurge(row.get()) && countsAsHeld(row.get())) {
+            if (row.isEmpty()) {
+                continue;
+            }
+            Discard discard = discard(row.get());
+            if (discard == Discard.DONE) {
+                tookOver = row.get().state() == State.IN_PROGRESS && !isReleased;
+            } else if (discard == Discard.TIMED_OUT || (isSafeFromPurge(row.get()) && countsAsHeld(row.get()))) {
                 return IN_PROGRESS;
-            } else if (row.isPresent()) {
+            } else {
                 // The old row could not be deleted, possibly because the purge has locked or removed it. Wait briefly
                 // and try again. If a call holds the key instead, the next insert shows that.
                 SqlDatabase.pause(round);
@@ -165,16 +181,26 @@ class StandardClaim {
         return true;
     }
 
-    /**
-     * Deletes a released or expired row to make room for the claim's row. Returns false if another transaction has
-     * locked or removed the row.
-     */
-    private boolean discard(Row row) throws SQLException {
+    /** Deletes a released or expired row to make room for the claim's row. */
+    private Discard discard(Row row) throws SQLException {
         List<Long> unlocked = session.find(
                 SqlStatement.UNLOCKED,
                 found -> found.getLong(1),
                 Parameters.of("ids", row.fence().row()));
-        return !unlocked.isEmpty() && delete(row);
+        try {
+            return !unlocked.isEmpty() && delete(row) ? Discard.DONE : Discard.MISSED;
+        } catch (SQLException failure) {
+            if (dialect.fault(failure) != Fault.LOCKED) {
+                throw failure;
+            }
+            Warnings.log(new Problem(
+                    Message.OLD_RECORD_LOCKED,
+                    "operation '" + claim.reservation().origin().operation() + "'",
+                    "a call counts as in progress, because the open transaction of a duplicate locks the key's old"
+                            + " record. Under SKIP, neither call may run. End such transactions sooner, or use"
+                            + " REQUIRES_NEW"));
+            return Discard.TIMED_OUT;
+        }
     }
 
     /** Deletes a row that this transaction has locked. */

@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.internal.sql;
+
+import java.sql.SQLException;
+import java.util.Optional;
+
+import io.idempotent.internal.sql.Row.State;
+import io.idempotent.internal.store.RecordWatch;
+import io.idempotent.spi.Acquisition;
+import io.idempotent.spi.Completion;
+import io.idempotent.spi.Digest;
+import io.idempotent.spi.Owner;
+import io.idempotent.spi.Reservation;
+
+/** Reads a key's row for a duplicate that runs inside a transaction. */
+record SqlRecordWatch(SqlStore store) implements RecordWatch {
+
+    @Override
+    public Optional<Sighting> read(Reservation reservation) {
+        SqlDatabase database = store.database();
+        try {
+            return Optional.of(database.read(session -> database.dialect().read(session, reservation.digest()))
+                    .map(row -> sighting(row, reservation))
+                    .orElseGet(Sighting.Free::new));
+        } catch (Exception failure) {
+            RedactedSqlError.log(System.Logger.Level.DEBUG, "The record of a first call could not be read", failure);
+            return Optional.empty();
+        }
+    }
+
+    private static Sighting sighting(Row row, Reservation reservation) {
+        if (row.state().isReleased()) {
+            return new Sighting.Released(row.owner(), row.state().committed());
+        }
+        return row.canBeTakenOver() ? new Sighting.Free() : new Sighting.Taken(row.replyTo(reservation));
+    }
+
+    @Override
+    public Acquisition claimAfter(Owner released, Reservation reservation, Completion presumed) {
+        return store.claim(new Claim(reservation, presumed, true, false, Optional.of(released), () -> {}));
+    }
+
+    @Override
+    public boolean isCompletedInSnapshot(Digest digest) {
+        return inCallersTransaction(session -> store.database()
+                .dialect()
+                .read(session, digest)
+                .filter(row -> row.state() == State.SUCCEEDED && !row.canBeTakenOver())
+                .isPresent());
+    }
+
+    @Override
+    public boolean blocksFirstCall() {
+        return inCallersTransaction(store.database().dialect()::holdsReadLocks);
+    }
+
+    private boolean inCallersTransaction(Session.SqlFunction<Session, Boolean> check) {
+        try {
+            return store.database().inCallersTransaction(check);
+        } catch (SQLException failure) {
+            throw new IllegalStateException(
+                    "The database failed a check of the transaction",
+                    store.database().reported(failure));
+        }
+    }
+}

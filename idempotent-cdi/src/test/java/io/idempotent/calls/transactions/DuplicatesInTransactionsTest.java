@@ -1,0 +1,379 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.calls.transactions;
+
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.transaction.Transactional;
+import jakarta.transaction.Transactional.TxType;
+
+import io.agroal.api.configuration.AgroalConnectionFactoryConfiguration.TransactionIsolation;
+import io.idempotent.Idempotent;
+import io.idempotent.OperationInProgressException;
+import io.idempotent.Recovery;
+import io.idempotent.WhenInProgress;
+import io.idempotent.WhenSucceeded;
+import io.idempotent.calls.Desk;
+import io.idempotent.calls.Ledger;
+import io.idempotent.calls.Steps;
+import io.idempotent.calls.Steps.Step;
+import io.idempotent.calls.transactions.JoinedCallsTest.Facade;
+import io.idempotent.testing.Application;
+import io.idempotent.testing.Eventually;
+import io.idempotent.testing.JtaServer;
+import io.idempotent.testing.LogBook;
+import io.idempotent.testing.TestDatabase;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+/** Duplicates that meet the first call inside their caller's transaction, under {@code WAIT} and {@code SKIP}. */
+@Tag("databases")
+@ParameterizedClass
+@CsvSource({"H2,READ_COMMITTED", "POSTGRESQL,READ_COMMITTED", "MARIADB,READ_COMMITTED", "MARIADB,REPEATABLE_READ"})
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class DuplicatesInTransactionsTest {
+    private static final int CONNECTIONS = 6;
+
+    /** This is shorter than the {@code waitLimit}, so that a duplicate which waits in vain fails the test. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(50);
+
+    @Parameter(0)
+    TestDatabase database;
+
+    @Parameter(1)
+    TransactionIsolation isolation;
+
+    private Application application;
+    private Payments payments;
+    private Facade facade;
+    private Ledger ledger;
+
+    @ApplicationScoped
+    public static class Payments {
+        @Inject
+        Ledger ledger;
+
+        @Transactional
+        @Idempotent(key = "#{intent}", whenInProgress = WhenInProgress.WAIT, lease = "5m", waitLimit = "5m")
+        public long pay(String intent, Step step) throws Exception {
+            step.take();
+            return ledger.add(intent);
+        }
+
+        @Transactional(TxType.REQUIRES_NEW)
+        @Idempotent(key = "#{intent}", whenInProgress = WhenInProgress.WAIT, lease = "5m", waitLimit = "5m")
+        public long payApart(String intent, Step step) throws Exception {
+            step.take();
+            return ledger.add(intent);
+        }
+
+        @Transactional
+        @Idempotent(key = "#{intent}", whenInProgress = WhenInProgress.WAIT, waitLimit = "100ms")
+        public long payImpatiently(String intent, Step step) throws Exception {
+            step.take();
+            return ledger.add(intent);
+        }
+
+        /** Holds no connection until the step has ended. */
+        @Idempotent(
+                key = "#{intent}",
+                whenInProgress = WhenInProgress.WAIT,
+                recovery = Recovery.RETRY,
+                lease = "5m",
+                waitLimit = "5m")
+        public long payRemotely(String intent, Step step) throws Exception {
+            step.take();
+            return ledger.add(intent);
+        }
+
+        @Transactional
+        @Idempotent(key = "#{job}", whenInProgress = WhenInProgress.SKIP)
+        public void once(String job) throws SQLException {
+            ledger.add(job);
+        }
+
+        @Transactional
+        @Idempotent(key = "#{job}", whenInProgress = WhenInProgress.SKIP, whenSucceeded = WhenSucceeded.RUN_AGAIN)
+        public void exclusively(String job, Step step) throws Exception {
+            step.take();
+            ledger.add(job);
+        }
+    }
+
+    /** How the first call and its duplicate hold the key. */
+    enum Meeting {
+        CLAIM_MEETS_RESERVATION,
+        CLAIM_MEETS_CLAIM,
+        RESERVATION_MEETS_RESERVATION
+    }
+
+    @BeforeParameterizedClassInvocation(injectArguments = false)
+    void start() {
+        application = Application.start(
+                database,
+                JtaServer.isolatedPool(database.newUrl(), CONNECTIONS, isolation),
+                Map.of("idempotent.datasource", "default"),
+                Payments.class,
+                Facade.class,
+                Desk.class,
+                Steps.class,
+                Ledger.class);
+        application.execute(Ledger.table(database));
+        payments = application.bean(Payments.class);
+        facade = application.bean(Facade.class);
+        ledger = application.bean(Ledger.class);
+    }
+
+    @AfterParameterizedClassInvocation(injectArguments = false)
+    void stop() {
+        application.close();
+    }
+
+    /** A call on a thread of its own. */
+    private static final class Caller<T> {
+        private final FutureTask<T> result;
+        private final Thread thread;
+
+        Caller(Callable<T> call) {
+            result = new FutureTask<>(call);
+            thread = new Thread(result);
+            thread.setDaemon(true);
+            thread.start();
+        }
+
+        Caller<T> untilItWaitsOrEnds() {
+            Eventually.holds(
+                    TIMEOUT,
+                    () -> result.isDone()
+                            || Stream.of(thread.getStackTrace())
+                                    .anyMatch(frame -> frame.getClassName().endsWith(".Waiters")));
+            return this;
+        }
+
+        T get() throws Exception {
+            return result.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+        }
+    }
+
+    /** A step that holds its call until the test lets it go on or fail. */
+    private static final class Pause implements Step {
+        private final CountDownLatch reached = new CountDownLatch(1);
+        private final CompletableFuture<Boolean> fails = new CompletableFuture<>();
+
+        @Override
+        public void take() throws Exception {
+            reached.countDown();
+            if (fails.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
+                throw new IllegalStateException("The first call fails as planned");
+            }
+        }
+
+        <T> Caller<T> holds(Callable<T> call) throws InterruptedException {
+            Caller<T> caller = new Caller<>(call);
+            assertThat(reached.await(TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isTrue();
+            return caller;
+        }
+    }
+
+    private Callable<Long> first(Meeting meeting, String intent, Step step) {
+        return switch (meeting) {
+            case CLAIM_MEETS_RESERVATION -> () -> payments.pay(intent, step);
+            case CLAIM_MEETS_CLAIM -> () -> facade.within(() -> payments.pay(intent, step));
+            case RESERVATION_MEETS_RESERVATION -> () -> payments.payApart(intent, step);
+        };
+    }
+
+    private Caller<Long> duplicate(Meeting meeting, String intent, boolean readsBefore) {
+        return new Caller<>(() -> facade.within(() -> {
+                    ledger.add("checkout " + intent);
+                    if (readsBefore) {
+                        ledger.rows(intent);
+                    }
+                    return meeting == Meeting.RESERVATION_MEETS_RESERVATION
+                            ? payments.payApart(intent, () -> {})
+                            : payments.pay(intent, () -> {});
+                }))
+                .untilItWaitsOrEnds();
+    }
+
+    private static String anyKey() {
+        return UUID.randomUUID().toString();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void waitingDuplicate_getsTheResult_andItsCallerCommits(Meeting meeting) throws Exception {
+        String intent = anyKey();
+        Pause pause = new Pause();
+        try (LogBook log = LogBook.open()) {
+            Caller<Long> webhook = pause.holds(first(meeting, intent, pause));
+            Caller<Long> checkout = duplicate(meeting, intent, true);
+            pause.fails.complete(false);
+
+            assertThat(checkout.get()).isEqualTo(webhook.get());
+            assertThat(ledger.rows(intent)).isOne();
+            assertThat(ledger.rows("checkout " + intent)).isOne();
+            assertThat(log.warnings())
+                    .noneMatch(warning ->
+                            isolation == TransactionIsolation.READ_COMMITTED && warning.startsWith("IDEMPOTENT-73"));
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void firstCallFails_oneDuplicateRuns_andTheOtherGetsItsResult(Meeting meeting) throws Exception {
+        String intent = anyKey();
+        Pause pause = new Pause();
+        Caller<Long> webhook = pause.holds(first(meeting, intent, pause));
+        Caller<Long> checkout = duplicate(meeting, intent, false);
+        Caller<Long> secondClick = duplicate(meeting, intent, false);
+        pause.fails.complete(true);
+
+        assertThatThrownBy(webhook::get).hasCauseInstanceOf(IllegalStateException.class);
+        assertThat(checkout.get()).isEqualTo(secondClick.get());
+        assertThat(ledger.rows(intent)).isOne();
+    }
+
+    @Test
+    void waitLimit_rejectsTheDuplicate() throws Exception {
+        String intent = anyKey();
+        Pause pause = new Pause();
+        Caller<Long> webhook = pause.holds(() -> payments.payImpatiently(intent, pause));
+
+        assertThatThrownBy(() -> facade.within(() -> payments.payImpatiently(intent, () -> {})))
+                .isInstanceOf(OperationInProgressException.class);
+        pause.fails.complete(false);
+        assertThat(webhook.get()).isEqualTo(payments.payImpatiently(intent, () -> {}));
+    }
+
+    @Test
+    void callThatWouldWaitForItself_isRejectedAtOnce() {
+        String nested = anyKey();
+        String suspended = anyKey();
+
+        assertThatThrownBy(
+                        new Caller<>(() -> payments.payApart(nested, () -> payments.payApart(nested, () -> {})))::get)
+                .hasCauseInstanceOf(OperationInProgressException.class);
+        assertThatThrownBy(new Caller<>(() -> facade.within(() -> {
+                    payments.pay(suspended, () -> {});
+                    return facade.apart(() -> payments.pay(suspended, () -> {}));
+                }))::get)
+                .hasCauseInstanceOf(OperationInProgressException.class);
+    }
+
+    /** The first call needs a connection, and all but one of them belong to duplicates when an unrelated call starts. */
+    @Test
+    void duplicatesThatExhaustThePool_giveWay() throws Exception {
+        String intent = anyKey();
+        Pause pause = new Pause();
+        Pause unrelated = new Pause();
+        try (LogBook log = LogBook.open()) {
+            Caller<Long> webhook = pause.holds(() -> payments.payRemotely(intent, pause));
+            List<Caller<Long>> checkouts = new ArrayList<>();
+            for (int i = 1; i < CONNECTIONS; i++) {
+                checkouts.add(new Caller<>(() -> facade.within(() -> {
+                            ledger.add("checkout");
+                            return payments.payRemotely(intent, () -> {});
+                        }))
+                        .untilItWaitsOrEnds());
+            }
+            Caller<Long> other = unrelated.holds(() -> facade.within(() -> {
+                long id = ledger.add("unrelated");
+                unrelated.take();
+                return id;
+            }));
+            Eventually.holds(TIMEOUT, () -> checkouts.stream().anyMatch(checkout -> checkout.result.isDone()));
+            pause.fails.complete(false);
+
+            long result = webhook.get();
+            unrelated.fails.complete(false);
+            other.get();
+            for (Caller<Long> checkout : checkouts) {
+                try {
+                    assertThat(checkout.get()).isEqualTo(result);
+                } catch (ExecutionException rejected) {
+                    assertThat(rejected).hasCauseInstanceOf(OperationInProgressException.class);
+                }
+            }
+            assertThat(ledger.rows(intent)).isOne();
+            assertThat(log.warnings()).anyMatch(warning -> warning.startsWith("IDEMPOTENT-730"));
+        }
+    }
+
+    @Test
+    void skip_afterAnotherRunSinceTheFirstRead_leavesTheTransactionUsable() throws Exception {
+        String job = anyKey();
+
+        facade.within(() -> {
+            ledger.rows(job);
+            new Caller<>(() -> {
+                        payments.once(job);
+                        return job;
+                    })
+                    .get();
+            payments.once(job);
+            return ledger.add("after " + job);
+        });
+
+        assertThat(ledger.rows(job)).isOne();
+        assertThat(ledger.rows("after " + job)).isOne();
+    }
+
+    /** On InnoDB, the rejected insert of the first duplicate locks the record that the next run has to replace. */
+    @Test
+    void skip_besideTheOpenTransactionOfADuplicate_runsOrWarns_andCommits() throws Exception {
+        String job = anyKey();
+        Pause running = new Pause();
+        Pause open = new Pause();
+        Caller<String> first = running.holds(() -> {
+            payments.exclusively(job, running);
+            return job;
+        });
+        Caller<String> skipped = open.holds(() -> facade.within(() -> {
+            payments.exclusively(job, () -> {});
+            open.take();
+            return job;
+        }));
+        running.fails.complete(false);
+        first.get();
+
+        try (LogBook log = LogBook.open()) {
+            facade.within(() -> {
+                payments.exclusively(job, () -> {});
+                return ledger.add("after " + job);
+            });
+
+            boolean hasWarned = log.warnings().stream().anyMatch(warning -> warning.startsWith("IDEMPOTENT-732"));
+            assertThat(ledger.rows(job)).isEqualTo(hasWarned ? 1 : 2);
+            assertThat(ledger.rows("after " + job)).isOne();
+        } finally {
+            open.fails.complete(false);
+            skipped.get();
+        }
+    }
+}
