@@ -69,6 +69,7 @@ import org.eclipse.microprofile.config.ConfigProvider;
  * @param numbers issues document numbers, if there is a database
  * @param records gives operators access to the records, if there is a database
  * @param monitoring reports the health and activity of the library
+ * @param registerMeters registers the meters with Micrometer, if the application uses it
  * @param shutdown waits for running calls
  * @param resources the resources to close when the application stops, in this order
  */
@@ -81,6 +82,7 @@ record Bootstrap(
         Optional<DocumentNumbers> numbers,
         Optional<Supplier<IdempotencyRecords>> records,
         Monitoring monitoring,
+        Runnable registerMeters,
         GracefulShutdown shutdown,
         List<AutoCloseable> resources) {
     private static final Clock CLOCK = Clock.systemUTC();
@@ -132,8 +134,12 @@ record Bootstrap(
         close(resources);
     }
 
-    /** Checks the database now that the application's migrations have run, unless it has been checked before. */
+    /**
+     * Registers the meters and checks the database, unless that has been done before. Both wait for the application's
+     * startup code, which may configure the meter registry and migrate the database.
+     */
     void applicationStarted() {
+        registerMeters.run();
         stores.databases().ifPresent(databases -> failDeployment(databases.applicationStarted()));
     }
 
@@ -258,6 +264,7 @@ record Bootstrap(
                 databases.map(all -> series -> next(all, series)),
                 databases.map(all -> all::records),
                 monitoring,
+                () -> micrometer.ifPresent(present -> present.applicationStarted()),
                 shutdown,
                 List.copyOf(resources)));
     }

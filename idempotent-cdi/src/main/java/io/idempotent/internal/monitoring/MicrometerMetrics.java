@@ -29,10 +29,14 @@ import io.micrometer.core.instrument.Tag;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
+import io.micrometer.core.instrument.config.MeterFilter;
 
 /**
  * Publishes the {@link Metrics} to the application's {@code MeterRegistry} bean. It is thread-safe, and is loaded only
  * if Micrometer is on the class path.
+ *
+ * <p>Micrometer applies common tags and other filters only to the meters that are registered after them. So no meter is
+ * registered until the application's startup code has run, and the events of earlier calls wait until then.
  */
 public final class MicrometerMetrics implements Consumer<IdempotencyEvent>, AutoCloseable {
     /**
@@ -41,6 +45,15 @@ public final class MicrometerMetrics implements Consumer<IdempotencyEvent>, Auto
      * then.
      */
     private static final Duration REFRESH = Duration.ofSeconds(1);
+
+    /**
+     * How long the meters wait for the application to start. Some servers never report the start of an application that
+     * has no web module.
+     */
+    private static final Duration MAX_STARTUP = Duration.ofMinutes(1);
+
+    /** The maximum number of events that wait for the application to start. One more ends the wait. */
+    private static final int MAX_EARLY_EVENTS = 10_000;
 
     private static final Pattern DURATION_NAME = Pattern.compile("idempotent[._]call[._]duration([._]seconds)?");
     private static final Duration[] BUCKETS = Metrics.BOUNDARIES.stream()
@@ -56,7 +69,13 @@ public final class MicrometerMetrics implements Consumer<IdempotencyEvent>, Auto
      */
     private final Map<Series, Meter> observed = new HashMap<>();
 
-    private volatile MeterRegistry registry;
+    private final List<IdempotencyEvent> earlyEvents = new ArrayList<>();
+    private final long createdAt = System.nanoTime();
+    private volatile boolean isPublishing;
+    private volatile boolean hasApplicationStarted;
+
+    private final Set<MeterRegistry> deniedBridges = new HashSet<>();
+    private final MeterRegistry registry;
     private volatile List<Instrument> instruments = List.of();
 
     private record Series(Instrument instrument, Map<String, String> attributes) {
@@ -87,21 +106,26 @@ public final class MicrometerMetrics implements Consumer<IdempotencyEvent>, Auto
 
     /**
      * Stops publishing to the Micrometer registry that forwards meters to OpenTelemetry (the bridge), if the library
-     * also publishes to OpenTelemetry directly. Otherwise each call would be counted twice. Quarkus adds the bridge
-     * only after the library has registered its meters. So those meters are removed, and registered again with all
-     * registries except the bridge.
+     * also publishes to OpenTelemetry directly. Otherwise each call would be counted twice. The bridge gets a filter
+     * that denies the library's meters, so that they still pass the filters of the composite registry around it. Quarkus
+     * may add the bridge after the library has registered its meters, so those are removed and registered again.
      */
-    private void leaveBridge() {
-        if (!hasTelemetry || parts(registry).noneMatch(MicrometerMetrics::isBridge)) {
-            return;
+    private void leaveBridges() {
+        for (MeterRegistry part : parts(registry).toList()) {
+            if (hasTelemetry && isBridge(part) && deniedBridges.add(part)) {
+                removeMeters();
+                Set<String> own = new HashSet<>(Set.of(Metrics.DURATION_DESCRIPTION));
+                instruments.forEach(instrument -> own.add(instrument.description()));
+                part.config().meterFilter(MeterFilter.deny(id -> own.contains(id.getDescription())));
+            }
         }
+    }
+
+    private void removeMeters() {
         observed.values().forEach(registry::remove);
         observed.clear();
         timers.values().forEach(timer -> timer.ifPresent(registry::remove));
         timers.clear();
-        CompositeMeterRegistry others = new CompositeMeterRegistry();
-        parts(registry).filter(part -> !isBridge(part)).forEach(others::add);
-        registry = others;
     }
 
     private static Stream<MeterRegistry> parts(MeterRegistry registry) {
@@ -119,13 +143,35 @@ public final class MicrometerMetrics implements Consumer<IdempotencyEvent>, Auto
     }
 
     /**
-     * Registers a Micrometer meter for each combination of attributes that these metrics have now. It also schedules a
-     * periodic refresh, which registers meters for combinations that appear later.
+     * Sets the metrics to publish, and schedules a periodic refresh. Once the application has started, each refresh
+     * registers a Micrometer meter for each new combination of attributes that these metrics have.
      */
     public synchronized void observe(List<Instrument> all, Background background) {
         instruments = all;
+        background.repeat("The refresh of Micrometer's gauges", REFRESH, () -> {
+            if (isPublishing || System.nanoTime() - createdAt > MAX_STARTUP.toNanos()) {
+                publish();
+            }
+        });
+    }
+
+    /**
+     * Registers the meters, now that the application's startup code has configured the registry. If the startup took so
+     * long that the meters are already registered, they are replaced, so that the application's filters apply.
+     */
+    public synchronized void applicationStarted() {
+        if (!hasApplicationStarted) {
+            hasApplicationStarted = true;
+            removeMeters();
+            publish();
+        }
+    }
+
+    private synchronized void publish() {
+        isPublishing = true;
         refresh();
-        background.repeat("The refresh of Micrometer's gauges", REFRESH, this::refresh);
+        earlyEvents.forEach(this::record);
+        earlyEvents.clear();
     }
 
     private synchronized void refresh() {
@@ -134,7 +180,7 @@ public final class MicrometerMetrics implements Consumer<IdempotencyEvent>, Auto
             instrument.series().get().keySet().forEach(attributes -> current.add(new Series(instrument, attributes)));
         }
         try {
-            leaveBridge();
+            leaveBridges();
             observed.forEach((series, meter) -> {
                 if (!current.contains(series)) {
                     registry.remove(meter);
@@ -174,6 +220,21 @@ public final class MicrometerMetrics implements Consumer<IdempotencyEvent>, Auto
      */
     @Override
     public void accept(IdempotencyEvent event) {
+        if (isPublishing) {
+            record(event);
+        } else {
+            recordLater(event);
+        }
+    }
+
+    private synchronized void recordLater(IdempotencyEvent event) {
+        earlyEvents.add(event);
+        if (isPublishing || earlyEvents.size() > MAX_EARLY_EVENTS) {
+            publish();
+        }
+    }
+
+    private void record(IdempotencyEvent event) {
         Tags tags = Tags.of(Metrics.OPERATION, event.operation(), Metrics.OUTCOME, Metrics.word(event.outcome()));
         Optional.ofNullable(timers.get(tags))
                 .orElseGet(() -> addTimer(tags))

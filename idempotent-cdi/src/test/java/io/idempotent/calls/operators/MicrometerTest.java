@@ -6,7 +6,10 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
 
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.context.Initialized;
 import jakarta.enterprise.event.Observes;
+import jakarta.enterprise.event.Startup;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
 
@@ -20,6 +23,7 @@ import io.idempotent.testing.Application;
 import io.idempotent.testing.Eventually;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
+import io.micrometer.core.instrument.config.MeterFilter;
 import io.micrometer.core.instrument.search.Search;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.opentelemetry.api.OpenTelemetry;
@@ -45,14 +49,46 @@ class MicrometerTest {
     }
 
     @Test
+    void filtersFromStartupCode_reachAllMeters_alsoThatOfAnEarlierCall() {
+        try (Application application = Application.start(MEMORY, Registries.class, StartupFilters.class)) {
+            MeterRegistry registry = application.bean(Registries.class).direct;
+
+            assertThat(registry.getMeters())
+                    .allSatisfy(
+                            meter -> assertThat(meter.getId().getTag("region")).isEqualTo("eu"));
+            assertThat(registry.find("idempotent.calls.waiting").gauge()).isNotNull();
+            assertThat(registry.find("idempotent.lease.renewals").meters()).isEmpty();
+            assertThat(registry.get("idempotent.call.duration").timer().count()).isOne();
+        }
+    }
+
+    @Test
+    void metersExistBeforeTheFirstCall() {
+        try (Application application = Application.start(MEMORY, Registries.class)) {
+            assertThat(application
+                            .bean(Registries.class)
+                            .direct
+                            .find("idempotent.calls.waiting")
+                            .gauge())
+                    .isNotNull();
+        }
+    }
+
+    @Test
     void bridgeToOpenTelemetry_isLeftOut_evenIfItComesLater() throws Exception {
         try (Application application = Application.start(MEMORY, Registries.class, Tracing.class)) {
             Registries registries = application.bean(Registries.class);
             registries.all.add(registries.bridge);
+            registries.all.config().commonTags("region", "eu");
 
             pay(application);
 
-            assertThat(registries.direct.get("idempotent.call.duration").timer().count())
+            assertThat(registries
+                            .direct
+                            .get("idempotent.call.duration")
+                            .tag("region", "eu")
+                            .timer()
+                            .count())
                     .isOne();
             assertThat(registries.bridge.getMeters()).isEmpty();
         }
@@ -97,6 +133,22 @@ class MicrometerTest {
 
         @Produces
         final CompositeMeterRegistry all = new CompositeMeterRegistry().add(direct);
+    }
+
+    @Singleton
+    static class StartupFilters {
+        void first(
+                @Observes @Initialized(ApplicationScoped.class) Object event,
+                Idempotency idempotency,
+                MeterRegistry registry)
+                throws Exception {
+            idempotency.operation("migrate").build().key("1").run(() -> {});
+            registry.config().commonTags("region", "eu");
+        }
+
+        void later(@Observes Startup event, MeterRegistry registry) {
+            registry.config().meterFilter(MeterFilter.denyNameStartsWith("idempotent.lease"));
+        }
     }
 
     @Singleton
