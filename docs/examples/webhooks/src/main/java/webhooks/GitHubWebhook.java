@@ -57,6 +57,11 @@ public class GitHubWebhook {
     @Provider
     public static class Verifier extends SignatureFilter {
         @Override
+        protected int maxBody() {
+            return 25 * MEBIBYTE;
+        }
+
+        @Override
         protected boolean isSigned(byte[] body, ContainerRequestContext request) throws GeneralSecurityException {
             Mac mac = Mac.getInstance("HmacSHA256");
             mac.init(new SecretKeySpec(setting("github.secret").getBytes(StandardCharsets.UTF_8), "HmacSHA256"));

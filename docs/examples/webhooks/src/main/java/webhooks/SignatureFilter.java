@@ -14,9 +14,14 @@ import org.eclipse.microprofile.config.ConfigProvider;
 
 /** Verifies the raw body before the library reads the key, and hands it on to the method. */
 public abstract class SignatureFilter implements ContainerRequestFilter {
-    private static final int MAX_BODY = 1024 * 1024;
+    protected static final int MEBIBYTE = 1024 * 1024;
 
     protected abstract boolean isSigned(byte[] body, ContainerRequestContext request) throws GeneralSecurityException;
+
+    /** Returns the size of the largest body that the sender delivers, in bytes. */
+    protected int maxBody() {
+        return MEBIBYTE;
+    }
 
     protected static String setting(String name) {
         return ConfigProvider.getConfig().getValue(name, String.class);
@@ -24,10 +29,10 @@ public abstract class SignatureFilter implements ContainerRequestFilter {
 
     @Override
     public void filter(ContainerRequestContext request) throws IOException {
-        byte[] body = request.getEntityStream().readNBytes(MAX_BODY + 1);
+        byte[] body = request.getEntityStream().readNBytes(maxBody() + 1);
         request.setEntityStream(new ByteArrayInputStream(body));
         try {
-            if (body.length > MAX_BODY) {
+            if (body.length > maxBody()) {
                 request.abortWith(Response.status(413).build());
             } else if (!isSigned(body, request)) {
                 request.abortWith(Response.status(403).build());

@@ -151,6 +151,12 @@ final class Senders {
         return gitHub(id, SPONSORSHIP.formatted(id));
     }
 
+    /** A signed event of GitHub that books nothing, padded to this many bytes. */
+    HttpRequest.Builder paddedPing(int bytes) throws GeneralSecurityException {
+        String ping = "{\"zen\": \"Ping.\"}";
+        return gitHub("d-padded", " ".repeat(bytes - ping.length()) + ping);
+    }
+
     private Sender gitHub() throws GeneralSecurityException {
         String body = SPONSORSHIP.formatted("S-2");
         HttpRequest.Builder unsigned = json("github", body).header("X-GitHub-Delivery", "d-2");

@@ -92,6 +92,13 @@ class WebhooksIT {
     }
 
     @Test
+    void largestDeliveryOfGitHub_isAccepted() throws Exception {
+        assertThat(status(new Senders(server, alipayKeys).paddedPing(25_000_000)))
+                .isEqualTo(202);
+        await().until(() -> database.count("scheduled_tasks") == 0);
+    }
+
+    @Test
     void alipayRecord_outlastsTheRefundPeriod() throws Exception {
         Sender alipay = new Senders(server, alipayKeys).alipay("SO-8", "TRADE_SUCCESS");
         acknowledged(alipay, alipay.delivery());
