@@ -108,6 +108,7 @@ class KafkaIT {
         broker.create(FAILED);
 
         settings.putAll(Page.of(PAGE).settings());
+        assertThat(settings).containsKey(CHANNEL + "group.id");
         settings.put("kafka.bootstrap.servers", broker.address());
         settings.put(CHANNEL + "enabled", "true");
         // Only to shorten the test.
