@@ -53,6 +53,8 @@ class LinksTest {
                 ROOT.resolve("src-it"),
                 ROOT.resolve("docs/examples/shop"),
                 ROOT.resolve("docs/examples/webhooks"),
+                ROOT.resolve("docs/examples/jakarta-data"),
+                ROOT.resolve("docs/examples/quarkus-panache"),
                 ROOT.resolve("docs/examples/quarkus-kafka"))) {
             try (Stream<Path> files = Files.walk(module.resolve("src"))) {
                 files.map(file -> file.getFileName().toString().replace(".java", ""))

@@ -21,6 +21,9 @@ import org.junit.jupiter.api.parallel.Isolated;
  * with a {@code beans.xml}. A bean that is nested in a test class exists only for that class. The test's fields and
  * parameters are injected, and the request and session contexts are active.
  *
+ * <p>Bean Validation checks entities and the methods of beans, as on a server. The setting
+ * {@code idempotent-junit.validation=false} turns that off.
+ *
  * <p>Under {@code @TestInstance(PER_CLASS)}, the tests of a class share their beans and their database. A subclass or
  * a {@code @Nested} class inherits this annotation, and can add to it with one of its own.
  */

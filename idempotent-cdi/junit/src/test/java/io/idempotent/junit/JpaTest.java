@@ -17,6 +17,8 @@ import jakarta.persistence.PersistenceContext;
 import jakarta.persistence.PersistenceUnit;
 import jakarta.persistence.TransactionRequiredException;
 import jakarta.transaction.Transactional;
+import jakarta.validation.ConstraintViolationException;
+import jakarta.validation.constraints.Size;
 
 import io.idempotent.Idempotent;
 import io.idempotent.testkit.Deliveries;
@@ -71,6 +73,13 @@ class JpaTest {
         assertThat(Stream.generate(this::count).limit(250)).containsOnly(0L);
     }
 
+    @Test
+    void invalidEntity_isRejected() {
+        assertThatThrownBy(() -> invoices.issue("too long")).hasRootCauseInstanceOf(ConstraintViolationException.class);
+
+        assertThat(count()).isZero();
+    }
+
     private long count() {
         return entities.createQuery("SELECT COUNT(i) FROM Invoice i", Long.class)
                 .getSingleResult();
@@ -81,6 +90,9 @@ class JpaTest {
         @Id
         @GeneratedValue
         long id;
+
+        @Size(max = 3)
+        String orderNo;
     }
 
     @ApplicationScoped
@@ -92,6 +104,7 @@ class JpaTest {
         @Idempotent(name = "issue", key = "#{order}")
         public long issue(String order) {
             Invoice invoice = new Invoice();
+            invoice.orderNo = order;
             entities.persist(invoice);
             assertThat(entities.contains(invoice)).isTrue();
             return invoice.id;

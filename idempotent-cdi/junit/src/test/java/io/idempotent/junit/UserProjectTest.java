@@ -8,6 +8,7 @@ import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 import io.idempotent.testing.Page;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
+import org.junit.platform.engine.support.descriptor.MethodSource;
 import org.junit.platform.launcher.core.LauncherConfig;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
@@ -29,6 +31,47 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** Compiles and launches the tests of the guide, and tests with mistakes. */
 @Tag("slow")
 class UserProjectTest {
+    private static final String RUNTIME =
+            "@java.lang.annotation.Retention(java.lang.annotation.RetentionPolicy.RUNTIME)";
+    private static final String LIMITS = """
+            package limits;
+
+            import io.idempotent.junit.*;
+            import jakarta.enterprise.context.*;
+            import jakarta.inject.*;
+            import jakarta.transaction.*;
+            import org.junit.jupiter.api.*;
+
+            interface Archive { void store(); }
+            @jakarta.ejb.Stateless class ArchiveBean implements Archive { public void store() {} }
+            @IdempotentTest class EjbField { @Inject Archive archive; @Test void run() {} }
+            @IdempotentTest class EjbParameter { @Test void run(Archive archive) {} }
+            @IdempotentTest class EjbAnnotation { @jakarta.ejb.EJB Archive archive; @Test void run() { archive.store(); } }
+            @IdempotentTest class QuarkusConstructor {
+                @ApplicationScoped static class Till { Till(javax.sql.DataSource database) {} }
+                @Dependent static class Shop { @Inject Till till; }
+                @Test void run() {}
+            }
+            @IdempotentTest class QuarkusSingleton {
+                @Singleton static class Prices {}
+                @Test void run() { jakarta.enterprise.inject.spi.CDI.current().select(Prices.class).get(); }
+            }
+            @IdempotentTest class QuarkusField { @jakarta.inject.Named String name; @Test void run() { name.length(); } }
+            @IdempotentTest class Panache { @Test void run() { io.quarkus.hibernate.orm.panache.Base.count(); } }
+            @jakarta.data.repository.Repository interface Books {}
+            @IdempotentTest class DataRepository { @Inject Books books; @Test void run() {} }
+            @IdempotentTest class TransactionalMethod { @Test @Transactional void run() { Assertions.fail(); } }
+            @IdempotentTest class TransactionalSetup {
+                @BeforeEach @Transactional void fill(jakarta.persistence.EntityManager entities) { entities.persist(""); }
+                @Test void run() {}
+            }
+            @Transactional @IdempotentTest(settings = "idempotent-junit.validation=false") class Passing {
+                @Dependent static class Desk { void book(@jakarta.validation.constraints.NotNull String id) {} }
+                @Test void run(Desk desk) { desk.book(null); }
+                @Test void skip() { Assumptions.abort(); }
+            }
+            """;
+
     @TempDir
     Path folder;
 
@@ -39,7 +82,7 @@ class UserProjectTest {
                 Page.of("guide/first-method.md", "Ledger"),
                 Page.of("guide/keys.md", "Payment", "PaymentDesk"),
                 Page.of("guide/remote-calls.md"),
-                Page.of("guide/testing.md"));
+                Page.of("guide/testing.md", "PaymentDeskTest", "ChargesTest"));
 
         TestExecutionSummary summary = launch("shop.PaymentDeskTest", "shop.ChargesTest");
 
@@ -77,6 +120,52 @@ class UserProjectTest {
                 .singleElement()
                 .satisfies(failure -> assertThat(failure).hasStackTraceContaining(message));
         assertThat(summary.getTestsSucceededCount()).isOne();
+    }
+
+    /** One project has all cases, with stand-ins for the classes of Quarkus and Jakarta Data. */
+    @Test
+    void limit_isNamedWithItsCure_andFailsNoTestThatPasses() throws Exception {
+        Map<String, String> cures = Map.of(
+                "EjbField", "Move the logic into a CDI bean",
+                "EjbParameter", "Move the logic into a CDI bean",
+                "EjbAnnotation", "leaves the @EJB fields of a test null",
+                "QuarkusConstructor", "constructor that lacks @Inject. Add @Inject",
+                "QuarkusSingleton", "List the class in 'include'",
+                "QuarkusField", "no injection without @Inject",
+                "Panache", "cannot run Panache, whose methods Quarkus generates. Use @QuarkusTest",
+                "DataRepository", "hibernate-processor",
+                "TransactionalMethod", "ignores @Transactional",
+                "TransactionalSetup", "ignores @Transactional");
+        Page.compile(
+                folder,
+                List.of(
+                        source(
+                                "Repository",
+                                "package jakarta.data.repository; " + RUNTIME + " public @interface Repository {}"),
+                        source("Quarkus", "package io.quarkus.runtime; class Quarkus {}"),
+                        source("Base", """
+                                package io.quarkus.hibernate.orm.panache;
+                                public class Base { public static void count() { throw new IllegalStateException(); } }
+                                """),
+                        source("Cases", LIMITS)));
+
+        TestExecutionSummary summary = launch(Stream.concat(cures.keySet().stream(), Stream.of("Passing"))
+                .map(name -> "limits." + name)
+                .toArray(String[]::new));
+
+        assertThat(summary.getFailures()).extracting(Failure::getException).hasSameSizeAs(cures.keySet());
+        assertThat(summary.getFailures()).allSatisfy(failure -> {
+            MethodSource test =
+                    (MethodSource) failure.getTestIdentifier().getSource().orElseThrow();
+            assertThat(failure.getException())
+                    .hasMessageContaining(cures.get(test.getJavaClass().getSimpleName()));
+        });
+        assertThat(summary.getTestsSucceededCount()).isOne();
+        assertThat(summary.getTestsAbortedCount()).isOne();
+    }
+
+    private Path source(String name, String text) throws IOException {
+        return Files.writeString(folder.resolve(name + ".java"), text);
     }
 
     private TestExecutionSummary launch(String... classes) throws IOException {

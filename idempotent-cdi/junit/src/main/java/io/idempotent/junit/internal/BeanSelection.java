@@ -53,7 +53,9 @@ class BeanSelection implements Extension {
         this.included = test.all(IdempotentTest::include);
         this.excluded = test.all(IdempotentTest::exclude);
         this.candidates = Stream.concat(
-                        ProjectClasses.all().stream().filter(type -> isAnnotated(type) || isEjb(type)),
+                        ProjectClasses.all().stream()
+                                .filter(type -> !type.getPackageName().equals(BeanSelection.class.getPackageName()))
+                                .filter(type -> isAnnotated(type) || isEjb(type)),
                         included.stream())
                 .distinct()
                 .toList();
@@ -105,13 +107,18 @@ class BeanSelection implements Extension {
     }
 
     private static boolean isTest(Class<?> type) {
-        return AnnotationSupport.isAnnotated(type, IdempotentTest.class)
-                || !AnnotationSupport.findAnnotatedMethods(type, Testable.class, HierarchyTraversalMode.TOP_DOWN)
-                        .isEmpty()
-                || Stream.of(type.getDeclaredClasses()).anyMatch(inner -> inner.isAnnotationPresent(Nested.class));
+        try {
+            return AnnotationSupport.isAnnotated(type, IdempotentTest.class)
+                    || !AnnotationSupport.findAnnotatedMethods(type, Testable.class, HierarchyTraversalMode.TOP_DOWN)
+                            .isEmpty()
+                    || Stream.of(type.getDeclaredClasses()).anyMatch(inner -> inner.isAnnotationPresent(Nested.class));
+        } catch (LinkageError incomplete) {
+            // JUnit could not run a class whose methods need a missing library.
+            return false;
+        }
     }
 
-    private static boolean isAnnotated(Class<?> type) {
+    static boolean isAnnotated(Class<?> type) {
         return !type.isAnnotation()
                 && Stream.of(type.getAnnotations())
                         .map(Annotation::annotationType)
@@ -120,7 +127,7 @@ class BeanSelection implements Extension {
                                 || each.isAnnotationPresent(Stereotype.class));
     }
 
-    private static boolean isEjb(Class<?> type) {
+    static boolean isEjb(Class<?> type) {
         return Stream.of(type.getAnnotations())
                 .map(each -> each.annotationType().getName())
                 .anyMatch(EJB.asMatchPredicate());

@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.junit.internal;
 
+import java.lang.System.Logger.Level;
 import java.lang.reflect.Field;
 import java.util.List;
 import java.util.Optional;
@@ -18,10 +19,13 @@ import org.jboss.weld.junit5.WeldJunit5Extension;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
+import org.junit.jupiter.api.extension.LifecycleMethodExecutionExceptionHandler;
 import org.junit.jupiter.api.extension.ParameterContext;
+import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
 
 /** Starts a {@link TestServer} whenever Weld's extension starts a container, and stops it afterwards. */
-public final class IdempotentExtension extends WeldJunit5Extension {
+public final class IdempotentExtension extends WeldJunit5Extension
+        implements TestExecutionExceptionHandler, LifecycleMethodExecutionExceptionHandler {
     private static final Namespace SERVERS = Namespace.create(IdempotentExtension.class);
 
     private record Running(ExtensionContext owner, TestServer server) {}
@@ -48,12 +52,47 @@ public final class IdempotentExtension extends WeldJunit5Extension {
 
     @Override
     public void beforeAll(ExtensionContext context) {
-        running(context).ifPresentOrElse(shared -> join(shared, context), () -> super.beforeAll(context));
+        start(context, super::beforeAll);
     }
 
     @Override
     public void beforeEach(ExtensionContext context) {
-        running(context).ifPresentOrElse(shared -> join(shared, context), () -> super.beforeEach(context));
+        start(context, super::beforeEach);
+        if (Limits.isTransactional(context)) {
+            System.getLogger(IdempotentExtension.class.getName())
+                    .log(Level.WARNING, context.getRequiredTestMethod() + ": " + Limits.TRANSACTIONAL);
+        }
+    }
+
+    private static void start(ExtensionContext context, Consumer<ExtensionContext> startWeld) {
+        try {
+            running(context).ifPresentOrElse(shared -> join(shared, context), () -> startWeld.accept(context));
+        } catch (RuntimeException | Error failure) {
+            if (Limits.explain(failure, context) instanceof RuntimeException explained) {
+                throw explained;
+            }
+            throw failure;
+        }
+    }
+
+    @Override
+    public void handleTestExecutionException(ExtensionContext context, Throwable failure) throws Throwable {
+        throw Limits.explain(failure, context);
+    }
+
+    @Override
+    public void handleBeforeAllMethodExecutionException(ExtensionContext context, Throwable failure) throws Throwable {
+        throw Limits.explain(failure, context);
+    }
+
+    @Override
+    public void handleBeforeEachMethodExecutionException(ExtensionContext context, Throwable failure) throws Throwable {
+        throw Limits.explain(failure, context);
+    }
+
+    @Override
+    public void handleAfterEachMethodExecutionException(ExtensionContext context, Throwable failure) throws Throwable {
+        throw Limits.explain(failure, context);
     }
 
     /** Weld's extension would start a second container for a class that is nested in one with PER_CLASS. */

@@ -4,6 +4,7 @@ package io.idempotent.junit.internal;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import javax.sql.DataSource;
@@ -21,12 +22,16 @@ import org.hibernate.jpa.HibernatePersistenceProvider;
 final class JpaUnits {
     private static final Set<String> NEED_TRANSACTION = Set.of("persist", "merge", "remove", "refresh");
 
+    private static final String SCANNERS = "META-INF/services/org.hibernate.boot.archive.scan.spi.ScannerFactory";
+
     private final DataSource database;
+    private final Optional<Object> validatorFactory;
     private final Map<String, UnitDescriptor> units = UnitDescriptor.all();
     private final Map<String, EntityManagerFactory> factories = new ConcurrentHashMap<>();
 
-    JpaUnits(DataSource database) {
+    JpaUnits(DataSource database, Optional<Object> validatorFactory) {
         this.database = database;
+        this.validatorFactory = validatorFactory;
     }
 
     void openAll() {
@@ -53,10 +58,22 @@ final class JpaUnits {
         overrides.put("jakarta.persistence.bean.manager", CDI.current().getBeanManager());
         overrides.put("hibernate.transaction.jta.platform", "JBossTS");
         overrides.put("hibernate.dialect", "");
+        validatorFactory.ifPresentOrElse(
+                factory -> overrides.put("jakarta.persistence.validation.factory", factory),
+                () -> overrides.put("jakarta.persistence.validation.mode", "NONE"));
+        if (!hibernateScans()) {
+            overrides.put("hibernate.loaded_classes", unit.unlistedClasses());
+        }
         if (!unit.createsTables()) {
             overrides.put(UnitDescriptor.SCHEMA_ACTION, "update");
         }
         return new HibernatePersistenceProvider().createEntityManagerFactory(unit.name(), overrides);
+    }
+
+    /** Returns whether Hibernate finds unlisted entities itself. From version 7 on, that takes an additional jar. */
+    private static boolean hibernateScans() {
+        return ProjectClasses.exists("org.hibernate.boot.archive.scan.internal.StandardScanner")
+                || Thread.currentThread().getContextClassLoader().getResource(SCANNERS) != null;
     }
 
     /** Returns an entity manager that has one persistence context per transaction, as a server's does. */

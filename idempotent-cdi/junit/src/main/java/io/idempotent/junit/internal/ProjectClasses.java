@@ -12,6 +12,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.jar.JarEntry;
+import java.util.jar.JarFile;
 import java.util.stream.Stream;
 
 /**
@@ -28,10 +30,32 @@ final class ProjectClasses {
                 Thread.currentThread().getContextClassLoader(),
                 loader -> loader.resources("")
                         .filter(root -> root.getProtocol().equals("file"))
-                        .flatMap(root -> names(root).stream())
+                        .flatMap(root -> names(path(root)).stream())
                         .distinct()
                         .flatMap(name -> load(name, loader))
                         .toList());
+    }
+
+    /** Returns the classes of one folder or jar. It is empty if that is not on this machine's file system. */
+    static Stream<Class<?>> in(URI root) {
+        if (!"file".equals(root.getScheme()) || !Files.exists(Path.of(root))) {
+            return Stream.empty();
+        }
+        return names(Path.of(root)).stream()
+                .flatMap(name -> load(name, Thread.currentThread().getContextClassLoader()));
+    }
+
+    /** Returns whether a class of this name is on the test's class path. */
+    static boolean exists(String name) {
+        return Thread.currentThread().getContextClassLoader().getResource(name.replace('.', '/') + ".class") != null;
+    }
+
+    /** Returns a class, followed by its superclasses and interfaces. */
+    static Stream<Class<?>> withSupertypes(Class<?> type) {
+        return Stream.concat(
+                Stream.of(type),
+                Stream.<Class<?>>concat(Stream.ofNullable(type.getSuperclass()), Stream.of(type.getInterfaces()))
+                        .flatMap(ProjectClasses::withSupertypes));
     }
 
     static boolean hasBeansXml(Class<?> type) {
@@ -43,16 +67,27 @@ final class ProjectClasses {
         return Path.of(URI.create(folder.toString()));
     }
 
-    private static List<String> names(URL root) {
-        Path folder = path(root);
-        try (Stream<Path> files = Files.walk(folder)) {
-            return files.map(file -> folder.relativize(file).toString().replace(File.separatorChar, '.'))
+    private static List<String> names(Path root) {
+        try {
+            return files(root).stream()
                     .filter(name -> name.endsWith(".class"))
-                    .map(name -> name.substring(0, name.lastIndexOf('.')))
+                    .map(name -> name.substring(0, name.lastIndexOf('.')).replace('/', '.'))
                     .sorted()
                     .toList();
         } catch (IOException unreadable) {
             throw new UncheckedIOException(unreadable);
+        }
+    }
+
+    private static List<String> files(Path root) throws IOException {
+        if (Files.isRegularFile(root)) {
+            try (JarFile jar = new JarFile(root.toFile())) {
+                return jar.stream().map(JarEntry::getName).toList();
+            }
+        }
+        try (Stream<Path> files = Files.walk(root)) {
+            return files.map(file -> root.relativize(file).toString().replace(File.separatorChar, '/'))
+                    .toList();
         }
     }
 

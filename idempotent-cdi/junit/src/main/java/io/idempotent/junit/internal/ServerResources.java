@@ -51,7 +51,8 @@ final class ServerResources implements ResourceInjectionServices, JpaInjectionSe
     private static Object placeholder(Class<?> type, InjectionPoint point) {
         String message = point.getMember().getDeclaringClass().getName() + "."
                 + point.getMember().getName()
-                + " needs " + type.getName() + ", which only a server provides; add a bean or a @Produces method of"
+                + " needs " + type.getName()
+                + ". @IdempotentTest runs no EJBs, and has no other resources of a server; add a bean or a @Produces method of"
                 + " that type to the test";
         if (!type.isInterface()) {
             throw new IllegalStateException(message);

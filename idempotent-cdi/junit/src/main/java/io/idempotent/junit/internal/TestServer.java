@@ -2,8 +2,10 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.junit.internal;
 
+import java.lang.System.Logger.Level;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Optional;
 
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
@@ -25,7 +27,9 @@ final class TestServer {
         H2Database database = new H2Database();
         cleanups.push(database::close);
         test.all(IdempotentTest::scripts).stream().distinct().forEach(database::run);
-        JpaUnits units = new JpaUnits(database.source());
+        Optional<BeanValidation> validation = settings.enablesValidation() ? validation(beans) : Optional.empty();
+        validation.ifPresent(present -> cleanups.push(present::close));
+        JpaUnits units = new JpaUnits(database.source(), validation.map(present -> present.factory()));
         cleanups.push(units::close);
 
         ServerResources resources = new ServerResources(units);
@@ -36,9 +40,28 @@ final class TestServer {
                 .addExtension(beans)
                 .addExtension(new ServerBeans(database.source(), units))
                 .addExtension(new DeferredInjection(resources, beans::isEjbView));
+        // If the project has the provider's own extension, that validates the methods and adds the beans.
+        if (!ProjectClasses.exists("org.hibernate.validator.cdi.ValidationExtension")) {
+            validation.ifPresent(weld::addExtension);
+        }
         if (settings.replacesRedis()) {
             weld.addContainerLifecycleObserver(ContainerLifecycleObserver.beforeBeanDiscovery(
                     types -> types.addAnnotatedType(RedisInMemory.class, "redis")));
+        }
+    }
+
+    /** A test can run without validation, for example if {@code validation.xml} names a class of the server. */
+    private static Optional<BeanValidation> validation(BeanSelection beans) {
+        try {
+            return Optional.of(new BeanValidation(beans.selected()));
+        } catch (RuntimeException | LinkageError unusable) {
+            System.getLogger(TestServer.class.getName())
+                    .log(
+                            Level.WARNING,
+                            "@IdempotentTest cannot start Bean Validation, and checks no constraints. Fix the cause,"
+                                    + " or set idempotent-junit.validation=false",
+                            unusable);
+            return Optional.empty();
         }
     }
 

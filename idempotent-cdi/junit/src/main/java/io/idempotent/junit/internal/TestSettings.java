@@ -47,6 +47,11 @@ final class TestSettings {
         resolver.registerConfig(config, loader);
     }
 
+    boolean enablesValidation() {
+        return config.getOptionalValue("idempotent-junit.validation", Boolean.class)
+                .orElse(true);
+    }
+
     /** Returns whether the application names a Redis, and the test does not. */
     boolean replacesRedis() {
         return hasRedis(application) && !hasRedis(config);

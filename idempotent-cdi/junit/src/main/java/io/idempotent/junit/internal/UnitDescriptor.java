@@ -4,7 +4,10 @@ package io.idempotent.junit.internal;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.annotation.Annotation;
+import java.net.URI;
 import java.net.URL;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -12,6 +15,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
+
+import jakarta.persistence.Converter;
+import jakarta.persistence.Embeddable;
+import jakarta.persistence.Entity;
+import jakarta.persistence.MappedSuperclass;
 
 import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
@@ -23,8 +31,14 @@ import org.xml.sax.SAXException;
  * @param name its name
  * @param isJta whether it joins JTA transactions, which is a server's default but not Hibernate's
  * @param createsTables whether it asks for schema generation itself, perhaps with scripts
+ * @param listed the names of the classes that it lists
+ * @param scanned the URLs of the folders and jars whose entities belong to it without being listed
  */
-record UnitDescriptor(String name, boolean isJta, boolean createsTables) {
+record UnitDescriptor(String name, boolean isJta, boolean createsTables, List<String> listed, List<URI> scanned) {
+    private static final String FILE = "META-INF/persistence.xml";
+    private static final List<Class<? extends Annotation>> MANAGED =
+            List.of(Entity.class, Embeddable.class, MappedSuperclass.class, Converter.class);
+
     static final String SCHEMA_ACTION = "jakarta.persistence.schema-generation.database.action";
 
     /** Returns the units by name. One in the test's resources hides the application's. */
@@ -32,21 +46,46 @@ record UnitDescriptor(String name, boolean isJta, boolean createsTables) {
         Map<String, UnitDescriptor> units = new TreeMap<>();
         Thread.currentThread()
                 .getContextClassLoader()
-                .resources("META-INF/persistence.xml")
-                .flatMap(file -> elements(parse(file), "persistence-unit"))
-                .map(UnitDescriptor::of)
+                .resources(FILE)
+                .flatMap(file -> elements(parse(file), "persistence-unit").map(unit -> of(unit, file)))
                 .forEach(unit -> units.putIfAbsent(unit.name(), unit));
         return units;
     }
 
-    private static UnitDescriptor of(Element unit) {
+    private static UnitDescriptor of(Element unit, URL file) {
         return new UnitDescriptor(
                 unit.getAttribute("name"),
                 !unit.getAttribute("transaction-type").equals("RESOURCE_LOCAL"),
                 elements(unit, "property")
                         .filter(property ->
                                 Set.of(SCHEMA_ACTION, "hibernate.hbm2ddl.auto").contains(property.getAttribute("name")))
-                        .anyMatch(property -> property.getAttribute("value").contains("create")));
+                        .anyMatch(property -> property.getAttribute("value").contains("create")),
+                texts(unit, "class").toList(),
+                scanned(unit, file));
+    }
+
+    /** Returns the unit's root unless it excludes unlisted classes, and its jar files, which are beside the root. */
+    private static List<URI> scanned(Element unit, URL file) {
+        String root = file.toString().replaceFirst("^jar:", "").replaceFirst("!?/" + FILE + "$", "");
+        boolean excludesUnlisted = texts(unit, "exclude-unlisted-classes").anyMatch(value -> !value.equals("false"));
+        return Stream.concat(
+                        excludesUnlisted ? Stream.empty() : Stream.of(URI.create(root)),
+                        texts(unit, "jar-file").map(jar -> URI.create(root).resolve(jar.replace(" ", "%20"))))
+                .toList();
+    }
+
+    /** Returns the entities, converters and other managed classes that a server would add to the listed ones. */
+    List<Class<?>> unlistedClasses() {
+        return scanned.stream()
+                .flatMap(ProjectClasses::in)
+                .filter(type -> MANAGED.stream().anyMatch(type::isAnnotationPresent))
+                .filter(type -> !listed.contains(type.getName()))
+                .distinct()
+                .toList();
+    }
+
+    private static Stream<String> texts(Element unit, String name) {
+        return elements(unit, name).map(element -> element.getTextContent().strip());
     }
 
     private static Element parse(URL file) {

@@ -19,6 +19,7 @@ import org.junit.platform.engine.support.descriptor.MethodSource;
 import org.junit.platform.launcher.TagFilter;
 import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.TestPlan;
+import org.junit.platform.launcher.core.LauncherConfig;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 
@@ -72,7 +73,12 @@ public final class ReportCheck {
     }
 
     private static List<TestIdentifier> discover(Path classes, String names, String tags) {
-        TestPlan plan = LauncherFactory.create()
+        // The listeners of Quarkus would build the application, which listing its tests does not need.
+        LauncherConfig withoutListeners = LauncherConfig.builder()
+                .enableLauncherSessionListenerAutoRegistration(false)
+                .enableLauncherDiscoveryListenerAutoRegistration(false)
+                .build();
+        TestPlan plan = LauncherFactory.create(withoutListeners)
                 .discover(LauncherDiscoveryRequestBuilder.request()
                         .selectors(DiscoverySelectors.selectClasspathRoots(Set.of(classes)))
                         .filters(

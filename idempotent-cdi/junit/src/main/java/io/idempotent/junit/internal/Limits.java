@@ -1,0 +1,126 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.junit.internal;
+
+import java.lang.annotation.Annotation;
+import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.Method;
+import java.nio.file.spi.FileSystemProvider;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.ServiceConfigurationError;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+import jakarta.transaction.Transactional;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.extension.ExtensionConfigurationException;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.platform.commons.support.AnnotationSupport;
+import org.opentest4j.TestAbortedException;
+
+/**
+ * Explains the failure of a test that uses something which {@code @IdempotentTest} cannot run. It never fails a test
+ * itself, because a test can pass in spite of such a limit.
+ */
+final class Limits {
+    static final String TRANSACTIONAL = "@IdempotentTest ignores @Transactional and @TestTransaction on a test, because"
+            + " the test is not a bean. Move the writes into a @Transactional method of a bean that is nested in the test"
+            + " class, or inject UserTransaction. No rollback is needed: each container has its own database.";
+    static final String USE_QUARKUS_TEST = "Use @QuarkusTest with the test kit; see docs/guide/testing.md#quarkus.";
+
+    private static final int MAX_CAUSES = 50;
+
+    private Limits() {}
+
+    /** Returns a failure that names the limits which may have caused the given one, or else the given failure. */
+    static Throwable explain(Throwable failure, ExtensionContext context) {
+        List<String> limits = failure instanceof TestAbortedException ? List.of() : limits(failure, context);
+        if (limits.isEmpty()) {
+            return failure;
+        }
+        String message = String.join("\n", limits) + "\nThe test failed with " + failure;
+        return failure instanceof AssertionError
+                ? new AssertionError(message, failure)
+                : new ExtensionConfigurationException(message, failure);
+    }
+
+    private static List<String> limits(Throwable failure, ExtensionContext context) {
+        List<Throwable> causes = Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                .limit(MAX_CAUSES)
+                .toList();
+        List<Class<?>> tests = testClasses(context);
+        List<String> limits = new ArrayList<>(MissingBeans.explain(causes, tests));
+        brokenService(causes).ifPresent(limits::add);
+        if (isTransactional(context)) {
+            limits.add(TRANSACTIONAL);
+        }
+        if (tests.stream()
+                .flatMap(test -> Stream.of(test.getDeclaredFields()))
+                .anyMatch(field -> has(field, "jakarta.ejb.EJB"))) {
+            limits.add("@IdempotentTest leaves the @EJB fields of a test null. " + MissingBeans.NO_EJBS);
+        }
+        boolean isPlainAssertion = failure instanceof AssertionError && failure.getCause() == null;
+        if (passes(causes, frame -> frame.getClassName().matches("io\\.quarkus\\..*\\.panache\\..*"))) {
+            limits.add("@IdempotentTest cannot run Panache, whose methods Quarkus generates. " + USE_QUARKUS_TEST);
+        } else if (limits.isEmpty() && !isPlainAssertion && ProjectClasses.exists("io.quarkus.runtime.Quarkus")) {
+            limits.add("@IdempotentTest runs Weld instead of Quarkus, so there are no Quarkus extensions, no"
+                    + " application.properties, and no injection without @Inject. Does the test need one of them? "
+                    + USE_QUARKUS_TEST);
+        }
+        return limits;
+    }
+
+    /** The JDK loads the file system providers only once. Later tests get a plain {@code Error} from the same method. */
+    private static Optional<String> brokenService(List<Throwable> causes) {
+        if (passes(
+                causes,
+                frame -> frame.getClassName().equals(FileSystemProvider.class.getName())
+                        && frame.getMethodName().equals("installedProviders"))) {
+            return Optional.of("@IdempotentTest cannot read the class path, because one of its jars registers a"
+                    + " FileSystemProvider that does not load. Add the missing dependency in test scope, or exclude that"
+                    + " jar. The provider of Apache SSHD, which Arquillian's WildFly adapter brings, needs"
+                    + " org.slf4j:slf4j-api.");
+        }
+        return causes.stream()
+                .filter(ServiceConfigurationError.class::isInstance)
+                .findAny()
+                .map(any -> "@IdempotentTest loads the services and CDI extensions of all jars on the test's class"
+                        + " path, and one of them does not load. Add the missing dependency in test scope, or exclude"
+                        + " that jar.");
+    }
+
+    private static boolean passes(List<Throwable> causes, Predicate<StackTraceElement> frame) {
+        return causes.stream()
+                .flatMap(cause -> Stream.of(cause.getStackTrace()))
+                .anyMatch(frame);
+    }
+
+    /** Returns whether the test's method, its classes or their setup methods ask for a transaction. */
+    static boolean isTransactional(ExtensionContext context) {
+        List<Class<?>> tests = testClasses(context);
+        Stream<Method> setup = tests.stream()
+                .flatMap(test -> Stream.of(test.getDeclaredMethods()))
+                .filter(method -> Stream.of(BeforeAll.class, BeforeEach.class, AfterEach.class)
+                        .anyMatch(phase -> AnnotationSupport.isAnnotated(method, phase)));
+        return Stream.<AnnotatedElement>concat(tests.stream(), Stream.concat(context.getTestMethod().stream(), setup))
+                .anyMatch(element -> AnnotationSupport.isAnnotated(element, Transactional.class)
+                        || has(element, "io.quarkus.test.TestTransaction"));
+    }
+
+    private static List<Class<?>> testClasses(ExtensionContext context) {
+        return context.getTestInstances().isPresent() ? Declaration.of(context).classes() : List.of();
+    }
+
+    /** Compares annotations by name, because their API need not be on the class path. */
+    static boolean has(AnnotatedElement element, String annotation) {
+        return Stream.of(element.getAnnotations())
+                .map(Annotation::annotationType)
+                .anyMatch(type -> type.getName().equals(annotation));
+    }
+}

@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.junit.internal;
+
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import jakarta.inject.Inject;
+
+/** Explains why a type that Weld could not inject has no bean in a test, although it has one in production. */
+final class MissingBeans {
+    static final String NO_EJBS =
+            "It runs no EJBs, whose transactions only a server provides. Move the logic into a CDI"
+                    + " bean and test that, replace the EJB with a bean of the test, or use Arquillian with the test kit.";
+
+    /** Weld and JUnit name the type that they cannot inject only in their messages. The group is its simple name. */
+    private static final Pattern UNSATISFIED = Pattern.compile(
+            "(?:Unsatisfied dependenc(?:ies for|y has) type |WELD-001308: .*? for Type: (?:class |interface )?"
+                    + "|No ParameterResolver registered for parameter \\[(?:final )?)(?:[^\\s<;]*[.$])?([^\\s<;]+)");
+
+    private MissingBeans() {}
+
+    static List<String> explain(List<Throwable> causes, List<Class<?>> tests) {
+        Set<String> names = causes.stream()
+                .flatMap(cause ->
+                        UNSATISFIED.matcher(String.valueOf(cause.getMessage())).results())
+                .map(match -> match.group(1))
+                .collect(Collectors.toSet());
+        if (names.isEmpty()) {
+            return List.of();
+        }
+        return Stream.concat(ProjectClasses.all().stream(), tests.stream())
+                .flatMap(MissingBeans::withDependencies)
+                .distinct()
+                .flatMap(type -> reason(type, names).stream())
+                .toList();
+    }
+
+    /** Adds the types of fields and parameters, because a missing type can also be in a jar. */
+    private static Stream<Class<?>> withDependencies(Class<?> type) {
+        try {
+            Stream<Class<?>> fields = Stream.of(type.getDeclaredFields()).map(Field::getType);
+            Stream<Class<?>> parameters =
+                    Stream.of(type.getDeclaredConstructors()).flatMap(each -> Stream.of(each.getParameterTypes()));
+            return Stream.concat(Stream.of(type), Stream.concat(fields, parameters));
+        } catch (LinkageError incomplete) {
+            return Stream.empty();
+        }
+    }
+
+    private static Optional<String> reason(Class<?> type, Set<String> missing) {
+        try {
+            return ProjectClasses.withSupertypes(type).map(Class::getSimpleName).anyMatch(missing::contains)
+                    ? reason(type).map(why -> "@IdempotentTest has no bean for " + type.getName() + ". " + why)
+                    : Optional.empty();
+        } catch (LinkageError incomplete) {
+            return Optional.empty();
+        }
+    }
+
+    private static Optional<String> reason(Class<?> type) {
+        if (BeanSelection.isEjb(type)
+                || Limits.has(type, "jakarta.ejb.Local")
+                || Limits.has(type, "jakarta.ejb.Remote")) {
+            return Optional.of(NO_EJBS);
+        }
+        if (Limits.has(type, "jakarta.data.repository.Repository")) {
+            return Optional.of(
+                    "It does not implement Jakarta Data repositories. Let the annotation processor"
+                            + " org.hibernate.orm:hibernate-processor generate the class; see docs/guide/testing.md#jakarta-data.");
+        }
+        if (Modifier.isAbstract(type.getModifiers()) || !hasScopeOrPath(type)) {
+            return Optional.empty();
+        }
+        if (Stream.of(type.getDeclaredConstructors()).noneMatch(MissingBeans::isBeanConstructor)) {
+            return Optional.of("Only Quarkus injects a constructor that lacks @Inject. Add @Inject, unless"
+                    + " the bean needs more of Quarkus. In that case: " + Limits.USE_QUARKUS_TEST);
+        }
+        return BeanSelection.isAnnotated(type)
+                ? Optional.empty()
+                : Optional.of(
+                        "Unlike Quarkus, it does not discover a class by @Singleton or @Path alone. List the class"
+                                + " in 'include'.");
+    }
+
+    private static boolean hasScopeOrPath(Class<?> type) {
+        return BeanSelection.isAnnotated(type)
+                || Limits.has(type, "jakarta.inject.Singleton")
+                || Limits.has(type, "jakarta.ws.rs.Path");
+    }
+
+    private static boolean isBeanConstructor(Constructor<?> constructor) {
+        return constructor.getParameterCount() == 0 || constructor.isAnnotationPresent(Inject.class);
+    }
+}
