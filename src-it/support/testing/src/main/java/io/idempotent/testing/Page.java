@@ -63,6 +63,11 @@ public final class Page {
         return new Page(Path.of(PACKAGE), "```java\n" + source + "```", Set.of());
     }
 
+    /** Returns a page that has only these settings, for example to override those of an earlier page. */
+    public static Page ofSettings(String lines) {
+        return new Page(Path.of(PACKAGE), "```properties\n" + lines + "\n```", Set.of());
+    }
+
     /** Java files that pages show only in excerpts, as if a page showed them whole. The folder is relative to the repository. */
     public static Page ofSources(String folder, String... types) throws IOException {
         StringBuilder text = new StringBuilder();

@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package shop;
+
+import java.util.Optional;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+
+import io.idempotent.spi.PrincipalResolver;
+
+/** Names the caller whom the application has authenticated itself. */
+@ApplicationScoped
+public class Callers implements PrincipalResolver {
+    @Inject
+    Login login; // your @RequestScoped bean
+
+    @Override
+    public Optional<String> principal() {
+        return Optional.ofNullable(login.userId());
+    }
+}
