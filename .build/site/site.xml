@@ -79,6 +79,7 @@
       <item name="Databases and Redis" href="docs/tables.html"/>
       <item name="Security" href="docs/security.html"/>
       <item name="Multi-tenancy" href="docs/multi-tenancy.html"/>
+      <item name="Scaling" href="docs/scaling.html"/>
       <item name="Operations" href="docs/operations.html"/>
       <item name="Troubleshooting" href="docs/troubleshooting.html"/>
       <item name="Performance" href="docs/performance.html"/>

@@ -17,12 +17,12 @@ public sealed interface Acquisition {
      * @param hold identifies the record and its new owner in later calls to the store
      * @param tookOver whether another attempt had left the record unfinished. A store that deletes a record when its
      *     lease expires, as Redis does, returns false
-     * @param waited how long the store waited for its cache before it began the reservation. The lease starts after
-     *     this wait. Zero for a store without a cache
+     * @param waited how long the store waited, for its cache or for a connection, before it began the reservation. The
+     *     lease starts after this wait
      */
     record Acquired(Hold hold, boolean tookOver, Duration waited) implements Acquisition {
         /**
-         * Creates the reply of a store without a cache.
+         * Creates the reply of a store whose lease starts as soon as it is asked.
          *
          * @param hold identifies the record and its new owner in later calls to the store
          * @param tookOver whether another attempt had left the record unfinished

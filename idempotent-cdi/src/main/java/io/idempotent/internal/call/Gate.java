@@ -37,6 +37,7 @@ import io.idempotent.internal.operation.Call;
 import io.idempotent.internal.operation.Operation;
 import io.idempotent.internal.result.FilteredOutcome;
 import io.idempotent.internal.result.OutcomeKind;
+import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.state.AttemptState;
 import io.idempotent.internal.state.CompletionDecision.Action;
 import io.idempotent.internal.state.StoreState;
@@ -531,6 +532,13 @@ final class Gate {
                 new Attempt(call, reply.hold(), ticker, askedAt + reply.waited().toNanos());
         if (!attempt.isOwner()) {
             call.operation().store().release(reply.hold());
+            call.operation()
+                    .warnings()
+                    .everyMinute(
+                            Message.RESERVATION_OUTLASTED_LEASE,
+                            "a call is rejected as unavailable, because reserving its key took longer than its lease of "
+                                    + call.definition().lease()
+                                    + ". Look for slow commits in the store and for pauses of this node, or raise 'lease'");
             throw unavailable(call, new TimeoutException("The store took longer than the lease to reply"));
         }
         if (isExpired(call)) {

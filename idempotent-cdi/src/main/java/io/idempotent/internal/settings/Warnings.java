@@ -21,6 +21,7 @@ public final class Warnings {
     private final String place;
     private final List<String> classes;
     private final Set<Message> logged = ConcurrentHashMap.newKeySet();
+    private final LogThrottle throttle = new LogThrottle(System::nanoTime);
     private final Map<Message, Boolean> checks = new ConcurrentHashMap<>();
 
     /**
@@ -40,6 +41,13 @@ public final class Warnings {
      */
     public void once(Message message, String text) {
         if (logged.add(message)) {
+            each(message, text);
+        }
+    }
+
+    /** Logs a warning at most once a minute for this operation. Use it for an incident that can affect many calls. */
+    public void everyMinute(Message message, String text) {
+        if (throttle.isDue(message.number())) {
             each(message, text);
         }
     }

@@ -2,9 +2,11 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.sql;
 
+import java.time.Duration;
 import java.util.Optional;
 
 import io.idempotent.internal.sql.Row.State;
+import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Completion;
 import io.idempotent.spi.Owner;
 import io.idempotent.spi.Reservation;
@@ -33,6 +35,19 @@ public record Claim(
     /** Creates a claim for a key that does not belong to a periodic job. */
     public Claim(Reservation reservation, Completion presumed, boolean readsFirst, Runnable onRowFound) {
         this(reservation, presumed, readsFirst, false, Optional.empty(), onRowFound);
+    }
+
+    /**
+     * Returns the reply "in progress" for a key that another transaction holds, and reports the lock to
+     * {@link LockedKeys}. The reply gives one second as the remaining time. That is a guess, because nobody knows when
+     * the other transaction ends.
+     */
+    public Acquisition foundLocked(Session session) {
+        // A job's key, and a key whose record is not retained, is locked by one call after another.
+        if (!recurs && presumed.outcome().isPresent()) {
+            session.lockedKeys().foundLocked(reservation);
+        }
+        return new Acquisition.InProgress(Duration.ofSeconds(1));
     }
 
     /** Returns the parameters of {@link SqlStatement#CLAIM}. */

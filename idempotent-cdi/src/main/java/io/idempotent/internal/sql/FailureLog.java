@@ -3,17 +3,15 @@
 package io.idempotent.internal.sql;
 
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 
 import io.idempotent.internal.platform.ServerNames;
+import io.idempotent.internal.settings.LogThrottle;
 import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.settings.Warnings;
-import io.idempotent.internal.store.LruMaps;
 import io.idempotent.internal.store.MisconfiguredStoreException;
 
 /**
@@ -21,9 +19,6 @@ import io.idempotent.internal.store.MisconfiguredStoreException;
  * many calls it affects. Thread-safe.
  */
 final class FailureLog {
-    static final Duration INTERVAL = Duration.ofMinutes(1);
-
-    private static final int MAX_CAUSES = 100;
     private static final String PLACE = "idempotent.datasource";
 
     /**
@@ -38,11 +33,10 @@ final class FailureLog {
             "the transaction already uses another datasource, and XA is required for two; name that one in"
                     + " idempotent.datasource, or make both XA");
 
-    private final Map<String, Long> loggedAt = LruMaps.create(MAX_CAUSES);
-    private final LongSupplier ticker;
+    private final LogThrottle throttle;
 
     FailureLog(LongSupplier ticker) {
-        this.ticker = ticker;
+        this.throttle = new LogThrottle(ticker);
     }
 
     /**
@@ -93,8 +87,9 @@ final class FailureLog {
         return new IllegalStateException(problem.text());
     }
 
-    private void log(Problem problem) {
-        if (isDue(problem.id())) {
+    /** Logs a problem, unless one of its kind was logged within the last minute. */
+    void log(Problem problem) {
+        if (throttle.isDue(problem.id())) {
             Warnings.log(problem);
         }
     }
@@ -112,7 +107,7 @@ final class FailureLog {
                 .orElse(errors.get(0));
         String cause =
                 error.getClass().getName() + ", SQLState " + error.getSQLState() + ", code " + error.getErrorCode();
-        if (isDue(cause)) {
+        if (throttle.isDue(cause)) {
             Warnings.log(
                     new Problem(
                             Message.DATABASE_FAILED,
@@ -121,15 +116,5 @@ final class FailureLog {
                                     + details + "; this cause is logged at most once a minute."),
                     RedactedSqlError.redact(failure));
         }
-    }
-
-    private synchronized boolean isDue(String cause) {
-        long now = ticker.getAsLong();
-        Long last = loggedAt.get(cause);
-        if (last != null && now - last < INTERVAL.toNanos()) {
-            return false;
-        }
-        loggedAt.put(cause, now);
-        return true;
     }
 }

@@ -110,6 +110,11 @@ public record Row(
         };
     }
 
+    /** Returns whether the row is in progress although its lease has expired. */
+    public boolean hasExpiredLease() {
+        return state == State.IN_PROGRESS && leaseLeft < 0;
+    }
+
     boolean isCompletedBy(Hold hold) {
         return owner.equals(hold.owner()) && state.committed();
     }
@@ -119,7 +124,7 @@ public record Row(
      * has found out whether it took effect. The result describes the row as it was read, and it may have changed since.
      */
     boolean expiredIntoDoubt() {
-        return state == State.IN_PROGRESS && leaseLeft < 0 && reconciles;
+        return hasExpiredLease() && reconciles;
     }
 
     /**
@@ -178,7 +183,11 @@ public record Row(
         return new Acquisition.InProgress(remainingLease());
     }
 
-    /** Runs a statement that updates or deletes this row. Returns false if the row has changed since it was read. */
+    /**
+     * Runs a statement that updates or deletes this row. Returns false if the row has changed since it was read.
+     *
+     * @param values the row's digest, and any other parameter that {@link #asRead} lacks
+     */
     public boolean change(Session session, SqlStatement statement, Parameters values) throws SQLException {
         return change(session, statement, values.and(asRead()), isRenewed);
     }

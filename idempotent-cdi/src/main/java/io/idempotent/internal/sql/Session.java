@@ -58,6 +58,10 @@ public final class Session implements AutoCloseable {
         return database.options();
     }
 
+    public LockedKeys lockedKeys() {
+        return database.lockedKeys();
+    }
+
     /** Returns true unless this session runs in the caller's transaction. */
     public boolean isOwn() {
         return isOwn;

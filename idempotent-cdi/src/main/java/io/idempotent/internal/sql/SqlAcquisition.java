@@ -50,6 +50,14 @@ final class SqlAcquisition {
     private final AtomicBoolean wrote = new AtomicBoolean();
     private final AtomicBoolean isExpired = new AtomicBoolean();
 
+    private final long begunAt = System.nanoTime();
+
+    /** When the latest insert or takeover got its connection, which is just before the database started the lease. */
+    private volatile long connectedAt = begunAt;
+
+    /** Whether the key's row, as it was last read, belongs to an attempt whose lease has expired. */
+    private volatile boolean hasExpiredLease;
+
     /** The errors of inserts that a unique constraint rejected although no row for the key was found afterwards. */
     private final List<SQLException> unexplained = new ArrayList<>();
 
@@ -106,7 +114,7 @@ final class SqlAcquisition {
         Insertion insertion =
                 database.reserving(session -> isUsable(session) ? insertAndNote(session) : new Insertion.Skipped());
         if (insertion instanceof Insertion.Inserted row) {
-            return Optional.of(acquired(FencingToken.first(row.id()), false));
+            return Optional.of(written(FencingToken.first(row.id()), false));
         }
         Optional<Row> present = database.read(this::read);
         if (present.isEmpty() && insertion instanceof Insertion.Rejected rejected) {
@@ -147,6 +155,7 @@ final class SqlAcquisition {
     }
 
     private Insertion insertAndNote(Session session) throws SQLException {
+        connectedAt = System.nanoTime();
         boolean commits = session.isAutoCommit();
         try {
             Insertion insertion = insert(session);
@@ -192,6 +201,7 @@ final class SqlAcquisition {
     }
 
     private Optional<Acquisition> found(Row row) throws Exception {
+        hasExpiredLease = row.hasExpiredLease();
         if (row.expiredIntoDoubt()) {
             return markInDoubt(row);
         }
@@ -200,15 +210,15 @@ final class SqlAcquisition {
                     row.state() == State.IN_PROGRESS
                                     && row.owner().equals(reservation.owner())
                                     && row.matches(reservation)
-                            ? acquired(row.fence(), false)
+                            ? new Acquisition.Acquired(hold(row.fence()), false)
                             : row.replyTo(reservation));
         }
         if (row.fence().isLast()) {
-            database.inNewTransaction(session -> row.change(session, SqlStatement.DISCARD, Parameters.NONE));
+            database.inNewTransaction(session -> row.change(session, SqlStatement.DISCARD, parameters()));
             return Optional.empty();
         }
         boolean won = database.inNewTransaction(session -> takeOver(session, row));
-        return won ? Optional.of(acquired(row.fence().next(), row.state() == State.IN_PROGRESS)) : expired();
+        return won ? Optional.of(written(row.fence().next(), row.state() == State.IN_PROGRESS)) : expired();
     }
 
     /**
@@ -222,7 +232,7 @@ final class SqlAcquisition {
             return Optional.of(Acquisition.Refused.MISMATCH);
         }
         boolean doubted = database.inNewTransaction(
-                session -> row.change(session, SqlStatement.MARK_EXPIRED_IN_DOUBT, Parameters.NONE));
+                session -> row.change(session, SqlStatement.MARK_EXPIRED_IN_DOUBT, parameters()));
         return doubted
                 ? Optional.of(new Acquisition.Refused(Refusal.IN_DOUBT, Optional.empty(), true))
                 : Optional.empty();
@@ -232,6 +242,7 @@ final class SqlAcquisition {
         if (!isUsable(session)) {
             return false;
         }
+        connectedAt = System.nanoTime();
         boolean won = row.change(session, SqlStatement.TAKE_OVER, parameters());
         wrote.compareAndSet(false, won);
         Optional<ChildKeyUse> use = row.childKeyUse();
@@ -250,10 +261,17 @@ final class SqlAcquisition {
         return won;
     }
 
-    private Acquisition acquired(FencingToken fence, boolean tookOver) {
-        Hold hold = new Hold(
+    /**
+     * Returns the reply after the latest insert or takeover has reserved the key. The time that the call has queued for
+     * a connection does not count against its lease.
+     */
+    private Acquisition written(FencingToken fence, boolean tookOver) {
+        return new Acquisition.Acquired(hold(fence), tookOver, Duration.ofNanos(connectedAt - begunAt));
+    }
+
+    private Hold hold(FencingToken fence) {
+        return new Hold(
                 reservation.digest(), reservation.fingerprint(), reservation.owner(), OptionalLong.of(fence.number()));
-        return new Acquisition.Acquired(hold, tookOver);
     }
 
     /**
@@ -274,11 +292,20 @@ final class SqlAcquisition {
             SqlDatabase.pause(2);
         }
         try {
-            return isLockedByCall() ? Optional.of(new Acquisition.InProgress(reservation.lease())) : Optional.empty();
+            return isLockedByCall() ? Optional.of(locked()) : Optional.empty();
         } catch (Exception second) {
             failure.addSuppressed(second);
             return Optional.of(unavailable(failure));
         }
+    }
+
+    private Acquisition locked() {
+        if (hasExpiredLease) {
+            database.lockedKeys().foundLockedAfterLease(reservation);
+        } else {
+            database.lockedKeys().foundLocked(reservation);
+        }
+        return new Acquisition.InProgress(reservation.lease());
     }
 
     /**

@@ -61,6 +61,7 @@ public final class SqlDatabase {
     private final IntConsumer backoff;
     private final NetworkTimeout networkTimeout;
     private final FailureLog failures = new FailureLog(System::nanoTime);
+    private final LockedKeys lockedKeys = new LockedKeys(System::nanoTime);
     private final AtomicInteger isolation = new AtomicInteger();
 
     // The following fields are set at startup, before any call.
@@ -309,6 +310,11 @@ public final class SqlDatabase {
             if (nested.tryAcquire(options.nestedWait().toNanos(), TimeUnit.NANOSECONDS)) {
                 return;
             }
+            failures.log(new Problem(
+                    Message.NO_SECOND_CONNECTION,
+                    "idempotent.sql.max-nested",
+                    "calls are rejected as unavailable, because too many wait for a second connection inside a transaction."
+                            + " Enlarge the pool, and then this setting (docs/tables.md#connection-pool-size)"));
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }
@@ -660,6 +666,10 @@ public final class SqlDatabase {
 
     public DataSource source() {
         return source;
+    }
+
+    LockedKeys lockedKeys() {
+        return lockedKeys;
     }
 
     FailureLog failures() {

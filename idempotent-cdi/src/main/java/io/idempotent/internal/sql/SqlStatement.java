@@ -10,6 +10,9 @@ import java.util.Map;
  * them. A row's owner is the id of the attempt that holds its key. <code>:owner</code> is always the owner that a row
  * must have, and <code>:new_owner</code> is the owner that it gets.
  *
+ * <p><code>{this_row}</code> finds a row by <code>:id</code>. A dialect may also use <code>:digest</code> there, so a
+ * statement with that placeholder needs both parameters.
+ *
  * <p>A row is <code>{absent}</code> if a new attempt may take it over. A lease is still valid during the millisecond in
  * which it expires, because times are cut to milliseconds and an owner must never lose its key early.
  */
@@ -63,7 +66,7 @@ public enum SqlStatement implements Sql {
      */
     LOCK_EXPIRED(Locks.SEVERAL, """
             UPDATE {reservation} SET lease_until = lease_until - 1
-            WHERE id = :id AND owner = :owner AND attempt = :attempt AND ({absent} OR {lease_expired})"""),
+            WHERE {this_row} AND owner = :owner AND attempt = :attempt AND ({absent} OR {lease_expired})"""),
 
     /**
      * Deletes the row of a renewed lease if that lease has expired or belongs to an earlier attempt. The deletion waits
@@ -76,14 +79,14 @@ public enum SqlStatement implements Sql {
             UPDATE {reservation}
             SET owner = :new_owner, fingerprint = :fingerprint, operation = :operation, key_text = :key, recovery = :recovery,
                 <<2:fingerprint_by_name = :second_fingerprint, of_method = :of_method,>>
-                lease_until = {now} + :lease, expires_at = {reserved_expiry},
+                lease_until = {present} + :lease, expires_at = {reserved_expiry},
                 state = 'P', attempt = attempt + 1, reserved_at = {now},
                 handled_at = NULL, result = NULL, failure_note = NULL,
                 doubt_at = NULL, doubt_reason = NULL, asked = 0, ask_at = NULL, verdict_note = NULL
-            WHERE id = :id AND owner = :owner AND attempt = :attempt AND {absent}"""),
+            WHERE {this_row} AND owner = :owner AND attempt = :attempt AND {absent}"""),
 
     DISCARD(Locks.ONE, """
-            DELETE FROM {reservation} WHERE id = :id AND owner = :owner AND attempt = :attempt AND {absent}"""),
+            DELETE FROM {reservation} WHERE {this_row} AND owner = :owner AND attempt = :attempt AND {absent}"""),
 
     /**
      * Writes the outcome into a reserved row, at most once per attempt. For a success, the row's expiry never moves to
@@ -94,7 +97,7 @@ public enum SqlStatement implements Sql {
      * make duplicates wait, and also calls whose keys are adjacent in the index.
      */
     COMPLETE(Locks.ONE, """
-            UPDATE {reservation} SET {completed} WHERE id = :id AND owner = :owner AND {unfinished}"""),
+            UPDATE {reservation} SET {completed} WHERE {this_row} AND owner = :owner AND {unfinished}"""),
 
     /** Writes the outcome into a claimed row, in the transaction that inserted the row. */
     COMPLETE_CLAIM(Locks.SEVERAL, """
@@ -111,7 +114,7 @@ public enum SqlStatement implements Sql {
 
     RELEASE(Locks.ONE, """
             UPDATE {reservation} SET state = 'R', {released}
-            WHERE id = :id AND owner = :owner AND {unfinished}"""),
+            WHERE {this_row} AND owner = :owner AND {unfinished}"""),
 
     /**
      * Records in the result column that an attempt may have sent child keys, which are idempotency keys that it derives
@@ -119,12 +122,12 @@ public enum SqlStatement implements Sql {
      */
     NOTE_CHILD_KEY_USE(Locks.ONE, """
             UPDATE {reservation} SET result = :result, expires_at = {reserved_expiry}
-            WHERE id = :id AND owner = :owner AND state NOT IN ('S', 'D')"""),
+            WHERE {this_row} AND owner = :owner AND state NOT IN ('S', 'D')"""),
 
     /** Releases a row that the same attempt has already completed, so that the call can run again. */
     REVOKE(Locks.ONE, """
             UPDATE {reservation} SET state = 'R', result = NULL, {released}
-            WHERE id = :id AND owner = :owner AND state NOT IN ('P', 'C', 'R', 'D')"""),
+            WHERE {this_row} AND owner = :owner AND state NOT IN ('P', 'C', 'R', 'D')"""),
 
     /**
      * Releases the row of a periodic job after a run that was late. Otherwise the row would outlast the start of the
@@ -138,7 +141,7 @@ public enum SqlStatement implements Sql {
     DOUBT(Locks.ONE, """
             UPDATE {reservation}
             SET state = 'D', doubt_at = {present}, doubt_reason = :reason, ask_at = {present} + :delay
-            WHERE id = :id AND owner = :owner AND {unfinished}"""),
+            WHERE {this_row} AND owner = :owner AND {unfinished}"""),
 
     RETRACT(Locks.ONE, """
             UPDATE {reservation} SET state = 'R', {released}
@@ -148,7 +151,7 @@ public enum SqlStatement implements Sql {
             SELECT result FROM {reservation} WHERE digest IN (:digest) AND owner IN (:owner)"""),
 
     STATE_OF(Locks.NONE, """
-            SELECT state FROM {reservation} WHERE id = :id AND owner = :owner"""),
+            SELECT state FROM {reservation} WHERE {this_row} AND owner = :owner"""),
 
     /**
      * Locks and returns those of the given rows that no other transaction has locked. It skips, for example, the row of
@@ -160,7 +163,7 @@ public enum SqlStatement implements Sql {
     MARK_EXPIRED_IN_DOUBT(Locks.SEVERAL, """
             UPDATE {reservation}
             SET state = 'D', doubt_at = {present}, doubt_reason = 'L', ask_at = {present}
-            WHERE id = :id AND owner = :owner AND attempt = :attempt AND recovery = 'D' AND {lease_expired}"""),
+            WHERE {this_row} AND owner = :owner AND attempt = :attempt AND recovery = 'D' AND {lease_expired}"""),
 
     /**
      * Returns those of the given reservations that are still in progress. If a reservation has a row in the lease
@@ -233,6 +236,7 @@ public enum SqlStatement implements Sql {
             Map.entry(
                     "call_values",
                     ":digest, :tenant, :operation, :key, :new_owner, :fingerprint, :recovery, <<2::second_fingerprint, :of_method,>>"),
+            Map.entry("this_row", "id = :id"),
             Map.entry("claim_times", "{now}, {now}, {now}, {now} + :retention"),
             Map.entry("row_columns", ROW_COLUMNS),
             Map.entry("no_fingerprint", "NULL"),

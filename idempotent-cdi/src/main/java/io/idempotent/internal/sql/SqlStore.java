@@ -91,8 +91,9 @@ public final class SqlStore
     }
 
     private Acquisition counted(Acquisition reply) {
-        if (reply instanceof Acquisition.Acquired) {
+        if (reply instanceof Acquisition.Acquired acquired) {
             acquiredKeys.increment();
+            database.lockedKeys().foundUnlocked(acquired.hold().digest());
         }
         return reply;
     }

@@ -268,8 +268,8 @@ record SqlTransactionGuard(SqlDatabase database) implements TransactionGuard {
     private void release(Hold hold) throws Exception {
         Optional<Row> row = database.read(session -> completed(session, hold));
         if (row.isPresent()) {
-            database.inNewTransaction(
-                    session -> session.update(SqlStatement.REVOKE, row.get().asRead()));
+            database.inNewTransaction(session ->
+                    session.update(SqlStatement.REVOKE, row.get().asRead().and("digest", hold.digest())));
         }
     }
 

@@ -92,7 +92,7 @@ public final class TieredStore implements LayeredStore, RecordCache {
         Duration waited = Duration.ofNanos(ticker.getAsLong() - askedAt);
         Acquisition reply = decide(cached, reservation, () -> database.acquire(reservation, hint(cached)));
         return reply instanceof Acquisition.Acquired acquired
-                ? new Acquisition.Acquired(acquired.hold(), acquired.tookOver(), waited)
+                ? new Acquisition.Acquired(acquired.hold(), acquired.tookOver(), waited.plus(acquired.waited()))
                 : reply;
     }
 

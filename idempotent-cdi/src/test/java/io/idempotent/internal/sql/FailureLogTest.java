@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import javax.sql.DataSource;
 
+import io.idempotent.internal.settings.LogThrottle;
 import io.idempotent.internal.sql.admin.SqlAdmin;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Hold;
@@ -40,7 +41,7 @@ class FailureLogTest extends Samples {
                             first -> assertThat(first).contains("SQLState 22001, code 7"),
                             second -> assertThat(second).contains("SQLState 23514, code 7"));
 
-            now.addAndGet(FailureLog.INTERVAL.toNanos());
+            now.addAndGet(LogThrottle.INTERVAL.toNanos());
             failures.report(failure("22001"));
 
             assertThat(log.said()).hasSize(3).noneMatch(text -> text.contains("the-key"));

@@ -15,6 +15,7 @@ import io.idempotent.spi.Reservation;
 import io.idempotent.testing.OnDatabases;
 import io.idempotent.testing.TestDatabase;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.AfterParameterizedClassInvocation;
 import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
@@ -38,7 +39,10 @@ class SqlStoreTest {
         @BeforeParameterizedClassInvocation(injectArguments = false)
         void start() {
             fixture = SqlFixture.start(database);
+            prepare(fixture);
         }
+
+        void prepare(SqlFixture tables) {}
 
         @AfterParameterizedClassInvocation(injectArguments = false)
         void stop() {
@@ -85,6 +89,22 @@ class SqlStoreTest {
         @Override
         protected IdempotencyStore store() {
             return hinted(KeyHint.NEW);
+        }
+    }
+
+    @Nested
+    @OnDatabases(TestDatabase.POSTGRESQL)
+    @Tag("databases")
+    @Tag("postgresql")
+    class Partitioned extends SqlStoreContract {
+        @Override
+        void prepare(SqlFixture tables) {
+            PartitionsTest.partition(tables);
+        }
+
+        @Override
+        protected IdempotencyStore store() {
+            return sql();
         }
     }
 

@@ -21,12 +21,6 @@ import io.idempotent.spi.Digest;
 final class PortableClaim {
     private static final int ROUNDS = 5;
 
-    /**
-     * The reply "in progress" for a key that another transaction holds. It gives one second as the remaining time. That
-     * is a guess, because nobody knows when the other transaction ends.
-     */
-    private static final Acquisition IN_PROGRESS = new Acquisition.InProgress(Duration.ofSeconds(1));
-
     private static final String TRANSACTION_LOST =
             "Another transaction held the key, or another lock, for longer than the"
                     + " lock timeout, after which this database rolls back the whole transaction";
@@ -62,7 +56,7 @@ final class PortableClaim {
                         new SQLException(TRANSACTION_LOST, failure.getSQLState(), failure.getErrorCode()));
             }
             if (fault == Fault.LOCKED && dialect.isLockedByCall(session, digest)) {
-                return IN_PROGRESS;
+                return claim.foundLocked(session);
             }
             if (fault == Fault.LOCKED && mayTryAgain && !isReserved()) {
                 // The transaction that held the key has ended during the check above.
@@ -88,7 +82,8 @@ final class PortableClaim {
             if (row.isPresent() && !row.get().canBeTakenOver()) {
                 return row.get().replyTo(claim.reservation());
             }
-            boolean discarded = row.isPresent() && row.get().change(session, SqlStatement.DISCARD, Parameters.NONE);
+            boolean discarded =
+                    row.isPresent() && row.get().change(session, SqlStatement.DISCARD, Parameters.of("digest", digest));
             if ((row.isEmpty() || discarded) && insert()) {
                 return new Acquisition.Acquired(
                         claim.reservation().hold(), discarded && row.get().state() == State.IN_PROGRESS);

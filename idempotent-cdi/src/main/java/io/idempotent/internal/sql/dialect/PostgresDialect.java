@@ -85,6 +85,8 @@ final class PostgresDialect extends StandardDialect {
                 "LIMIT :limit",
                 "call_values",
                 PostgresStatements.CALL_VALUES,
+                "this_row",
+                PostgresStatements.THIS_ROW,
                 "timeouts",
                 timeouts);
     }
@@ -106,6 +108,7 @@ final class PostgresDialect extends StandardDialect {
                 PostgresStatements.RENEW,
                 PostgresClaim.INSERT,
                 PostgresClaim.LOCK,
+                PostgresClaim.LOCK_ROW,
                 PostgresCompletion.UPDATE_RESERVATION,
                 PostgresCompletion.UPDATE_CLAIM,
                 PostgresBatch.CLAIM,
@@ -308,6 +311,11 @@ final class PostgresDialect extends StandardDialect {
     @Override
     public List<String> abortedTransactions(Session session) throws SQLException {
         return PostgresAborts.list(session);
+    }
+
+    @Override
+    public List<String> unsafeSettings(Session session) throws SQLException {
+        return PostgresPartitions.problem(session).stream().toList();
     }
 
     @Override

@@ -19,7 +19,14 @@ final class PostgresStatements {
      */
     static final String NOW = "CAST(FLOOR(date_part('epoch', now()) * 1000) AS BIGINT)";
 
+    /**
+     * The current time, in epoch milliseconds. A new lease starts at this time, because the node counts the lease from
+     * the moment it has a connection, and the pool may have begun the transaction earlier.
+     */
     static final String PRESENT = "CAST(FLOOR(date_part('epoch', clock_timestamp()) * 1000) AS BIGINT)";
+
+    /** The condition for one row. It includes the digest, which selects the partition of a partitioned table. */
+    static final String THIS_ROW = "digest = :digest AND id = :id";
 
     /**
      * The values that describe a call in an insert. The parameter <code>:second_fingerprint</code> is cast, because it
@@ -37,7 +44,7 @@ final class PostgresStatements {
             INSERT INTO {reservation}
               ({call_columns} state, attempt, reserved_at, lease_until, expires_at)
             SELECT {call_values} 'P', 1, t, t + :lease, GREATEST(t + :retention, :min_expiry)
-            FROM (SELECT {now} AS t OFFSET 0) AS clock
+            FROM (SELECT {present} AS t OFFSET 0) AS clock
             WHERE {timeouts}""";
 
     private static final String UNLESS_PRESENT = " ON CONFLICT (digest) DO NOTHING";
@@ -61,9 +68,10 @@ final class PostgresStatements {
     static final Sql RENEW = Sql.of(Locks.SEVERAL, """
             WITH live AS MATERIALIZED (
               SELECT w.id, w.owner, w.lease, l.owner AS lease_owner
-              FROM UNNEST(CAST(:id AS BIGINT[]), CAST(:owner AS BYTEA[]), CAST(:lease AS BIGINT[])) AS w (id, owner, lease)
+              FROM UNNEST(CAST(:digest AS BYTEA[]), CAST(:id AS BIGINT[]), CAST(:owner AS BYTEA[]), CAST(:lease AS BIGINT[]))
+                AS w (digest, id, owner, lease)
               JOIN LATERAL (SELECT 1 FROM {reservation} r
-                            WHERE r.id = w.id AND r.owner = w.owner AND r.{unfinished} OFFSET 0) AS r ON TRUE
+                            WHERE r.digest = w.digest AND r.id = w.id AND r.owner = w.owner AND r.{unfinished} OFFSET 0) AS r ON TRUE
               LEFT JOIN LATERAL (SELECT owner FROM {lease}
                                  WHERE reservation_id = w.id OFFSET 0) AS l ON TRUE
               WHERE {timeouts}),
@@ -103,7 +111,7 @@ final class PostgresStatements {
             "lease_until = CASE r.recovery WHEN 'A' THEN r.lease_until ELSE r.expires_at END";
 
     static final String COMPLETE_APART = "UPDATE {reservation} r SET {completed}, " + EXCLUDE_FROM_LEASE_SCAN
-            + " WHERE id = :id AND owner = :owner AND {unfinished}";
+            + " WHERE {this_row} AND owner = :owner AND {unfinished}";
 
     /**
      * The SET clause that writes a call's outcome in an INSERT … ON CONFLICT DO UPDATE. In such a statement, a column
@@ -113,12 +121,12 @@ final class PostgresStatements {
             state = :state, result = :result, failure_note = :failure, handled_at = {present},
             expires_at = LEAST(GREATEST(r.expires_at, {present} + :retention), {present} + :max_retention)""";
 
-    private static final String COMPLETE = upsert(
-            ":id, CAST(:owner AS BYTEA) || :owner", "id", COMPLETED + ", " + EXCLUDE_FROM_LEASE_SCAN, "r.{unfinished}");
+    private static final String COMPLETE =
+            upsert(":id", COMPLETED + ", " + EXCLUDE_FROM_LEASE_SCAN, "r.id = EXCLUDED.id AND r.{unfinished}");
 
-    private static final String COMPLETE_CLAIM = upsert("0, :digest", "digest", COMPLETED, "TRUE");
+    private static final String COMPLETE_CLAIM = upsert("0", COMPLETED, "TRUE");
 
-    private static final String AMEND = upsert("0, :digest", "digest", "result = :result", "r.state = 'S'");
+    private static final String AMEND = upsert("0", "result = :result", "r.state = 'S'");
 
     /**
      * Counts the records in doubt (nobody knows whether the call took effect) by operation. The condition on
@@ -159,18 +167,19 @@ final class PostgresStatements {
     /**
      * Builds an INSERT … ON CONFLICT DO UPDATE whose only purpose is to update one existing row in the method's
      * transaction. A plain UPDATE does not work at SERIALIZABLE: its search counts as a read of the index, so calls
-     * with different keys would fail with serialization errors.
+     * with different keys would fail with serialization errors. The conflict is on the digest, because a partitioned
+     * table has no unique index on the id.
      *
      * <p>If the row is gone, the statement inserts a dummy row in the state "released". It then reports that it changed
      * no row, which makes the library roll the transaction back.
      */
-    private static String upsert(String idAndDigest, String uniqueColumn, String assignments, String condition) {
+    private static String upsert(String id, String assignments, String condition) {
         return """
                 INSERT INTO {reservation} AS r
                   (id, digest, state, tenant_id, operation, key_text, attempt, reserved_at, lease_until, expires_at, owner, fingerprint)
                 OVERRIDING SYSTEM VALUE
-                """ + "VALUES (" + idAndDigest + ", 'R', '-', '', '', 1, 0, 0, 0, :owner, :owner)"
-                + " ON CONFLICT (" + uniqueColumn + ") DO UPDATE SET " + assignments
+                """ + "VALUES (" + id + ", :digest, 'R', '-', '', '', 1, 0, 0, 0, :owner, :owner)"
+                + " ON CONFLICT (digest) DO UPDATE SET " + assignments
                 + " WHERE r.owner = EXCLUDED.owner AND " + condition
                 + " RETURNING CASE r.state WHEN 'R' THEN 0 ELSE 1 END";
     }

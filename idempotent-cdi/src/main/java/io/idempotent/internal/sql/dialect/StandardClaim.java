@@ -4,7 +4,6 @@ package io.idempotent.internal.sql.dialect;
 
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 
 import io.idempotent.internal.settings.Message;
@@ -34,12 +33,6 @@ import io.idempotent.spi.Digest;
 class StandardClaim {
     private static final int ROUNDS = 3;
     private static final int RETRIES = 3;
-
-    /**
-     * The reply "in progress" for a key that another transaction holds. It gives one second as the remaining time. That
-     * is a guess, because nobody knows when the other transaction ends.
-     */
-    private static final Acquisition IN_PROGRESS = new Acquisition.InProgress(Duration.ofSeconds(1));
 
     /** The result of trying to insert the claim's row. */
     enum Insert {
@@ -92,7 +85,7 @@ class StandardClaim {
             }
             if (insert == Insert.LOCKED) {
                 return dialect.isLockedByCall(session, digest)
-                        ? IN_PROGRESS
+                        ? claim.foundLocked(session)
                         : unavailable(
                                 "A transaction that met a duplicate of another key still holds a gap lock on this one, or a lock has just ended. Retry."
                                         + " At READ COMMITTED this is rare");
@@ -105,10 +98,10 @@ class StandardClaim {
                 return row.get().replyTo(claim.reservation());
             }
             if (row.isEmpty() && insert == Insert.DUPLICATE) {
-                return claim.recurs() ? IN_PROGRESS : StaleSnapshotException.ofInvisibleRow();
+                return claim.recurs() ? claim.foundLocked(session) : StaleSnapshotException.ofInvisibleRow();
             }
             if (!lockKey()) {
-                return IN_PROGRESS;
+                return claim.foundLocked(session);
             }
             if (row.isEmpty()) {
                 continue;
@@ -117,14 +110,24 @@ class StandardClaim {
             if (discard == Discard.DONE) {
                 tookOver = row.get().state() == State.IN_PROGRESS && !isReleased;
             } else if (discard == Discard.TIMED_OUT || (isSafeFromPurge(row.get()) && countsAsHeld(row.get()))) {
-                return IN_PROGRESS;
+                reportIfLeaseExpired(row.get());
+                return claim.foundLocked(session);
             } else {
                 // The old row could not be deleted, possibly because the purge has locked or removed it. Wait briefly
                 // and try again. If a call holds the key instead, the next insert shows that.
                 SqlDatabase.pause(round);
+                if (round == ROUNDS - 1) {
+                    reportIfLeaseExpired(row.get());
+                }
             }
         }
         return new Acquisition.InProgress(Duration.ZERO);
+    }
+
+    private void reportIfLeaseExpired(Row locked) {
+        if (locked.hasExpiredLease()) {
+            session.lockedKeys().foundLockedAfterLease(claim.reservation());
+        }
     }
 
     private boolean isSafeFromPurge(Row row) {
@@ -183,12 +186,11 @@ class StandardClaim {
 
     /** Deletes a released or expired row to make room for the claim's row. */
     private Discard discard(Row row) throws SQLException {
-        List<Long> unlocked = session.find(
-                SqlStatement.UNLOCKED,
-                found -> found.getLong(1),
-                Parameters.of("ids", row.fence().row()));
+        if (!lockRow(row)) {
+            return Discard.MISSED;
+        }
         try {
-            return !unlocked.isEmpty() && delete(row) ? Discard.DONE : Discard.MISSED;
+            return delete(row) ? Discard.DONE : Discard.MISSED;
         } catch (SQLException failure) {
             if (dialect.fault(failure) != Fault.LOCKED) {
                 throw failure;
@@ -203,8 +205,17 @@ class StandardClaim {
         }
     }
 
+    /** Locks a row without waiting. Returns false if another transaction has locked or removed it. */
+    boolean lockRow(Row row) throws SQLException {
+        return session.first(
+                        SqlStatement.UNLOCKED,
+                        found -> true,
+                        Parameters.of("ids", row.fence().row()))
+                .isPresent();
+    }
+
     /** Deletes a row that this transaction has locked. */
     boolean delete(Row row) throws SQLException {
-        return row.change(session, SqlStatement.DISCARD, Parameters.NONE);
+        return row.change(session, SqlStatement.DISCARD, Parameters.of("digest", digest));
     }
 }

@@ -139,7 +139,8 @@ final class DatabaseCheck {
     }
 
     /**
-     * Warns if the lease table or the table of document numbers lacks its primary key. This does not fail startup,
+     * Warns if the lease table or the table of document numbers lacks its primary key, or the reservation
+     * table an index on its id. This does not fail startup,
      * because earlier releases did not validate these keys, and an application works without them until two nodes
      * insert the same row at once.
      */
@@ -153,6 +154,14 @@ final class DatabaseCheck {
                                     "idempotent.schema",
                                     column
                                             + " is not unique, so concurrent calls can insert a row twice; add the primary key that it has in schema.sql"));
+            if (!database.read(
+                    session -> new Tables(session.connection(), dialect, database.tableNames()).hasIndexOnId())) {
+                warn(
+                        Message.NO_INDEX_ON_ID,
+                        "idempotent.schema",
+                        "in the table of records, id has no index, so the purge and the console read the whole table;"
+                                + " create an index on that column");
+            }
         } catch (Exception failure) {
             RedactedSqlError.log(System.Logger.Level.DEBUG, "The keys of the tables could not be read", failure);
         }

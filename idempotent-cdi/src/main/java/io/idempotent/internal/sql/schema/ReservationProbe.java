@@ -35,7 +35,12 @@ final class ReservationProbe {
 
     private static Optional<String> problem(SqlDatabase database, Session session) throws SQLException {
         Reservation witness = Probe.reservation();
-        database.dialect().reserve(session, Probe.values(witness));
+        if (!(database.dialect().reserve(session, Probe.values(witness)) instanceof Insertion.Inserted)) {
+            return Optional.of(
+                    "The database does not report the row that an insert has written, so that first calls would"
+                            + " be taken for duplicates. Remove the trigger or rule that redirects inserts, and use declarative"
+                            + " partitions instead (docs/scaling.md#partitions).");
+        }
         if (database.dialect().reserve(session, Probe.values(witness)) instanceof Insertion.Inserted) {
             return Optional.of("The database accepts the same key twice, so that duplicates would run. Give "
                     + database.tableNames().reservation()

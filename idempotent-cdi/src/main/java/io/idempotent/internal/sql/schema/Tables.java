@@ -95,8 +95,9 @@ final class Tables {
         problems.addAll(differences(names.series(), NUMBERS, ifMissing));
         if (problems.isEmpty()) {
             if (!indexes(names.reservation(), true).containsValue(List.of("digest"))) {
-                problems.add(names.reservation() + ".digest has no unique constraint (" + names.prefixed("uk_idem")
-                        + ") of its own");
+                problems.add(
+                        names.reservation() + ".digest has no unique constraint (" + names.prefixed("uk_idem")
+                                + ") of its own, which a partitioned table can have only if it is partitioned by HASH (digest)");
             }
             shortResult(maxResult, ENVELOPE + overhead).ifPresent(problems::add);
         }
@@ -116,6 +117,12 @@ final class Tables {
             }
         }
         return columns;
+    }
+
+    /** Returns whether an index of the reservation table begins with the id. A partitioned table may lack one. */
+    boolean hasIndexOnId() throws SQLException {
+        return indexes(names.reservation(), false).values().stream()
+                .anyMatch(columns -> columns.get(0).equals("id"));
     }
 
     /**

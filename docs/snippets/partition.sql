@@ -1,0 +1,28 @@
+-- Replaces idempotency_reservation on PostgreSQL with a table of eight partitions, and copies its records.
+-- It runs in one transaction, so a failure changes nothing.
+START TRANSACTION;
+ALTER TABLE idempotency_reservation RENAME TO unpartitioned_reservation;
+
+CREATE TABLE idempotency_reservation (LIKE unpartitioned_reservation INCLUDING DEFAULTS INCLUDING IDENTITY)
+  PARTITION BY HASH (digest);
+DO $$ BEGIN
+  FOR n IN 0..7 LOOP
+    EXECUTE format('CREATE TABLE idempotency_reservation_%s PARTITION OF idempotency_reservation'
+      ' FOR VALUES WITH (MODULUS 8, REMAINDER %s) WITH (fillfactor = 90)', n, n);
+  END LOOP;
+END $$;
+
+INSERT INTO idempotency_reservation OVERRIDING SYSTEM VALUE SELECT * FROM unpartitioned_reservation;
+-- Fencing tokens are made of ids, so new ids must be greater than all earlier ones.
+SELECT setval(pg_get_serial_sequence('idempotency_reservation', 'id'),
+              nextval(pg_get_serial_sequence('unpartitioned_reservation', 'id')));
+DROP TABLE unpartitioned_reservation;
+
+-- Only a key that contains the digest can be unique across partitions.
+ALTER TABLE idempotency_reservation ADD CONSTRAINT uk_idem PRIMARY KEY (digest);
+CREATE INDEX ix_idem_id ON idempotency_reservation (id);
+CREATE INDEX ix_idem_doubt ON idempotency_reservation (ask_at) WHERE ask_at IS NOT NULL;
+CREATE INDEX ix_idem_expiry ON idempotency_reservation (expires_at);
+CREATE INDEX ix_idem_lease_end ON idempotency_reservation (lease_until) WHERE recovery <> 'A';
+ANALYZE idempotency_reservation;
+COMMIT;
