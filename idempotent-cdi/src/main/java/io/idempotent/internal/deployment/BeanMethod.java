@@ -25,8 +25,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.idempotent.TransactionBoundary;
+import io.idempotent.internal.operation.ApplicationExceptions;
 import io.idempotent.internal.operation.TransactionRules;
 import io.idempotent.internal.operation.TransactionRules.Start;
+import io.idempotent.internal.platform.EjbDescriptor;
 import io.idempotent.internal.platform.Mutiny;
 import io.idempotent.internal.platform.RestResponses;
 import io.idempotent.internal.platform.ServerNames;
@@ -383,7 +385,11 @@ public record BeanMethod(Method method, Class<?> beanClass) {
     /** Returns the rules for when the method's transaction begins and which exceptions roll it back. */
     public TransactionRules transactionRules(Rollback rollback) {
         return new TransactionRules(
-                transactionStart(), TransactionRules.errors(transaction()), exceptions("dontRollbackOn"), rollback);
+                transactionStart(),
+                TransactionRules.errors(transaction()),
+                exceptions("dontRollbackOn"),
+                rollback,
+                isEjb() ? new ApplicationExceptions(EjbDescriptor.of(beanClass)) : ApplicationExceptions.ANNOTATED);
     }
 
     private Start transactionStart() {

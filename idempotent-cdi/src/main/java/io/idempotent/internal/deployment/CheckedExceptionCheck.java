@@ -13,7 +13,6 @@ import io.idempotent.internal.operation.TransactionRules;
 import io.idempotent.internal.operation.TransactionRules.Start;
 import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Settings.Rollback;
-import io.idempotent.internal.types.DeclaredTypes;
 
 /**
  * Warns if a method declares a checked exception that commits its transaction, and the application has not stated that
@@ -21,7 +20,6 @@ import io.idempotent.internal.types.DeclaredTypes;
  * run.
  */
 final class CheckedExceptionCheck {
-    private static final String APPLICATION_EXCEPTION = "jakarta.ejb.ApplicationException";
 
     private static final String FOR_CDI = "Use @Transactional(rollbackOn = Exception.class). If the commit is intended,"
             + " list the exception in replayOn or dontRollbackOn";
@@ -38,6 +36,15 @@ final class CheckedExceptionCheck {
             return;
         }
         TransactionRules rules = method.transactionRules(rollback);
+        rules.applicationExceptions()
+                .descriptor()
+                .failure()
+                .ifPresent(failure -> check.warnIf(
+                        rollback.onAnyException(),
+                        Message.UNREADABLE_EJB_DESCRIPTOR,
+                        "the ejb-jar.xml of its module cannot be read (" + failure + "), so an application exception"
+                                + " that only this file declares rolls back. Annotate the exception with"
+                                + " @ApplicationException"));
         boolean mayOwnTransaction = !method.alwaysJoins()
                 || rules.start() == Start.FOR_EACH_CALL
                 || rules.asksEjbContainer()
@@ -53,7 +60,8 @@ final class CheckedExceptionCheck {
                 .filter(type -> declared.stream().noneMatch(listed -> listed.isAssignableFrom(type)))
                 .filter(type ->
                         !(rollback.onInfrastructure() && mayOwnTransaction && TransactionRules.isInfrastructure(type)))
-                .filter(type -> !(method.isEjb() && isApplicationException(type)))
+                .filter(type ->
+                        !(method.isEjb() && rules.applicationExceptions().declares(type)))
                 .map(Class::getName)
                 .collect(Collectors.joining(", "));
         check.warnIf(
@@ -62,10 +70,5 @@ final class CheckedExceptionCheck {
                 "the method declares " + undeclared
                         + ". A checked exception commits the transaction, and a retry with the same key does not run. "
                         + (method.isEjb() ? FOR_EJB : FOR_CDI));
-    }
-
-    private static boolean isApplicationException(Class<?> type) {
-        return DeclaredTypes.superclasses(type).stream()
-                .anyMatch(each -> BeanMethod.annotations(each).contains(APPLICATION_EXCEPTION));
     }
 }

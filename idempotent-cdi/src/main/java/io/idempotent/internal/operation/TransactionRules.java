@@ -20,9 +20,14 @@ import io.idempotent.internal.state.CallState.FailureType;
  * @param dontRollbackOn the exceptions that commit, as listed by {@code @Transactional} or the builder
  * @param rollback the settings that decide whether an exception in neither list rolls back. They do not apply to a
  *     transaction that belongs to the caller
+ * @param applicationExceptions the exceptions that the module of an EJB declares
  */
 public record TransactionRules(
-        Start start, List<Class<?>> rollbackOn, List<Class<?>> dontRollbackOn, Rollback rollback) {
+        Start start,
+        List<Class<?>> rollbackOn,
+        List<Class<?>> dontRollbackOn,
+        Rollback rollback,
+        ApplicationExceptions applicationExceptions) {
     /**
      * The exceptions, including their subclasses, that indicate an infrastructure failure. They are listed by name,
      * since most of them need not be on the class path. {@code Set.of} would fail on the duplicates that arise if a
@@ -72,7 +77,12 @@ public record TransactionRules(
 
     /** Returns the default rules, for an operation without transaction annotations. */
     public static TransactionRules standard() {
-        return new TransactionRules(Start.BETWEEN_INTERCEPTORS, List.of(), List.of(), new Rollback(false, true));
+        return new TransactionRules(
+                Start.BETWEEN_INTERCEPTORS,
+                List.of(),
+                List.of(),
+                new Rollback(false, true),
+                ApplicationExceptions.ANNOTATED);
     }
 
     /** Returns the rules for an operation that was defined with a builder. */
@@ -81,7 +91,11 @@ public record TransactionRules(
         List<Class<?>> rollbackOn = new ArrayList<>(errors(boundary));
         rollbackOn.addAll(types(members, "rollbackOn"));
         return new TransactionRules(
-                Start.BETWEEN_INTERCEPTORS, List.copyOf(rollbackOn), types(members, "dontRollbackOn"), rollback);
+                Start.BETWEEN_INTERCEPTORS,
+                List.copyOf(rollbackOn),
+                types(members, "dontRollbackOn"),
+                rollback,
+                ApplicationExceptions.ANNOTATED);
     }
 
     private static List<Class<?>> types(Map<String, Object> members, String name) {
@@ -117,7 +131,7 @@ public record TransactionRules(
     private boolean isMeantToCommit(Throwable failure) {
         boolean isEjb = start != Start.BETWEEN_INTERCEPTORS;
         return commits(failure)
-                || (rollback.onAnyException() && isEjb && ApplicationExceptions.commits(failure.getClass()));
+                || (rollback.onAnyException() && isEjb && applicationExceptions.commits(failure.getClass()));
     }
 
     /** Returns whether the exception rolls back because {@code idempotent.rollback-on-any-exception} is on. */

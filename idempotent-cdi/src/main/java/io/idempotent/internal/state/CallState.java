@@ -53,7 +53,7 @@ public sealed interface CallState {
          */
         REPLAYED_TIMEOUT,
         /**
-         * The exception is listed in {@code dontRollbackOn}, or is an {@code @ApplicationException} without rollback.
+         * The exception is listed in {@code dontRollbackOn}, or is an application exception without rollback.
          */
         MEANT_TO_COMMIT,
         /** The exception is checked, and is neither listed in {@code replayOn} nor declared to commit. */

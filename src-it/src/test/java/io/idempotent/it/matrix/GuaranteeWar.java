@@ -52,6 +52,17 @@ final class GuaranteeWar {
             </persistence>
             """;
 
+    private static final String EJBS = """
+            <ejb-jar xmlns="https://jakarta.ee/xml/ns/jakartaee" version="4.0">
+              <assembly-descriptor>
+                <application-exception>
+                  <exception-class>io.idempotent.it.scenarios.callers.ejb.EjbDesk$Described</exception-class>
+                  <rollback>false</rollback>
+                </application-exception>
+              </assembly-descriptor>
+            </ejb-jar>
+            """;
+
     private final Map<String, byte[]> files = new LinkedHashMap<>();
     private final Map<String, String> settings = new LinkedHashMap<>();
     private final String datasource;
@@ -79,6 +90,7 @@ final class GuaranteeWar {
     /** Adds the application of the {@link Route}s. */
     GuaranteeWar withCallers(Histories.Mappers mappers) throws IOException {
         text(CLASSES + "META-INF/persistence.xml", UNIT.formatted(datasource, dialect));
+        text("WEB-INF/ejb-jar.xml", EJBS);
         settings.put("idempotent.http.allow-anonymous", "true");
         Path classes = Installed.program("scenarios/target/classes");
         return with(classes, ".*/scenarios/(callers/(?!mappers/).*|(Database|Scenarios).class)")

@@ -31,6 +31,7 @@ final class SaferDefaults {
             call("alone/ejb", "annotated", true);
             call("alone/ejb", "inherited", true);
             call("alone/ejb", "not-inherited", false);
+            call("alone/ejb", "described", true);
             call("alone/ejb", "listed", false);
             call("alone/ejb", "stored", true);
             call("joined/ejb", "checked", true);

@@ -31,6 +31,13 @@ public class EjbDesk implements Failures.Desk {
         }
     }
 
+    /** Only {@code ejb-jar.xml} declares it as an application exception. */
+    public static class Described extends Exception {
+        public Described(String message) {
+            super(message);
+        }
+    }
+
     /** It is listed in {@code replayOn}, and rolls back. */
     public static class Listed extends Exception {
         public Listed(String message) {
@@ -60,6 +67,7 @@ public class EjbDesk implements Failures.Desk {
             case "annotated" -> new Annotated(ending);
             case "inherited" -> new Annotated(ending) {};
             case "not-inherited" -> new NotInherited(ending) {};
+            case "described" -> new Described(ending);
             case "listed" -> new Listed(ending);
             case "stored" -> new Stored(ending);
             default -> new Exception(ending);
