@@ -25,13 +25,15 @@ import java.util.Optional;
  * @param timesAsked how often the application's reconciler was asked about the last attempt
  * @param note what the reconciler found or an operator decided, and why
  * @param failure the class name of the exception, if the method threw one and its transaction still committed. The
- *     state is then {@link State#SUCCEEDED}, and duplicates get the stored HTTP response or {@link Refusal#FAILED}
+ *     state is then {@link State#SUCCEEDED}, and duplicates get the stored HTTP response or {@link Refusal#FAILED}. A
+ *     call that the database committed before it had ended is {@link State#IN_DOUBT}, and has
+ *     {@link TransactionLostException} here
  * @param key the key as text, if {@code idempotent.records.show-keys} is true; empty if the key is a token, was erased
  *     or was not stored
  * @param childKeys the child key for each name in {@link Idempotent#childKeys()}. Remote systems know the call by these
  *     keys
- * @param expiresAt when the record of a finished call expires, after which a call with its key runs again; empty in all
- *     other states
+ * @param expiresAt when the record of a finished call expires, after which a call with its key runs again; empty
+ *     if the record does not expire
  */
 public record IdempotencyRecord(
         String id,

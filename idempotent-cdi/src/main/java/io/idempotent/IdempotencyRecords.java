@@ -41,7 +41,8 @@ public interface IdempotencyRecords {
             String operation, Optional<String> tenant, Optional<String> caller, @Nullable Object... key);
 
     /**
-     * Lists the calls in doubt, which are the calls whose outcome is unknown.
+     * Lists the calls in doubt, which are the calls whose outcome is unknown. Calls that DDL has left in doubt are
+     * listed by {@link #failed} instead.
      *
      * @param most the maximum number of records to return; positive
      * @return the records, oldest first
@@ -61,6 +62,9 @@ public interface IdempotencyRecords {
      * Lists the calls that threw an exception although their transaction committed. Their duplicates are rejected until
      * the record expires. Calls that threw an exception of {@link Idempotent#replayOn()} are not listed, because that
      * exception counts as a result. This method reads all finished records, so do not poll it.
+     *
+     * <p>The list also has the calls that the database committed before they had ended, as some do before DDL. Their
+     * state is {@link IdempotencyRecord.State#IN_DOUBT}; resolve them with {@link #free} or {@link #happened}.
      *
      * @param most the maximum number of records to return; positive
      * @return the records, newest first, each with its {@link IdempotencyRecord#failure()}
@@ -164,7 +168,8 @@ public interface IdempotencyRecords {
      * @param who the name of the operator who decides
      * @param why the reason for the decision
      * @return false if the record has changed since you read it; read the record again
-     * @throws IllegalStateException if the record is not {@link IdempotencyRecord.State#SUCCEEDED}
+     * @throws IllegalStateException if the record is not {@link IdempotencyRecord.State#SUCCEEDED}, and
+     *     {@link #failed} does not list it
      */
     default boolean runAgain(String id, String who, String why) {
         throw new UnsupportedOperationException("This implementation does not run calls again");

@@ -49,8 +49,8 @@ public final class GuardedTransaction {
 
     private static final String LEFT_TO_OPERATOR =
             "a batch failed after DDL had committed a part of it. The items that had ended may have their effects, so"
-                    + " their retries are rejected: check each, and let those without an effect run again in the"
-                    + " console. Run DDL in a transaction of its own, or set idempotent.sql.deferred-batch-completion"
+                    + " their retries are rejected: check each, and decide about it in the console's list of failed"
+                    + " calls. Run DDL in a transaction of its own, or set idempotent.sql.deferred-batch-completion"
                     + " to false";
 
     private final Transaction transaction;

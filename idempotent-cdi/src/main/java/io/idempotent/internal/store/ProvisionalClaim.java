@@ -22,6 +22,9 @@ import io.idempotent.spi.Bytes;
 public final class ProvisionalClaim {
     private static final Bytes HEADER = OutcomeKind.GONE.withoutContent();
 
+    /** The length of the placeholder in bytes. */
+    public static final int LENGTH = HEADER.length() + Long.BYTES;
+
     private ProvisionalClaim() {}
 
     public static Bytes at(Instant time) {
@@ -35,7 +38,7 @@ public final class ProvisionalClaim {
      * Returns empty for any other outcome.
      */
     public static Optional<Instant> timeOf(Bytes outcome) {
-        return outcome.length() == HEADER.length() + Long.BYTES
+        return outcome.length() == LENGTH
                         && Bytes.of(outcome.toArray(0, HEADER.length())).equals(HEADER)
                 ? Optional.of(
                         Instant.ofEpochMilli(ByteBuffer.wrap(outcome.toArray()).getLong(HEADER.length())))

@@ -5,12 +5,16 @@ package io.idempotent.calls.batches;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 import io.idempotent.CallResult;
 import io.idempotent.CallResult.Status;
+import io.idempotent.IdempotencyRecord;
+import io.idempotent.IdempotencyRecords;
 import io.idempotent.TransactionLostException;
 import io.idempotent.calls.Ledger;
 import io.idempotent.testing.Application;
@@ -92,6 +96,41 @@ class DeferredBatchTest extends CallResultsContract {
                                     .equals(expected));
         }
         assertThat(retry.bookings()).isEqualTo(bookings);
+    }
+
+    @Test
+    void itemsThatWaitForAnOperator_areListedAsInDoubt_andCanBeResolved() throws Exception {
+        IdempotencyRecords records = application.bean(IdempotencyRecords.class);
+        List<String> earlier =
+                records.failed(100).stream().map(IdempotencyRecord::id).toList();
+        assertThatThrownBy(() -> book.runBatch(ITEMS, book::key, new BatchScript(application, "DB B B B F")))
+                .isInstanceOf(IllegalStateException.class);
+        Supplier<List<IdempotencyRecord>> waiting = () -> records.failed(100).stream()
+                .filter(record -> !earlier.contains(record.id()))
+                .toList();
+        Eventually.holds(Duration.ofMinutes(1), () -> waiting.get().size() == 4);
+
+        List<IdempotencyRecord> items = ITEMS.stream()
+                .limit(4)
+                .map(item -> records.find(waiting.get().get(0).operation(), Optional.empty(), Optional.empty(), item)
+                        .orElseThrow())
+                .toList();
+        assertThat(items)
+                .containsExactlyInAnyOrderElementsOf(waiting.get())
+                .allMatch(item -> item.state() == IdempotencyRecord.State.IN_DOUBT);
+        assertThat(records.erase(items.get(3).id(), "ann", "on request")).isTrue();
+        assertThat(records.happenedWithJson(items.get(0).id(), "null", "ann", "booked"))
+                .isTrue();
+        assertThat(records.free(items.get(0).id(), "bob", "too late")).isFalse();
+        assertThat(records.free(items.get(1).id(), "ann", "not booked")).isTrue();
+        assertThat(records.runAgain(items.get(2).id(), "ann", "not booked")).isTrue();
+        assertThat(waiting.get())
+                .singleElement()
+                .satisfies(erased -> assertThat(records.free(erased.id(), "ann", "not booked"))
+                        .isTrue());
+
+        assertThat(book.runBatch(ITEMS, book::key, new BatchScript(application, "B B B B B")))
+                .containsExactly(1, 2, 3, 4);
     }
 
     @Test

@@ -6,6 +6,7 @@ import java.util.Map;
 
 import io.idempotent.internal.sql.Sql;
 import io.idempotent.internal.sql.SqlStatement;
+import io.idempotent.internal.store.ProvisionalClaim;
 
 /**
  * The statements for reconciliation, the console, the purge and document numbers. They can also use the placeholders of
@@ -75,10 +76,14 @@ public enum AdminStatement implements Sql {
     OLDEST_RECORDS(Locks.NONE, """
             SELECT {record} WHERE r.state = :state ORDER BY COALESCE(r.doubt_at, r.reserved_at), r.id {limit}"""),
 
-    /** Lists the completed calls that threw an exception, for the console. The newest come first. */
+    /**
+     * Lists for the console the completed calls that threw an exception, and the claims that the database committed
+     * before their method had ended. The newest come first.
+     */
     FAILED_RECORDS(Locks.NONE, """
             SELECT {record}
-            WHERE r.state = 'S' AND r.failure_note IS NOT NULL AND r.expires_at > {now} AND {lacks_outcome_kind}
+            WHERE r.state = 'S' AND r.expires_at > {now}
+              AND ((r.failure_note IS NOT NULL AND {lacks_outcome_kind}) OR ({as_claimed} AND {has_gone_kind}))
             ORDER BY r.handled_at DESC, r.id DESC {limit}"""),
 
     /**
@@ -90,6 +95,20 @@ public enum AdminStatement implements Sql {
             UPDATE {reservation}
             SET owner = :new_owner, verdict_note = :note, result = NULL, failure_note = NULL, {released}, state = 'R'
             WHERE id = :id AND owner = :owner AND attempt = :attempt AND state = :state"""),
+
+    /**
+     * Releases a claim that the database committed before its method had ended, unless that method has recorded its
+     * outcome meanwhile. If the method is still running, the new owner id makes it roll back.
+     */
+    RELEASE_CLAIM(Locks.SEVERAL, """
+            UPDATE {reservation}
+            SET owner = :new_owner, verdict_note = :note, result = NULL, {released}, state = 'R'
+            WHERE id = :id AND owner = :owner AND attempt = :attempt AND state = :state AND {as_claimed}"""),
+
+    /** Stores an operator's result in a claim that the database committed before its method had ended. */
+    SETTLE_CLAIM(Locks.SEVERAL, """
+            UPDATE {reservation} SET owner = :new_owner, verdict_note = :note, result = :result, handled_at = {present}
+            WHERE id = :id AND owner = :owner AND attempt = :attempt AND state = :state AND {as_claimed}"""),
 
     /**
      * Erases the key text and the result of a record. The row gets a new owner id, so that the attempt that completed
@@ -183,7 +202,7 @@ public enum AdminStatement implements Sql {
     private static final String RECORD_COLUMNS = """
             r.id, r.attempt, r.state, r.owner, r.digest, r.fingerprint, r.recovery, r.tenant_id, r.operation, r.key_text,
                    r.reserved_at, r.handled_at, r.expires_at, r.doubt_at, r.doubt_reason, r.asked, r.verdict_note,
-                   r.failure_note, {outcome_kind} AS outcome_kind,
+                   r.failure_note, {outcome_kind} AS outcome_kind, {result_length} AS result_length,
                    {held_until} AS held_until, {now} AS seen_at
             FROM {reservation} r
             LEFT JOIN {lease} l ON l.reservation_id = r.id AND l.owner = r.owner""";
@@ -193,6 +212,13 @@ public enum AdminStatement implements Sql {
      * states instead of testing for D, so that the query planner does not choose the index on the state.
      */
     private static final String IN_DOUBT = "state NOT IN ('P', 'S', 'C', 'R')";
+
+    /**
+     * The condition for a row that may still be as a claim inserted it, with a {@link ProvisionalClaim} as its outcome.
+     * The times are compared first, so that the results of most rows are not read.
+     */
+    private static final String AS_CLAIMED =
+            "handled_at = reserved_at AND {result_length} = " + ProvisionalClaim.LENGTH;
 
     /** The SQL text for the placeholders in these statements. A dialect may replace any of them. */
     public static final Map<String, String> FRAGMENTS = Map.of(
@@ -204,6 +230,12 @@ public enum AdminStatement implements Sql {
             "SUBSTRING(r.result, 2, 1)",
             "lacks_outcome_kind",
             "{outcome_kind} <> :outcome_kind",
+            "has_gone_kind",
+            "{outcome_kind} = :gone_kind",
+            "result_length",
+            "OCTET_LENGTH(result)",
+            "as_claimed",
+            AS_CLAIMED,
             "held_until",
             "GREATEST(r.lease_until, COALESCE(l.lease_until, 0))");
 

@@ -13,6 +13,7 @@ import java.util.Optional;
 
 import io.idempotent.IdempotencyRecord;
 import io.idempotent.KeyType;
+import io.idempotent.TransactionLostException;
 import io.idempotent.internal.operation.Definition;
 import io.idempotent.internal.reconcile.InDoubtRecords.InDoubtRecord;
 import io.idempotent.internal.result.OutcomeKind;
@@ -21,6 +22,7 @@ import io.idempotent.internal.sql.Row.FencingToken;
 import io.idempotent.internal.sql.Row.State;
 import io.idempotent.internal.sql.TextEncoding;
 import io.idempotent.internal.store.KeyText;
+import io.idempotent.internal.store.ProvisionalClaim;
 import io.idempotent.spi.Bytes;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +40,7 @@ import org.jspecify.annotations.Nullable;
  * @param note the last decision of the reconciler or an operator
  * @param exception the class name of the exception with which the call was recorded, even if that exception is replayed
  * @param kind the second byte of the outcome, which encodes its {@link OutcomeKind}; empty if there is no outcome
+ * @param resultLength the length of the outcome in bytes
  */
 public record RecordRow(
         State state,
@@ -49,9 +52,15 @@ public record RecordRow(
         Duration retentionLeft,
         Optional<String> note,
         Optional<String> exception,
-        Bytes kind) {
+        Bytes kind,
+        long resultLength) {
 
     public static final Bytes REJECTION = kind(OutcomeKind.REJECTION);
+    public static final Bytes GONE = kind(OutcomeKind.GONE);
+
+    private static final String UNFINISHED_CLAIM =
+            "The database committed this call before it had ended, as it does before DDL. Unless the call is still"
+                    + " running, check whether its writes exist.";
 
     public static RecordRow read(ResultSet row) throws SQLException {
         State state = State.of(row.getString("state"));
@@ -70,7 +79,8 @@ public record RecordRow(
                 Duration.ofMillis(row.getLong("expires_at") - row.getLong("seen_at")),
                 Optional.ofNullable(row.getString("verdict_note")).map(TextEncoding::decode),
                 Optional.ofNullable(row.getString("failure_note")).map(TextEncoding::decode),
-                kind(row.getBytes("outcome_kind")));
+                kind(row.getBytes("outcome_kind")),
+                row.getLong("result_length"));
     }
 
     /**
@@ -113,7 +123,7 @@ public record RecordRow(
      * id.
      */
     String id() {
-        return fence().row() + "-" + fence().attempt() + "-" + state + "-"
+        return fence().row() + "-" + fence().attempt() + "-" + (isUnfinishedClaim() ? State.IN_DOUBT : state) + "-"
                 + attempt.owner().id();
     }
 
@@ -130,7 +140,21 @@ public record RecordRow(
         return FencingToken.of(attempt.hold());
     }
 
+    /**
+     * Returns whether the row is a claim that the database committed before its method had ended. The row has the state
+     * of a success, but its outcome is only a {@link ProvisionalClaim}, so nobody knows whether the call took effect.
+     */
+    boolean isUnfinishedClaim() {
+        return state == State.SUCCEEDED
+                && retentionLeft.toMillis() > 0
+                && kind.equals(GONE)
+                && resultLength == ProvisionalClaim.LENGTH;
+    }
+
     IdempotencyRecord.State shownState() {
+        if (isUnfinishedClaim()) {
+            return IdempotencyRecord.State.IN_DOUBT;
+        }
         return switch (state) {
             case IN_PROGRESS -> IdempotencyRecord.State.RUNNING;
             case IN_DOUBT -> IdempotencyRecord.State.IN_DOUBT;
@@ -164,16 +188,24 @@ public record RecordRow(
                 fence().attempt(),
                 state == State.IN_PROGRESS ? Optional.of(heldUntil) : Optional.empty(),
                 attempt.timesAsked(),
-                note,
-                exception.filter(
-                        type -> shownState() == IdempotencyRecord.State.SUCCEEDED && isFailure(type, definition)),
+                isUnfinishedClaim() ? note.or(() -> Optional.of(UNFINISHED_CLAIM)) : note,
+                failure(definition),
                 showsKeys && !isToken ? KeyText.of(attempt.origin().key()) : Optional.empty(),
                 childKeys,
-                shownState() == IdempotencyRecord.State.SUCCEEDED ? Optional.of(expiresAt) : Optional.empty());
+                shownState() == IdempotencyRecord.State.SUCCEEDED || isUnfinishedClaim()
+                        ? Optional.of(expiresAt)
+                        : Optional.empty());
+    }
+
+    private Optional<String> failure(Optional<Definition> definition) {
+        return isUnfinishedClaim()
+                ? Optional.of(TransactionLostException.class.getName())
+                : exception.filter(
+                        type -> shownState() == IdempotencyRecord.State.SUCCEEDED && isFailure(type, definition));
     }
 
     InDoubtRecord inDoubt() {
-        if (state != State.IN_DOUBT) {
+        if (shownState() != IdempotencyRecord.State.IN_DOUBT) {
             throw new IllegalStateException("The call is not in doubt, but " + shownState());
         }
         return attempt;
@@ -184,6 +216,9 @@ public record RecordRow(
      * the replacement is a failure, so that the call does not look like a success afterwards.
      */
     Optional<Bytes> erasedOutcome() {
+        if (isUnfinishedClaim()) {
+            return Optional.of(ProvisionalClaim.at(since));
+        }
         OutcomeKind kind = exception.isPresent() ? OutcomeKind.FAILURE : OutcomeKind.GONE;
         return state == State.SUCCEEDED ? Optional.of(kind.withoutContent()) : Optional.empty();
     }

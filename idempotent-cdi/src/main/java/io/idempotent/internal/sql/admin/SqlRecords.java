@@ -152,8 +152,10 @@ final class SqlRecords implements IdempotencyRecords {
     @Override
     public List<IdempotencyRecord> failed(int most) {
         for (int limit = most; ; limit = (int) Math.min(Integer.MAX_VALUE, 4L * limit)) {
-            List<Optional<RecordRow>> rows =
-                    rows(AdminStatement.FAILED_RECORDS, Parameters.of("outcome_kind", RecordRow.REJECTION), limit);
+            List<Optional<RecordRow>> rows = rows(
+                    AdminStatement.FAILED_RECORDS,
+                    Parameters.of("outcome_kind", RecordRow.REJECTION).and("gone_kind", RecordRow.GONE),
+                    limit);
             List<RecordRow> failed = rows.stream()
                     .flatMap(Optional::stream)
                     .filter(row -> shown(row).failure().isPresent())
@@ -229,6 +231,9 @@ final class SqlRecords implements IdempotencyRecords {
     public boolean runAgain(String id, String who, String why) {
         String note = note("to run again", who, why);
         Optional<RecordRow> released = audited(id, note, row -> {
+            if (row.isUnfinishedClaim()) {
+                return settle(row, ReconciliationDecision.notDone(note));
+            }
             if (row.shownState() != IdempotencyRecord.State.SUCCEEDED) {
                 throw new IllegalStateException(
                         "Only a completed or failed call can run again; this one is " + row.shownState());
@@ -331,11 +336,14 @@ final class SqlRecords implements IdempotencyRecords {
     @Override
     public boolean askAgain(String id, String who, String why) {
         String note = note("to be asked about again", who, why);
-        return audited(
-                        id,
-                        note,
-                        row -> row.inDoubt().timesAsked() == 0
-                                || settle(row, ReconciliationDecision.stillInDoubt(Duration.ZERO, note)))
+        return audited(id, note, row -> {
+                    if (row.isUnfinishedClaim()) {
+                        throw new IllegalStateException(
+                                "No reconciler decides about this call; check its writes yourself");
+                    }
+                    return row.inDoubt().timesAsked() == 0
+                            || settle(row, ReconciliationDecision.stillInDoubt(Duration.ZERO, note));
+                })
                 .isPresent();
     }
 
@@ -346,8 +354,10 @@ final class SqlRecords implements IdempotencyRecords {
      */
     private boolean settle(RecordRow seen, ReconciliationDecision decision) {
         InDoubtRecord doubt = seen.inDoubt();
-        boolean isSettled = orUnavailable(() -> doubts.settle(doubt, decision));
-        if (isSettled && !decision.isStillInDoubt()) {
+        boolean isSettled = seen.isUnfinishedClaim()
+                ? settleClaim(seen, decision)
+                : orUnavailable(() -> doubts.settle(doubt, decision));
+        if (isSettled && !decision.isStillInDoubt() && !seen.isUnfinishedClaim()) {
             events.publish(decision.event(), doubt.origin(), doubt.age());
         }
         return isSettled
@@ -355,6 +365,20 @@ final class SqlRecords implements IdempotencyRecords {
                         .filter(again -> again.attempt().timesAsked() > doubt.timesAsked())
                         .map(again -> settle(again, decision))
                         .orElse(false);
+    }
+
+    /** Applies an operator's decision about a claim that the database committed before its method had ended. */
+    private boolean settleClaim(RecordRow seen, ReconciliationDecision decision) {
+        boolean isSettled = compareAndSet(
+                decision.outcome().isPresent() ? AdminStatement.SETTLE_CLAIM : AdminStatement.RELEASE_CLAIM,
+                seen,
+                noteColumn(decision.note()).and("new_owner", Owner.fresh()).and("result", decision.outcome()));
+        if (isSettled) {
+            // The cache can still show the call as succeeded, or as in progress if its node has crashed.
+            cache.evict(seen.attempt().hold());
+            durable.rolledBack(seen.attempt().hold());
+        }
+        return isSettled;
     }
 
     /**

@@ -48,6 +48,8 @@ final class PortableStatements {
         all.put("bigint", syntax.bigint());
         all.put("outcome_kind", syntax.outcomeKind());
         all.put("lacks_outcome_kind", syntax.lacksOutcomeKind());
+        all.put("has_gone_kind", syntax.hasGoneKind());
+        all.put("result_length", syntax.lengthFunction() + "(result)");
         all.put("without_locks", syntax.withoutLocks());
         return all;
     }

@@ -51,6 +51,9 @@ record Vendor(
      * @param outcomeKind an expression for binary data that ends with the second byte of {@code r.result}
      * @param lacksOutcomeKind a condition that this byte differs from <code>:outcome_kind</code>; always true if the
      *     database cannot compare the byte
+     * @param hasGoneKind a condition that this byte equals <code>:gone_kind</code>; always true if the database cannot
+     *     compare the byte
+     * @param lengthFunction the function that returns the length of binary data in bytes
      * @param withoutLocks the suffix for a query that must not wait for writers and may see uncommitted rows; empty if
      *     queries never wait
      * @param transactionId an expression that identifies the current transaction, if the database has one
@@ -61,6 +64,8 @@ record Vendor(
             String bigint,
             String outcomeKind,
             String lacksOutcomeKind,
+            String hasGoneKind,
+            String lengthFunction,
             String withoutLocks,
             Optional<String> transactionId) {
 
@@ -69,11 +74,42 @@ record Vendor(
          * compare the byte of a stored result that says which kind of outcome it is.
          */
         Syntax(String clock, String oneRow, String bigint, String outcomeKind) {
-            this(clock, oneRow, bigint, outcomeKind, outcomeKind + " <> :outcome_kind", "", Optional.empty());
+            this(
+                    clock,
+                    oneRow,
+                    bigint,
+                    outcomeKind,
+                    outcomeKind + " <> :outcome_kind",
+                    outcomeKind + " = :gone_kind",
+                    "OCTET_LENGTH",
+                    "",
+                    Optional.empty());
         }
 
         Syntax withTransactionId(String id) {
-            return new Syntax(clock, oneRow, bigint, outcomeKind, lacksOutcomeKind, withoutLocks, Optional.of(id));
+            return new Syntax(
+                    clock,
+                    oneRow,
+                    bigint,
+                    outcomeKind,
+                    lacksOutcomeKind,
+                    hasGoneKind,
+                    lengthFunction,
+                    withoutLocks,
+                    Optional.of(id));
+        }
+
+        Syntax withLengthFunction(String name) {
+            return new Syntax(
+                    clock,
+                    oneRow,
+                    bigint,
+                    outcomeKind,
+                    lacksOutcomeKind,
+                    hasGoneKind,
+                    name,
+                    withoutLocks,
+                    transactionId);
         }
     }
 

@@ -28,6 +28,7 @@ final class Vendors {
             new OldestVersion("Oracle", 19, 0),
             false,
             new Syntax("SYS_EXTRACT_UTC(SYSTIMESTAMP)", "FROM DUAL", "NUMBER(19)", "DBMS_LOB.SUBSTR(r.result, 1, 2)")
+                    .withLengthFunction("DBMS_LOB.GETLENGTH")
                     .withTransactionId("DBMS_TRANSACTION.LOCAL_TRANSACTION_ID"),
             List.of(
                     Code.numbers(DUPLICATE, 1),
@@ -60,6 +61,7 @@ final class Vendors {
                     Optional.of("SELECT 1 WHERE CAST(SERVERPROPERTY('EngineEdition') AS INT) IN (5, 8)")),
             false,
             new Syntax("SYSUTCDATETIME()", "", "BIGINT", "SUBSTRING(r.result, 2, 1)")
+                    .withLengthFunction("DATALENGTH")
                     .withTransactionId("CURRENT_TRANSACTION_ID()"),
             List.of(Code.numbers(DUPLICATE, 2601, 2627), Code.numbers(LOCKED, 1222), Code.numbers(TRANSIENT, 1205)),
             new LockWait.OfSession("SELECT @@LOCK_TIMEOUT", "SET LOCK_TIMEOUT ", Duration.ofMillis(1)),
@@ -90,10 +92,11 @@ final class Vendors {
             new OldestVersion("Db2 LUW", 11, 5),
             false,
             new Syntax(
-                    "CURRENT TIMESTAMP - CURRENT TIMEZONE",
-                    "FROM SYSIBM.SYSDUMMY1",
-                    "BIGINT",
-                    "CAST(SUBSTR(r.result, 2, 1) AS VARCHAR(1) FOR BIT DATA)"),
+                            "CURRENT TIMESTAMP - CURRENT TIMEZONE",
+                            "FROM SYSIBM.SYSDUMMY1",
+                            "BIGINT",
+                            "CAST(SUBSTR(r.result, 2, 1) AS VARCHAR(1) FOR BIT DATA)")
+                    .withLengthFunction("LENGTH"),
             List.of(
                     Code.numbers(DUPLICATE, -803),
                     Code.numbers(ROLLED_BACK, -911).withMessage("SQLERRMC=68\\b|\"68\""),
@@ -123,6 +126,8 @@ final class Vendors {
                     "BIGINT",
                     "CAST(r.result AS BLOB(2))",
                     "CAST(:outcome_kind AS CHAR(1) FOR BIT DATA) IS NOT NULL",
+                    "1 = 1",
+                    "LENGTH",
                     "WITH UR",
                     Optional.empty()),
             List.of(

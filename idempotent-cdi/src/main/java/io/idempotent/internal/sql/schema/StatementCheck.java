@@ -191,6 +191,7 @@ public final class StatementCheck {
                 .and("max_retention", SqlStatement.MAX_RETENTION)
                 .and("usable_until", NEVER)
                 .and("outcome_kind", RecordRow.REJECTION)
+                .and("gone_kind", RecordRow.GONE)
                 .and("after_time", NEVER)
                 .and("after_id", NO_ROW)
                 .and("limit", 1);

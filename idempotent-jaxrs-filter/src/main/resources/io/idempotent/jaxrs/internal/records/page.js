@@ -92,7 +92,8 @@ const times = (count) => (count === 1 ? "once" : count + " times");
 const STEPS = { "in-doubt": "Decide…", running: "Release…", succeeded: "Change…", free: "Erase…" };
 const STATES = { "in-doubt": "in doubt", running: "running", succeeded: "done", free: "released: the next call runs" };
 
-const state = (record) => (record.failure ? "failed" : STATES[record.state]);
+const hasThrown = (record) => record.failure && record.state === "succeeded";
+const state = (record) => (hasThrown(record) ? "failed" : STATES[record.state]);
 
 const keyLine = (label, value) => element("div", "", label + " ", element("code", "", value));
 
@@ -113,7 +114,7 @@ function facts(record) {
   return [
     "since " + exactly(record.since),
     record.expiresAt && "expires " + exactly(record.expiresAt),
-    record.failure && "threw " + record.failure,
+    hasThrown(record) && "threw " + record.failure,
     record.tenant && "tenant " + record.tenant,
     record.attempts > 1 && record.attempts + " attempts",
     expired && "lease expired " + ago(record.leaseUntil) + " ago",
@@ -458,7 +459,7 @@ async function decide(step) {
     showRecords("search", []);
     write(byId("found"), "");
     loadJobs();
-    if (decided.state === "succeeded") {
+    if (decided.state === "succeeded" || decided.failure) {
       loadFailed();
     }
   } catch (failure) {
