@@ -253,7 +253,8 @@ record Bootstrap(
                 System::nanoTime,
                 events,
                 () -> requests.flatMap(HttpBridge::joinedCalls));
-        GracefulShutdown shutdown = new GracefulShutdown(drivers.running(), settings.shutdownTimeout());
+        GracefulShutdown shutdown =
+                new GracefulShutdown(drivers.running(), settings.shutdownTimeout(), settings.shutdownAwaitsAllCalls());
         resources.add(0, shutdown);
         return Optional.of(new Bootstrap(
                 drivers,

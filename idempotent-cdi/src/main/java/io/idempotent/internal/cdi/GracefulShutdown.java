@@ -30,7 +30,14 @@ final class GracefulShutdown implements AutoCloseable {
     private final RunningCalls running;
     private final AtomicLong nanosLeft;
 
-    GracefulShutdown(RunningCalls running, Duration timeout) {
+    /**
+     * If this is false, only HTTP requests are awaited. Any other call may run until a {@code @PreDestroy} method ends
+     * it, which the container calls only after the wait.
+     */
+    private final boolean awaitsAllCalls;
+
+    GracefulShutdown(RunningCalls running, Duration timeout, boolean awaitsAllCalls) {
+        this.awaitsAllCalls = awaitsAllCalls;
         this.running = running;
         this.nanosLeft = new AtomicLong(timeout.toNanos());
     }
@@ -69,7 +76,11 @@ final class GracefulShutdown implements AutoCloseable {
     }
 
     private void await(Supplier<List<String>> calls, Supplier<List<String>> requests) {
-        await(() -> Stream.concat(calls.get().stream(), requests.get().stream()).toList());
+        await(
+                awaitsAllCalls
+                        ? () -> Stream.concat(calls.get().stream(), requests.get().stream())
+                                .toList()
+                        : requests);
     }
 
     private void await(Supplier<List<String>> calls) {
@@ -91,7 +102,15 @@ final class GracefulShutdown implements AutoCloseable {
     public void close() {
         awaitIdle();
         List<String> left = running.operations();
-        if (!left.isEmpty()) {
+        if (left.isEmpty()) {
+            return;
+        }
+        if (!awaitsAllCalls && nanosLeft.get() > 0) {
+            LOG.log(
+                    System.Logger.Level.INFO,
+                    "The shutdown does not wait for the calls of " + new TreeSet<>(left)
+                            + ". To wait for them, set idempotent.shutdown-awaits-all-calls=true.");
+        } else {
             Warnings.log(new Problem(
                     Message.SHUTDOWN_TIMED_OUT,
                     "shutdown",

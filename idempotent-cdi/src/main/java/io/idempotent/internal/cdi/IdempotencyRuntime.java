@@ -290,6 +290,9 @@ public class IdempotencyRuntime {
      * Waits for the running calls. This observer runs after the application's own, which may tell a long job to end.
      */
     void shutDown(@Observes @Priority(Integer.MAX_VALUE) Shutdown event) {
+        if (isQuarkus() && started != null) {
+            Quarkus.pauseScheduler(new CdiLookup(beans.orElseThrow(), container.orElseThrow()));
+        }
         awaitRunningCalls();
     }
 

@@ -34,12 +34,13 @@ record WrongDatabaseCheck(ServerLookup server, String datasource, DatabaseLocati
                             + " data; set idempotent.datasource=" + String.join(" or ", ofUnits)));
         }
         if (ServerNames.isTemporaryDatabase(records.url()) && isDefault()) {
-            warnings.add(new Problem(
-                    Message.TEMPORARY_DATABASE,
-                    PLACE,
-                    "is " + datasource
-                            + ", the server's default database, which loses its records at each restart, so duplicates"
-                            + " then run again; in production, name the datasource that your methods write to"));
+            warnings.add(
+                    new Problem(
+                            Message.TEMPORARY_DATABASE,
+                            PLACE,
+                            "is " + datasource
+                                    + ", the server's default database, which loses its records at each restart, so duplicates"
+                                    + " then run again. In a cluster, each node has its own copy, and runs every job and every duplicate; in production, name the datasource that your methods write to"));
         }
         return warnings;
     }

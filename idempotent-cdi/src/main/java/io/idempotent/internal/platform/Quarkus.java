@@ -3,12 +3,18 @@
 package io.idempotent.internal.platform;
 
 import java.util.Arrays;
+import java.util.Optional;
+
+import io.idempotent.internal.settings.Message;
+import io.idempotent.internal.settings.Problem;
+import io.idempotent.internal.settings.ServerLookup;
+import io.idempotent.internal.settings.Warnings;
 
 /**
  * Detects Quarkus and ArC, its CDI container, which differ from other servers. The deployment checks run at build time
  * there, and ArC intercepts self-invocation and ignores {@code beans.xml}.
  *
- * <p>Products: Quarkus 3.33. Tests: {@code LiteTest}, {@code QuarkusIT}.
+ * <p>Products: Quarkus 3.33. Tests: {@code LiteTest}, {@code QuarkusIT}, {@code IntervalJobsIT}.
  */
 public final class Quarkus {
     /**
@@ -23,6 +29,8 @@ public final class Quarkus {
      * annotations only with the health extension.
      */
     public static final String HEALTH_EXTENSION = "io.smallrye.health.SmallRyeHealthReporter";
+
+    private static final String SCHEDULER = "io.quarkus.scheduler.Scheduler";
 
     private Quarkus() {}
 
@@ -46,6 +54,31 @@ public final class Quarkus {
                     .invoke(null, className);
         } catch (ReflectiveOperationException notInAQuarkusBuild) {
             return false;
+        }
+    }
+
+    /**
+     * Keeps the Quarkus scheduler, if there is one, from starting further jobs on this node. By itself it stops only
+     * when its bean is destroyed, which is after the library has waited for the running calls.
+     */
+    public static void pauseScheduler(ServerLookup server) {
+        if (!ServerLookup.hasClass(SCHEDULER)) {
+            return;
+        }
+        try {
+            Class<?> type = Class.forName(SCHEDULER);
+            Optional<?> scheduler = server.bean(type);
+            if (scheduler.isPresent() && (Boolean) type.getMethod("isRunning").invoke(scheduler.get())) {
+                type.getMethod("pause").invoke(scheduler.get());
+            }
+        } catch (ReflectiveOperationException | RuntimeException failure) {
+            Warnings.log(
+                    new Problem(
+                            Message.SCHEDULER_NOT_PAUSED,
+                            "shutdown",
+                            "the scheduler could not be paused, so new jobs can start during the shutdown. Call"
+                                    + " Scheduler.pause() in an observer of ShutdownEvent"),
+                    failure);
         }
     }
 

@@ -20,6 +20,7 @@ import io.idempotent.spi.HttpSettings;
  * @param tablePrefix the text that precedes the names of the tables, indexes and constraints
  * @param lease the lease of operations that declare none
  * @param shutdownTimeout how long a shutdown waits for running calls
+ * @param shutdownAwaitsAllCalls whether a shutdown also waits for the calls that serve no HTTP request, such as jobs
  * @param maxResult the maximum size of a stored result, in bytes
  * @param rollback which checked exceptions roll back
  * @param rollsBackErrorStatus whether the transaction rolls back if the method returns a 5xx, or a status that releases
@@ -55,6 +56,7 @@ public record Settings(
         TablePrefix tablePrefix,
         Duration lease,
         Duration shutdownTimeout,
+        boolean shutdownAwaitsAllCalls,
         int maxResult,
         Rollback rollback,
         boolean rollsBackErrorStatus,

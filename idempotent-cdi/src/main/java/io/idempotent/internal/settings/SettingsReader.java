@@ -34,6 +34,7 @@ import org.eclipse.microprofile.config.ConfigProvider;
 public final class SettingsReader {
     private static final Duration SHORTEST_LEASE = Duration.ofSeconds(1);
     private static final Duration LONGEST_LEASE = Duration.ofDays(1);
+    private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(20);
     private static final Duration LONGEST = Duration.ofDays(3650);
 
     /**
@@ -155,6 +156,8 @@ public final class SettingsReader {
         int maxResult = number("idempotent.max-result", 1_048_576, 1, 64 * 1_048_576);
         DeprecatedSettings deprecated = DeprecatedSettings.read(this::text);
         TablePrefix tablePrefix = tablePrefix(TablePrefix.SETTING);
+        Duration shutdownTimeout =
+                duration("idempotent.shutdown-timeout", SHUTDOWN_TIMEOUT.toString(), Duration.ZERO, Duration.ofDays(1));
         return new Settings(
                 isInMemory,
                 // The memory store overrides the datasource, so that a test can leave the rest of the configuration as
@@ -165,7 +168,10 @@ public final class SettingsReader {
                 schemaName("idempotent.sql.schema-name"),
                 tablePrefix,
                 duration("idempotent.lease", "PT30S", SHORTEST_LEASE, LONGEST_LEASE),
-                duration("idempotent.shutdown-timeout", "PT20S", Duration.ZERO, Duration.ofDays(1)),
+                shutdownTimeout,
+                flag(
+                        "idempotent.shutdown-awaits-all-calls",
+                        hasDefaultsOf("1.1") || !shutdownTimeout.equals(SHUTDOWN_TIMEOUT)),
                 maxResult,
                 new Settings.Rollback(
                         flag("idempotent.rollback-on-any-exception", hasDefaultsOf("1.1")),

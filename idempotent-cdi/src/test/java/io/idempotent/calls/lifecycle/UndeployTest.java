@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
@@ -36,6 +37,8 @@ import io.idempotent.testing.LogBook;
 import io.idempotent.testing.OtherThread;
 import io.idempotent.testing.RedisProcess;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -101,15 +104,23 @@ class UndeployTest {
         assertThat(answers).allMatch(answer -> answer.isDone() && !answer.isCompletedExceptionally());
     }
 
-    @Test
-    void shutdown_waitsForRunningCalls() throws Exception {
+    @ParameterizedTest
+    @CsvSource({"1.0, PT1M", "1.1, ''"})
+    void shutdown_waitsForRunningCalls(String defaults, String timeout) throws Exception {
         CompletableFuture<Receipt> outcome = new CompletableFuture<>();
         CompletableFuture<Receipt> result;
         try (LogBook log = LogBook.open();
                 OtherThread other = new OtherThread()) {
             Future<Boolean> ending;
             try (Application application = Application.start(
-                    Map.of("idempotent.store", "memory", "idempotent.shutdown-timeout", "PT1M"), Slow.class)) {
+                    Map.of(
+                            "idempotent.store",
+                            "memory",
+                            "idempotent.defaults",
+                            defaults,
+                            "idempotent.shutdown-timeout",
+                            timeout),
+                    Slow.class)) {
                 result = application.bean(Slow.class).until("a", outcome).toCompletableFuture();
                 ending = other.begins(() -> {
                     Eventually.holds(PATIENCE, () -> log.said().toString().contains("The shutdown waits"));
@@ -119,6 +130,44 @@ class UndeployTest {
             assertThat(result).isCompleted();
             assertThat(ending.get()).isTrue();
             assertThat(log.warnings()).noneMatch(warning -> warning.contains("IDEMPOTENT-542"));
+        }
+    }
+
+    /** A job that runs until its bean is destroyed. */
+    @ApplicationScoped
+    public static class Poller {
+        private final CountDownLatch stopped = new CountDownLatch(1);
+
+        @Idempotent(key = "inbox", period = "PT1M", recovery = Recovery.RETRY)
+        public void poll(CountDownLatch begun) throws InterruptedException {
+            begun.countDown();
+            stopped.await();
+        }
+
+        @PreDestroy
+        void stop() {
+            stopped.countDown();
+        }
+    }
+
+    @Test
+    void jobThatPreDestroyEnds_isNotAwaited_withoutTheNewDefaults() throws Exception {
+        CountDownLatch begun = new CountDownLatch(1);
+        try (LogBook log = LogBook.open();
+                OtherThread other = new OtherThread()) {
+            Future<Boolean> job;
+            try (Application application = Application.start(
+                    Map.of("idempotent.store", "memory", "idempotent.shutdown-timeout", ""), Poller.class)) {
+                Poller poller = application.bean(Poller.class);
+                job = other.begins(() -> {
+                    poller.poll(begun);
+                    return true;
+                });
+                begun.await();
+            }
+
+            assertThat(job.get()).isTrue();
+            assertThat(log.said().toString()).doesNotContain("The shutdown waits", "IDEMPOTENT-542");
         }
     }
 

@@ -9,6 +9,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -203,6 +204,10 @@ class IntervalJobsIT {
         await("the shutdown begins", server, () -> server.log().contains("Suspending server") || waits.getAsBoolean());
         openGates("message-" + node);
         await("the messages end", server, () -> states(node).matches("PSPP.P") && waits.getAsBoolean());
+        if (server instanceof QuarkusServer) {
+            await("the library waits", server, () -> server.log().contains("The shutdown waits"));
+        }
+        long waitingSince = Instant.now().toEpochMilli();
         String lease = "SELECT MAX(lease_until) FROM idempotency_lease";
         List<Long> before = query(lease, row -> row.getLong(1));
         await(
@@ -217,6 +222,13 @@ class IntervalJobsIT {
         held.release();
         stopped.join();
         requests.forEach(request -> request.cancel(true));
+        if (server instanceof QuarkusServer) {
+            assertThat(runs("tick"))
+                    .filteredOn(tick -> tick.node().equals(node))
+                    .as("the scheduler's ticks, which end before the wait")
+                    .isNotEmpty()
+                    .allMatch(tick -> tick.startedAt() <= waitingSince);
+        }
         assertThat(server.log()).doesNotContainPattern("IDEMPOTENT-(172|364|366|542)");
         return held;
     }

@@ -7,7 +7,10 @@ import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
 
 import io.idempotent.Idempotent;
+import io.idempotent.it.scenarios.Database;
 import io.idempotent.it.scenarios.ShutdownResource;
+import io.quarkus.scheduler.Scheduled;
+import io.quarkus.scheduler.ScheduledExecution;
 import io.quarkus.scheduler.Scheduler;
 import io.smallrye.reactive.messaging.annotations.Blocking;
 import org.eclipse.microprofile.reactive.messaging.Channel;
@@ -22,6 +25,9 @@ public class HeldCalls {
 
     @Inject
     Scheduler scheduler;
+
+    @Inject
+    Database database;
 
     @Channel("held")
     Emitter<String> messages;
@@ -38,6 +44,15 @@ public class HeldCalls {
     @Idempotent(name = "held-job", key = "#{key}", period = "PT1H")
     public void job(String key) {
         calls.hold(key);
+    }
+
+    /** Records when the scheduler has fired, so that a test can see whether it does so during a shutdown. */
+    @Scheduled(every = "1s")
+    void tick(ScheduledExecution execution) {
+        database.update(
+                "INSERT INTO jobs.run VALUES (?, ?, 'S', 'tick')",
+                System.getenv("NODE"),
+                execution.getFireTime().toEpochMilli());
     }
 
     @Incoming("held")
