@@ -28,7 +28,7 @@ final class Vendors {
             new OldestVersion("Oracle", 19, 0),
             false,
             new Syntax("SYS_EXTRACT_UTC(SYSTIMESTAMP)", "FROM DUAL", "NUMBER(19)", "DBMS_LOB.SUBSTR(r.result, 1, 2)")
-                    .withLengthFunction("DBMS_LOB.GETLENGTH")
+                    .withLengthFunction("LENGTH")
                     .withTransactionId("DBMS_TRANSACTION.LOCAL_TRANSACTION_ID"),
             List.of(
                     Code.numbers(DUPLICATE, 1),
