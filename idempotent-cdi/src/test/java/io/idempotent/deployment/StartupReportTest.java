@@ -30,10 +30,13 @@ import io.idempotent.internal.deployment.Modules;
 import io.idempotent.internal.platform.PersistenceUnits;
 import io.idempotent.spi.Monitoring;
 import io.idempotent.testing.Application;
+import io.idempotent.testing.JtaServer;
 import io.idempotent.testing.LogBook;
+import io.idempotent.testing.TestDatabase;
 import io.smallrye.config.SmallRyeConfigBuilder;
 import org.eclipse.microprofile.config.Config;
 import org.h2.jdbcx.JdbcDataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -80,6 +83,24 @@ class StartupReportTest {
         return Application.start(
                 Map.of("idempotent.datasource", "default"),
                 weld -> weld.addBeanClasses(Desk.class, Databases.class).addExtension(new Discovery()));
+    }
+
+    @Test
+    @Tag("databases")
+    void serverBehindTheMySqlDriver_isLoggedWithItsOwnNameAndVersion() {
+        String url = TestDatabase.MARIADB.newUrl().replace("jdbc:mariadb:", "jdbc:mysql:");
+        try (LogBook log = LogBook.open();
+                Application application = Application.start(
+                        TestDatabase.MARIADB,
+                        JtaServer.pool(url, 8),
+                        Map.of("idempotent.datasource", "default"),
+                        Desk.class)) {
+            String[] version = application.text("SELECT VERSION()").split("\\.", -1);
+            String product = TestDatabase.MARIADB.isMySql() ? "MySQL " : "MariaDB ";
+
+            assertThat(log.activity())
+                    .anyMatch(line -> line.contains("Stores: " + product + version[0] + "." + version[1] + " "));
+        }
     }
 
     @Test

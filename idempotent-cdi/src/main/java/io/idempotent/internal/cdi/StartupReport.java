@@ -22,6 +22,7 @@ import io.idempotent.internal.platform.PersistenceUnits;
 import io.idempotent.internal.settings.Findings;
 import io.idempotent.internal.settings.ServerLookup;
 import io.idempotent.internal.settings.Settings;
+import io.idempotent.internal.sql.dialect.Dialects;
 import io.idempotent.internal.sql.schema.DatabaseLocation;
 import io.idempotent.internal.sql.schema.SqlBackend;
 import io.idempotent.internal.state.Transaction;
@@ -53,7 +54,7 @@ record StartupReport(DeployedApplication application, Settings settings, Stores 
         Supplier<Optional<Transaction>> transaction = ServerTransactions.of(server);
         SqlBackend.missingDatasource(server, datasource);
         Callable<Optional<DatabaseLocation>> examine = () -> {
-            Optional<DatabaseLocation> location = DatabaseLocation.of(server, datasource);
+            Optional<DatabaseLocation> location = DatabaseLocation.of(server, datasource, Dialects::find);
             location.ifPresent(records -> new WrongDatabaseCheck(server, datasource, records)
                     .warnings(ofUnits)
                     .forEach(findings::warn));

@@ -11,6 +11,7 @@ import io.idempotent.internal.platform.ServerNames;
 import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.settings.ServerLookup;
+import io.idempotent.internal.sql.dialect.Dialects;
 import io.idempotent.internal.sql.schema.DatabaseLocation;
 
 /**
@@ -53,14 +54,14 @@ record WrongDatabaseCheck(ServerLookup server, String datasource, DatabaseLocati
      * does not refer to that default.
      */
     private boolean isElsewhere(String other) {
-        return DatabaseLocation.of(server, other)
+        return DatabaseLocation.of(server, other, Dialects::find)
                 .map(location -> !location.equals(records))
                 .orElse(ServerNames.isDefaultDatasource(datasource) && !ServerNames.isDefaultDatasource(other));
     }
 
     private boolean isDefault() {
         return ServerNames.isDefaultDatasource(datasource)
-                || DatabaseLocation.of(server, PersistenceUnits.DEFAULT_DATASOURCE)
+                || DatabaseLocation.of(server, PersistenceUnits.DEFAULT_DATASOURCE, Dialects::find)
                         .equals(Optional.of(records));
     }
 }

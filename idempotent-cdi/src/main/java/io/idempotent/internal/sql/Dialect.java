@@ -351,6 +351,11 @@ public interface Dialect {
      */
     Optional<String> unsupportedVersion(Session session) throws SQLException;
 
+    /** Returns the server's product name and version for the log, or empty if the JDBC driver reports them correctly. */
+    default Optional<String> realProduct(Connection connection) throws SQLException {
+        return Optional.empty();
+    }
+
     /** Returns a warning for the log if the project's tests have not run on this database product. */
     default Optional<String> untested() {
         return Optional.empty();

@@ -4,6 +4,7 @@ package io.idempotent.internal.sql.dialect;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 import io.idempotent.internal.sql.Dialect;
@@ -43,14 +44,18 @@ public final class Dialects {
      * @throws IllegalArgumentException if the database is not supported
      */
     public static Dialect of(String product) {
+        return find(product)
+                .orElseThrow(() ->
+                        new IllegalArgumentException("The database " + product + " is not supported; use " + names()));
+    }
+
+    /** Creates a dialect like {@link #of}, but returns empty if the database is not supported. */
+    public static Optional<Dialect> find(String product) {
         return ALL.stream()
                 .filter(entry -> product.toLowerCase(Locale.ROOT)
                         .contains(entry.product().toLowerCase(Locale.ROOT)))
                 .findFirst()
-                .orElseThrow(() ->
-                        new IllegalArgumentException("The database " + product + " is not supported; use " + names()))
-                .dialect()
-                .get();
+                .map(entry -> entry.dialect().get());
     }
 
     private static String names() {

@@ -15,6 +15,7 @@ import java.util.OptionalLong;
 import java.util.StringJoiner;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.idempotent.internal.sql.Claim;
@@ -423,6 +424,14 @@ abstract class InnoDbDialect extends StandardDialect {
     @Override
     String version(Connection connection) throws SQLException {
         return query(connection, "SELECT VERSION()");
+    }
+
+    /** MySQL's driver reports every MariaDB server as MySQL, and often with version 5.5. */
+    @Override
+    public Optional<String> realProduct(Connection connection) throws SQLException {
+        String version = version(connection);
+        String majorAndMinor = Stream.of(version.split("[.-]")).limit(2).collect(Collectors.joining("."));
+        return Optional.of((version.contains("MariaDB") ? "MariaDB " : "MySQL ") + majorAndMinor);
     }
 
     @Override

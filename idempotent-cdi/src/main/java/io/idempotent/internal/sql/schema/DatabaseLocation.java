@@ -7,9 +7,11 @@ import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import javax.sql.DataSource;
 
 import io.idempotent.internal.settings.ServerLookup;
+import io.idempotent.internal.sql.Dialect;
 import io.idempotent.internal.sql.RedactedSqlError;
 
 /**
@@ -24,11 +26,14 @@ public record DatabaseLocation(String product, String url, String catalog) {
     /**
      * Connects to a datasource and returns its location. Call it outside any transaction. Returns empty if the
      * datasource does not exist or does not respond.
+     *
+     * @param dialects returns the dialect for a product name, or empty if the product is not supported
      */
-    public static Optional<DatabaseLocation> of(ServerLookup server, String datasource) {
+    public static Optional<DatabaseLocation> of(
+            ServerLookup server, String datasource, Function<String, Optional<Dialect>> dialects) {
         try {
             Optional<DataSource> source = DataSources.find(server, datasource);
-            return source.isPresent() ? Optional.of(of(source.get())) : Optional.empty();
+            return source.isPresent() ? Optional.of(of(source.get(), dialects)) : Optional.empty();
         } catch (SQLException | RuntimeException failure) {
             RedactedSqlError.log(
                     System.Logger.Level.DEBUG, "The datasource " + datasource + " could not be examined", failure);
@@ -36,15 +41,18 @@ public record DatabaseLocation(String product, String url, String catalog) {
         }
     }
 
-    private static DatabaseLocation of(DataSource source) throws SQLException {
+    private static DatabaseLocation of(DataSource source, Function<String, Optional<Dialect>> dialects)
+            throws SQLException {
         try (Connection connection = source.getConnection()) {
             DatabaseMetaData about = connection.getMetaData();
+            Optional<Dialect> dialect = dialects.apply(about.getDatabaseProductName());
+            Optional<String> real = dialect.isPresent() ? dialect.get().realProduct(connection) : Optional.empty();
             return new DatabaseLocation(
-                    about.getDatabaseProductName()
+                    real.orElse(about.getDatabaseProductName()
                             + ' '
                             + about.getDatabaseMajorVersion()
                             + '.'
-                            + about.getDatabaseMinorVersion(),
+                            + about.getDatabaseMinorVersion()),
                     String.valueOf(about.getURL()).replaceFirst("[?;].*", ""),
                     Objects.requireNonNullElse(connection.getCatalog(), ""));
         }
