@@ -130,6 +130,7 @@ public final class Application implements AutoCloseable {
     private static Application start(
             TestDatabase database, AgroalDataSource source, Map<String, String> settings, UnaryOperator<Weld> more) {
         SmallRyeConfig config = new SmallRyeConfigBuilder()
+                .addDefaultInterceptors()
                 .withSources(PATIENT, new PropertiesConfigSource(settings, "test", 1000))
                 .build();
         register(config);

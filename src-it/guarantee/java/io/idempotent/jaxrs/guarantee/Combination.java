@@ -149,8 +149,20 @@ record Combination(
         }
     }
 
+    /** Encryption is a setting of the whole deployment. It follows from the store and the rules, and so adds none. */
+    enum Encryption {
+        OFF,
+        /** Outcomes are encrypted, and an unencrypted one is rejected. */
+        REQUIRED;
+
+        static Encryption of(Store store, Rules rules) {
+            return store != Store.DATABASE && rules != Rules.LEVEL_1_0 ? REQUIRED : OFF;
+        }
+    }
+
     List<Enum<?>> values() {
-        return List.of(entry, nesting, boundary, ending, duplicates, tenants, store, rules);
+        return List.of(
+                entry, nesting, boundary, ending, duplicates, tenants, store, rules, Encryption.of(store, rules));
     }
 
     /** Whether it has any of these values. */

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 import io.idempotent.jaxrs.guarantee.Combination.Duplicates;
+import io.idempotent.jaxrs.guarantee.Combination.Encryption;
 import io.idempotent.jaxrs.guarantee.Combination.Entry;
 import io.idempotent.jaxrs.guarantee.Combination.Rules;
 import io.idempotent.jaxrs.guarantee.Combination.Store;
@@ -69,6 +70,10 @@ final class ShopSource {
         settings.put("idempotent.http.allow-anonymous", "true");
         settings.put("idempotent.http.token.per-minute", "1000000");
         settings.put("idempotent.defaults", rules.setting());
+        if (Encryption.of(store, rules) == Encryption.REQUIRED) {
+            settings.put("idempotent.encryption.keys", "a:" + "A".repeat(44));
+            settings.put("idempotent.encryption.reject-unencrypted", "true");
+        }
         return settings;
     }
 

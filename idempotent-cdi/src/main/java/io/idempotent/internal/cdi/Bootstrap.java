@@ -49,6 +49,7 @@ import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.settings.ServerLookup;
 import io.idempotent.internal.settings.Settings;
 import io.idempotent.internal.settings.SettingsReader;
+import io.idempotent.internal.settings.UndefinedVariables;
 import io.idempotent.internal.settings.Warnings;
 import io.idempotent.internal.tx.CallingComponent;
 import io.idempotent.internal.tx.ServerTransactions;
@@ -99,7 +100,7 @@ record Bootstrap(
     static Optional<Bootstrap> start(DeployedApplication application) {
         Config config = ConfigProvider.getConfig();
         ByteOrderMarks.warnings(config).forEach(Warnings::log);
-        EncryptionKeys.warning(config).ifPresent(Warnings::log);
+        UndefinedVariables.warnings(config).forEach(Warnings::log);
         SettingsReader.unknown(config)
                 .forEach(name -> Warnings.log(new Problem(
                         Message.UNKNOWN_SETTING,
@@ -151,6 +152,8 @@ record Bootstrap(
             DeployedApplication application, Settings settings, List<AutoCloseable> resources) {
         CdiLookup server = application.server();
         List<Problem> problems = new ArrayList<>(settings.problems());
+        EncryptionKeys.emptySetting(ConfigProvider.getConfig())
+                .ifPresent(settings.encryption().rejectsEmpty() ? problems::add : Warnings::log);
         List<BeanMethod> methods = application.idempotentMethods();
         // Skip this check on Quarkus if no bean has an idempotent method: Quarkus then removes the interceptors, and
         // the builder API does not need them.

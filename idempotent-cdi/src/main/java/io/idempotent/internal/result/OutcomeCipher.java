@@ -93,12 +93,15 @@ public final class OutcomeCipher {
     }
 
     /**
-     * Decrypts a stored outcome without logging anything. Returns empty if this node lacks the encryption key, or if
-     * the stored bytes were altered.
+     * Decrypts a stored outcome without logging anything. Returns empty if this node lacks the encryption key, if
+     * the stored bytes were altered, or if they are unencrypted although the settings require encryption.
      */
     public Optional<Bytes> tryDecrypt(Digest record, Bytes stored) {
         if (OutcomeKind.isEncrypted(stored)) {
             return authenticated(record, stored);
+        }
+        if (isUnencryptedAndRejected(stored)) {
+            return Optional.empty();
         }
         // The first byte says that the outcome is not encrypted, but someone may have altered that byte. So try to
         // decrypt it anyway, and reject it if that works. Otherwise such a ciphertext would pass for a plain outcome
@@ -106,6 +109,10 @@ public final class OutcomeCipher {
         boolean isPlain = keys.secrets().isEmpty()
                 || (OutcomeKind.isPlain(stored) && authenticated(record, stored).isEmpty());
         return isPlain ? Optional.of(stored) : Optional.empty();
+    }
+
+    private boolean isUnencryptedAndRejected(Bytes stored) {
+        return keys.rejectsUnencrypted() && OutcomeKind.isPlain(stored) && OutcomeKind.hasData(stored);
     }
 
     private Optional<Bytes> authenticated(Digest record, Bytes stored) {
@@ -141,6 +148,12 @@ public final class OutcomeCipher {
                     Message.ENCRYPTION_KEY_MISSING,
                     "a duplicate gets answer-gone, because this node lacks the encryption key '" + missing.get()
                             + "'. Add it to " + EncryptionKeys.SETTING);
+        } else if (isUnencryptedAndRejected(stored)) {
+            warnings.each(
+                    Message.RECORD_NOT_ENCRYPTED,
+                    "a duplicate gets answer-gone, because its record is not encrypted. If records from before"
+                            + " encryption have yet to expire, turn off " + EncryptionKeys.REJECT_UNENCRYPTED
+                            + ". Otherwise check who writes to the store");
         } else {
             warnings.each(
                     Message.RECORD_ALTERED,

@@ -146,13 +146,16 @@ public enum OutcomeKind {
 
     /**
      * Returns whether an unencrypted outcome contains application data: a result, a response or the message of an
-     * exception.
+     * exception. A null or empty result counts, too, but not the return of a void method.
      */
     static boolean hasData(Bytes envelope) {
-        OutcomeKind kind = of(envelope);
-        return kind != NOTHING
-                && kind != GONE
-                && envelope.length() > HEADER + trace(envelope).length();
+        boolean hasContent = envelope.length() > HEADER + trace(envelope).length();
+        return switch (of(envelope)) {
+            case GONE -> false;
+            case NOTHING -> !hasContent;
+            case FAILURE, REJECTION -> hasContent;
+            default -> true;
+        };
     }
 
     static boolean isPlain(Bytes envelope) {

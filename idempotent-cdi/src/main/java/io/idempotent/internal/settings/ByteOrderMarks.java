@@ -37,12 +37,17 @@ public final class ByteOrderMarks {
 
     /** Returns the value that the setting would have if no file began with a byte order mark. */
     static Optional<String> value(Config config, String name) {
+        return config.getOptionalValue(nameInEffect(config, name), String.class);
+    }
+
+    /** Returns the name under which the configuration has the setting's value, with a byte order mark if need be. */
+    static String nameInEffect(Config config, String name) {
         for (String marked : MARKED.computeIfAbsent(config, ByteOrderMarks::markedNames)) {
             if (means(config, without(marked), name) && overrides(config, marked, name)) {
-                return config.getOptionalValue(marked, String.class);
+                return marked;
             }
         }
-        return config.getOptionalValue(name, String.class);
+        return name;
     }
 
     /** Returns the property name without a leading byte order mark. */

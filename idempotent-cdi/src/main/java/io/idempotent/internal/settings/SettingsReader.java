@@ -123,11 +123,8 @@ public final class SettingsReader {
      * separator.
      */
     public static List<String> unknown(Config config) {
-        Set<String> known = new HashSet<>();
-        read(name -> {
-            known.add(name.replace('-', '.'));
-            return Optional.empty();
-        });
+        List<String> known =
+                names().stream().map(name -> name.replace('-', '.')).toList();
         return StreamSupport.stream(config.getPropertyNames().spliterator(), false)
                 .map(ByteOrderMarks::without)
                 .filter(name -> name.startsWith("idempotent.")
@@ -135,6 +132,16 @@ public final class SettingsReader {
                         : name.contains("/Idempotent/") && OVERRIDES.stream().noneMatch(name::endsWith))
                 .sorted()
                 .toList();
+    }
+
+    /** Returns the names of all settings, except the overrides of single operations. */
+    static Set<String> names() {
+        Set<String> names = new HashSet<>();
+        read(name -> {
+            names.add(name);
+            return Optional.empty();
+        });
+        return names;
     }
 
     /** Returns one value from MicroProfile Config. */
@@ -325,7 +332,13 @@ public final class SettingsReader {
         if (!keys.isEmpty() && keys.size() < entries.size()) {
             problem(name, "must have another id for each secret");
         }
-        return new EncryptionKeys(keys.keySet().stream().findFirst().filter(id -> encrypts), keys);
+        Optional<String> primary = keys.keySet().stream().findFirst().filter(id -> encrypts);
+        boolean rejectsUnencrypted = flag(EncryptionKeys.REJECT_UNENCRYPTED);
+        if (rejectsUnencrypted && primary.isEmpty()) {
+            problem(EncryptionKeys.REJECT_UNENCRYPTED, "must be false unless " + name + " begins with a key");
+        }
+        boolean rejectsEmpty = flag("idempotent.encryption.reject-empty-keys", hasDefaultsOf("1.2"));
+        return new EncryptionKeys(primary, keys, rejectsUnencrypted, rejectsEmpty);
     }
 
     private Map<String, Bytes> signingKeys(String name) {

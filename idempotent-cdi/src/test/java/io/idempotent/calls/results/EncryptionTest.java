@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.lang.reflect.Type;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -131,6 +132,44 @@ public class EncryptionTest {
                     .filteredOn(line -> line.startsWith("IDEMPOTENT-581"))
                     .hasSize(1);
         }
+    }
+
+    @Test
+    void unencryptedResult_isGone_ifTheSettingRejectsIt_andDoesNotRunAgain() throws Exception {
+        Map<String, String> settings = new HashMap<>(SETTINGS);
+        settings.put("idempotent.encryption.reject-unencrypted", "true");
+        try (OnStore.Deployed deployed = OnStore.SQL.deploy(settings)) {
+            IdempotentOperation<String> pay = deployed.bean(Idempotency.class)
+                    .operation("pay", String.class)
+                    .build();
+            pay.key("ann").call(() -> run(SECRET));
+            assertThat(pay.key("ann").call(() -> run("again"))).isEqualTo(SECRET);
+
+            deployed.application().execute("UPDATE idempotency_reservation SET result = X'0101226F7468657222'");
+
+            assertThatThrownBy(() -> pay.key("ann").call(() -> run("again")))
+                    .isInstanceOfSatisfying(
+                            IdempotencyException.class,
+                            gone -> assertThat(gone.refusal()).isEqualTo(Refusal.ANSWER_GONE));
+            assertThat(runs).hasValue(1);
+        }
+    }
+
+    @Test
+    void undefinedVariables_areWarnedOf_andMissingKeysFailStartupWithTheNewDefaults() {
+        Map<String, String> settings = new HashMap<>(Map.of(
+                "idempotent.store", "memory",
+                "idempotent.encryption.keys", "k1:${NO_SUCH_SECRET}",
+                "idempotent.http.operators-role", "${NO_SUCH_ROLE}"));
+        try (LogBook log = LogBook.open()) {
+            Application.start(settings).close();
+            assertThat(log.warnings())
+                    .anyMatch(line -> line.startsWith("IDEMPOTENT-582"))
+                    .anyMatch(line -> line.startsWith("IDEMPOTENT-692 idempotent.http.operators-role"));
+        }
+
+        settings.put("idempotent.defaults", "1.2");
+        assertThatThrownBy(() -> Application.start(settings).close()).hasStackTraceContaining("IDEMPOTENT-582");
     }
 
     private String run(String result) {

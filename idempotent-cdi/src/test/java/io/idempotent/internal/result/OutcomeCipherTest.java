@@ -113,6 +113,41 @@ class OutcomeCipherTest {
     }
 
     @Test
+    void unencryptedOutcomeWithData_isGone_ifTheSettingRejectsIt() {
+        Map<String, String> strict = Map.of(EncryptionKeys.SETTING, A, EncryptionKeys.REJECT_UNENCRYPTED, "true");
+        OutcomeCipher cipher = new OutcomeCipher(
+                SettingsReader.read(name -> Optional.ofNullable(strict.get(name)))
+                        .encryption(),
+                new Warnings("pay", List.of()));
+        List<Bytes> withData =
+                List.of(PLAIN, OutcomeKind.NOTHING.withoutContent(), OutcomeKind.RESULT.withoutContent());
+        List<Bytes> withoutData = List.of(
+                GONE,
+                OutcomeKind.NOTHING.envelope(new byte[1], Bytes.empty()),
+                OutcomeKind.FAILURE.withoutContent(),
+                OutcomeKind.REJECTION.withoutContent());
+
+        assertThat(withData).map(stored -> cipher.decrypt(RECORD, stored)).containsOnly(GONE);
+        assertThat(withData)
+                .map(outcome -> cipher.decrypt(RECORD, cipher(A).encrypt(RECORD, outcome)))
+                .isEqualTo(withData);
+        assertThat(withoutData).map(stored -> cipher.decrypt(RECORD, stored)).isEqualTo(withoutData);
+        assertThat(log.warnings()).hasSameSizeAs(withData).allMatch(line -> line.startsWith("IDEMPOTENT-693"));
+    }
+
+    @Test
+    void rejectingUnencryptedOutcomes_needsAKeyThatEncrypts() {
+        for (String keys : List.of("", "none," + A)) {
+            Map<String, String> set = Map.of(EncryptionKeys.SETTING, keys, EncryptionKeys.REJECT_UNENCRYPTED, "true");
+            assertThat(SettingsReader.read(name -> Optional.ofNullable(set.get(name)))
+                            .problems())
+                    .singleElement()
+                    .asString()
+                    .contains(EncryptionKeys.REJECT_UNENCRYPTED);
+        }
+    }
+
+    @Test
     void wrongKeys_areRejected_andNoSecretIsShown() {
         for (String wrong : List.of("a:AAAA", "A".repeat(44), A + ",", A + ",none", A + "," + A, A + "!")) {
             assertThat(settings(wrong).problems()).as(wrong).hasSize(1);
@@ -123,12 +158,13 @@ class OutcomeCipherTest {
     @Test
     void undefinedVariable_isWarnedOf_unlikeAKeyOrNone() {
         assertThat(warning("a:${undefined}")).contains("IDEMPOTENT-582");
+        assertThat(warning("")).contains("IDEMPOTENT-582");
         assertThat(warning(A)).isEmpty();
         assertThat(warning("none")).isEmpty();
     }
 
     private static String warning(String keys) {
-        return EncryptionKeys.warning(new SmallRyeConfigBuilder()
+        return EncryptionKeys.emptySetting(new SmallRyeConfigBuilder()
                         .addDefaultInterceptors()
                         .withSources(new PropertiesConfigSource(Map.of(EncryptionKeys.SETTING, keys), "test", 1000))
                         .build())

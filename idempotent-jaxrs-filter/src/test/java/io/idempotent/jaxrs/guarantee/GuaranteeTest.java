@@ -109,6 +109,8 @@ class GuaranteeTest {
                     for (Combination combination : deployments.get(deployment)) {
                         check(combination, server, log);
                     }
+                    // The oracle accepts answer-gone, so only the log shows an outcome that could not be decrypted.
+                    assertThat(log.warnings()).noneMatch(line -> line.matches("(?s)IDEMPOTENT-(580|581|693) .*"));
                 }
             }
         }
