@@ -118,6 +118,7 @@ class ArchitectureTest {
             Map.entry("io.idempotent.internal.key.DigestEncoder.content", "one thread writes one text"),
             Map.entry("io.idempotent.internal.key.DigestEncoder.length", "one thread writes one text"),
             Map.entry("io.idempotent.internal.result.Comparison.metNull", "one thread compares one result"),
+            Map.entry(RESULT + ".Comparison.metCopiedConstant", "one thread compares one result"),
             Map.entry("io.idempotent.internal.result.Comparison.metEntity", "one thread compares one result"),
             Map.entry("io.idempotent.internal.attempt.Lease.confirmedUntil", "guarded by this"),
             Map.entry("io.idempotent.internal.attempt.Lease.lastAsked", "guarded by this"),

@@ -275,7 +275,7 @@ class ProgramFaultsTest {
                 111,
                 "UnsupportedResults#" + method + "(String)",
                 "the result type " + type
-                        + " can be read only once or lies elsewhere, so that a duplicate would get nothing: return a"
+                        + " can be read only once, so that a duplicate would get nothing: return a"
                         + " value, such as byte[], String, List or a record");
     }
 

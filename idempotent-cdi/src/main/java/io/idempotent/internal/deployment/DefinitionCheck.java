@@ -86,6 +86,15 @@ public final class DefinitionCheck {
         return allButResult(definition, result, notTransactional);
     }
 
+    /** Rejects a Kotlin function that returns a {@code Result}, if the library's own codec would have to store it. */
+    DefinitionCheck kotlinResult(Definition definition) {
+        return rejectIf(
+                use(definition) == ResultTypes.Use.JSON,
+                Message.UNSTORABLE_RESULT_TYPE,
+                "the result type is kotlin.Result or Any, so the class of the value is unknown and it could not be"
+                        + " replayed; return the value itself and throw the failure, or return a sealed class");
+    }
+
     /**
      * Runs the checks of {@link #all}, except whether the result type can be stored. An HTTP response needs no such
      * check, because it is not serialized like other results.

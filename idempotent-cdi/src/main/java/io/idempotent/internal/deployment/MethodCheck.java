@@ -25,6 +25,7 @@ import io.idempotent.internal.key.KeyTemplate;
 import io.idempotent.internal.operation.Definition;
 import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
+import io.idempotent.internal.types.Kotlin;
 
 /** Finds all problems of one idempotent method. The same checks run at deployment and at the method's first call. */
 public final class MethodCheck {
@@ -110,8 +111,11 @@ public final class MethodCheck {
         check.claim(definition, method.businessLogicTransaction());
         boolean isResponse = (definition.isForRequests() && method.returnsResponse())
                 || replaysResponseByArguments(method, definition);
-        if (isResponse) {
+        // The JVM sees Object as the return type of a Kotlin function that suspends, or that returns a Result.
+        if (isResponse || method.isCoroutine()) {
             check.allButResult(definition, method.result(), notTransactional());
+        } else if (Kotlin.mayReturnResult(method.method())) {
+            check.kotlinResult(definition).allButResult(definition, method.result(), notTransactional());
         } else {
             check.all(definition, method.result(), notTransactional());
         }

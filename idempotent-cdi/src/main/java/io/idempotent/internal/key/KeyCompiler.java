@@ -24,6 +24,7 @@ import io.idempotent.internal.key.PartOptions.Declared;
 import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.types.DeclaredTypes;
+import io.idempotent.internal.types.Kotlin;
 import io.idempotent.internal.types.UnusableValueException;
 import org.jspecify.annotations.Nullable;
 
@@ -380,9 +381,13 @@ public final class KeyCompiler {
         Problem problem = new Problem(
                 Message.NO_PARAMETER_NAMES,
                 method.getDeclaringClass().getName(),
-                "the class was compiled without parameter names, which #{...} needs: compile it with -parameters"
-                        + " (Maven: <maven.compiler.parameters>true</maven.compiler.parameters>), or mark parameters"
-                        + " with @IdempotencyKey");
+                "the class was compiled without parameter names, which #{...} needs: "
+                        + (Kotlin.hasCompiled(method.getDeclaringClass())
+                                ? "compile it with -java-parameters (kotlin-maven-plugin:"
+                                        + " <javaParameters>true</javaParameters>; Gradle: compilerOptions.javaParameters)"
+                                : "compile it with -parameters"
+                                        + " (Maven: <maven.compiler.parameters>true</maven.compiler.parameters>)")
+                        + ", or mark parameters with @IdempotencyKey");
         if (!problems.contains(problem)) {
             problems.add(problem);
         }

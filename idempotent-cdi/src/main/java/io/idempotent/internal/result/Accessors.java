@@ -6,36 +6,47 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
-import io.idempotent.internal.types.ClassFile;
+import io.idempotent.internal.platform.Weaving;
 import io.idempotent.internal.types.DeclaredTypes;
 import io.idempotent.internal.types.JdkClasses;
+import io.idempotent.internal.types.Kotlin;
 import io.idempotent.internal.types.PerClass;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Distinguishes the accessors of a result, which the library may call, from its business methods, which it never calls.
+ * Finds the methods through which callers can read a result, and calls those that are named like accessors. Any other
+ * method may be business logic, such as {@code redeem()}, and the library never calls it.
  */
 final class Accessors {
     private static final Pattern GETTER = Pattern.compile("(?:get|is)\\p{Lu}.*");
     private static final Pattern COMMAND = Pattern.compile("get(?:And|Or|Next)(?:\\p{Lu}.*)?");
     private static final Pattern CONVERSION = Pattern.compile(
             "value|id|get|text|raw|format(?:ted)?|(?:as|to)(?:\\w*String|Text|Int|Long)|(?:int|long|string)Value");
-    /**
-     * Matches the JDK methods that only normalize or check a value, such as {@code trim}. An accessor that calls only
-     * these methods still reveals the whole value of its field to callers.
-     */
-    private static final Pattern NORMALIZATION = Pattern.compile(
-            "java\\..*#(?:trim|strip\\w*|to(?:Lower|Upper)Case|ROOT|requireNonNull\\w*|unmodifiable\\w+)");
+    private static final Set<String> OF_EVERY_OBJECT = Set.of("hashCode", "toString");
 
-    private static final PerClass<List<ClassFile.Code>> CODE = new PerClass<>(type -> JdkClasses.contains(type)
-            ? List.of()
-            : ClassFile.of(type.getName(), type.getClassLoader())
-                    .map(ClassFile::code)
-                    .orElse(List.of()));
+    private static final PerClass<List<Method>> READERS = new PerClass<>(type -> Arrays.stream(type.getMethods())
+            .filter(method -> method.getParameterCount() == 0
+                    && method.getReturnType() != void.class
+                    && !Modifier.isStatic(method.getModifiers())
+                    && method.getDeclaringClass() != Object.class
+                    && !Weaving.isWoven(method)
+                    && method.trySetAccessible())
+            .toList());
+
+    private static final PerClass<List<Field>> ASSIGNABLE =
+            new PerClass<>(type -> DeclaredTypes.superclasses(type).stream()
+                    .takeWhile(each -> !JdkClasses.contains(each))
+                    .flatMap(each -> DeclaredTypes.fields(each).stream())
+                    .filter(field -> (field.getModifiers() & (Modifier.STATIC | Modifier.FINAL)) == 0
+                            && field.trySetAccessible())
+                    .toList());
 
     private Accessors() {}
 
@@ -43,69 +54,75 @@ final class Accessors {
         return GETTER.matcher(method.getName()).matches();
     }
 
-    static boolean isNamedLike(Method method, Field field) {
-        return method.getName().equals(field.getName())
+    private static boolean isNamedLike(Method method, Field field) {
+        String name = Kotlin.sourceName(method);
+        return name.equals(field.getName())
                 || (isGetter(method)
-                        && method.getName()
-                                .substring(method.getName().startsWith("is") ? 2 : 3)
-                                .equalsIgnoreCase(field.getName()));
+                        && name.substring(name.startsWith("is") ? 2 : 3).equalsIgnoreCase(field.getName()));
+    }
+
+    /** Returns the public methods of a class that are named after the field, such as {@code getId()} or {@code id()}. */
+    static List<Method> namedAfter(Field field, Class<?> type) {
+        return READERS.get(type).stream()
+                .filter(method -> isNamedLike(method, field))
+                .toList();
     }
 
     /**
-     * Returns whether the library may safely call this parameterless method in order to read the field. A method that
-     * assigns fields has side effects, and so is not called. The exception is the field's own getter, which may load
-     * the value lazily.
+     * Returns the public methods without parameters that return a value, and are not named after a field. Such a method
+     * may return any field under another name, or compute its value from any field. {@code toString} counts only in a
+     * value object, which is a class with a single field.
      */
-    static boolean isAccessor(Method method, Field field) {
-        if (isNamedLike(method, field)) {
-            return isGetter(method) || field.getDeclaringClass().isRecord() || !setsFields(method);
+    static List<Method> others(Class<?> type) {
+        List<Field> fields = List.of(Comparison.stateOf(type));
+        return READERS.get(type).stream()
+                .filter(method -> fields.stream().noneMatch(field -> isNamedLike(method, field)))
+                .filter(method -> !OF_EVERY_OBJECT.contains(method.getName()) || isConversion(method, type))
+                .toList();
+    }
+
+    /** Returns whether the library may call one of the methods that {@link #others} returns. */
+    static boolean isCallable(Method method, Class<?> type) {
+        return isGetter(method) ? !COMMAND.matcher(method.getName()).matches() : isConversion(method, type);
+    }
+
+    private static boolean isConversion(Method method, Class<?> type) {
+        return Comparison.stateOf(type).length == 1
+                && CONVERSION.matcher(method.getName()).matches();
+    }
+
+    /**
+     * Calls an accessor, and then undoes what it has assigned to its object's fields, so that the caller gets the
+     * result as the method returned it. A JPA entity is left as it is, because the accessor may have loaded a field that
+     * the JPA provider would not load again.
+     */
+    static @Nullable Object peek(Method accessor, Object owner) throws ReflectiveOperationException {
+        Map<Field, @Nullable Object> before = new HashMap<>();
+        if (!Comparison.isEntity(owner)) {
+            ASSIGNABLE.get(owner.getClass()).forEach(field -> before.put(field, Comparison.value(field, owner)));
         }
-        String name = method.getName();
-        return (isGetter(method)
-                        ? !COMMAND.matcher(name).matches()
-                        : CONVERSION.matcher(name).matches())
-                && !setsFields(method);
+        try {
+            return accessor.invoke(owner);
+        } finally {
+            for (Map.Entry<Field, @Nullable Object> was : before.entrySet()) {
+                if (isAssigned(was.getKey(), owner, was.getValue())) {
+                    was.getKey().set(owner, was.getValue());
+                }
+            }
+        }
     }
 
-    /**
-     * Returns whether a method returns the whole value of a field, as opposed to a masked value, for example. This is
-     * decided from the method's bytecode, because calling the method could have side effects.
-     */
-    static boolean returnsField(Method method, Field field) {
-        boolean isOnlyField = DeclaredTypes.fields(field.getDeclaringClass()).stream()
-                .allMatch(each -> each.equals(field) || Modifier.isStatic(each.getModifiers()));
-        return code(method)
-                .anyMatch(code ->
-                        code.returned().equals(Set.of(field.getName())) || (isOnlyField && onlyNormalizes(code)));
+    /** Calls an accessor like {@link #peek}, and returns null if the accessor throws. */
+    static @Nullable Object peekOrNull(Method accessor, Object owner) {
+        try {
+            return peek(accessor, owner);
+        } catch (ReflectiveOperationException failure) {
+            return null;
+        }
     }
 
-    private static boolean onlyNormalizes(ClassFile.Code code) {
-        return !code.calls().isEmpty()
-                && code.calls().stream()
-                        .allMatch(call -> NORMALIZATION
-                                .matcher(call.owner() + "#" + call.name())
-                                .matches());
-    }
-
-    /**
-     * Returns whether callers can read a field, directly or through a public method. The result is false for a field
-     * that only caches what a method computes.
-     */
-    static boolean isExposed(Field field, Class<?> owner) {
-        return Modifier.isPublic(field.getModifiers())
-                || Arrays.stream(owner.getMethods())
-                        .filter(method -> method.getParameterCount() == 0)
-                        .anyMatch(method ->
-                                isNamedLike(method, field) || (returnsField(method, field) && !setsFields(method)));
-    }
-
-    private static boolean setsFields(Method method) {
-        return code(method).anyMatch(code -> !code.written().isEmpty());
-    }
-
-    private static Stream<ClassFile.Code> code(Method method) {
-        return CODE.get(method.getDeclaringClass()).stream()
-                .filter(code -> code.method().name().equals(method.getName())
-                        && code.method().parameters().equals("()"));
+    private static boolean isAssigned(Field field, Object owner, @Nullable Object before) {
+        Object now = Comparison.value(field, owner);
+        return field.getType().isPrimitive() ? !Objects.equals(before, now) : before != now;
     }
 }

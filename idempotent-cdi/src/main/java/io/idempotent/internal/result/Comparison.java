@@ -29,6 +29,7 @@ import io.idempotent.internal.platform.Weaving;
 import io.idempotent.internal.types.DeclaredTypes;
 import io.idempotent.internal.types.JdkClasses;
 import io.idempotent.internal.types.JsonTree;
+import io.idempotent.internal.types.Kotlin;
 import io.idempotent.internal.types.PerClass;
 import io.idempotent.internal.types.Transients;
 import org.jspecify.annotations.Nullable;
@@ -59,10 +60,12 @@ final class Comparison {
 
     private static final PerClass<List<Field>> VISIBLE_TRANSIENTS = new PerClass<>(Comparison::visibleTransients);
 
+    private static final PerClass<List<Field>> CACHES = new PerClass<>(Comparison::caches);
+
     private static final Set<String> MANAGED = Set.of(
             "jakarta.persistence.Entity", "jakarta.persistence.MappedSuperclass", "jakarta.persistence.Embeddable");
 
-    private static final PerClass<Boolean> IS_ENTITY = new PerClass<>(Comparison::isEntity);
+    private static final PerClass<Boolean> IS_ENTITY = new PerClass<>(Comparison::isManaged);
     /**
      * Caches the properties that each class hides from JSON. This is a lambda, because a method reference would load
      * {@link Visibility} and JSON-B even if the application has no JSON-B.
@@ -74,7 +77,9 @@ final class Comparison {
     private final boolean isStoredAsJson;
     private final IdentityHashMap<Object, Object> compared = new IdentityHashMap<>();
     private final List<String> deviations = new ArrayList<>();
+    private final List<String> doubts = new ArrayList<>();
     private boolean metNull;
+    private boolean metCopiedConstant;
     private boolean metEntity;
     private boolean metInitializedField;
 
@@ -111,6 +116,19 @@ final class Comparison {
      */
     Optional<String> deviation() {
         return deviations.stream().findFirst();
+    }
+
+    /**
+     * Returns a description of a difference that callers may never notice, such as a constant that came back as a copy.
+     * The copy is replayed, because a correct program may rely on that, and the log warns.
+     */
+    Optional<String> doubt() {
+        return doubts.stream().findFirst();
+    }
+
+    /** Returns whether one of the {@link Constants} came back as a copy, which {@link TypedJson} may avoid. */
+    boolean metCopiedConstant() {
+        return metCopiedConstant;
     }
 
     /**
@@ -322,11 +340,12 @@ final class Comparison {
         if (compared.put(first, again) == again) {
             return null;
         }
+        identity(first, again);
         metEntity |= IS_ENTITY.get(type);
         metInitializedField |= isStoredAsJson && InitializedFields.areIn(first);
         for (Field field : VISIBLE_TRANSIENTS.get(type)) {
-            if (!Objects.equals(value(field, first), value(field, again))) {
-                deviations.add("'" + field.getName() + "' of " + nameOf(first) + " is transient");
+            if (!Objects.equals(visible(field, first), visible(field, again))) {
+                deviations.add(place(field, first) + " is transient");
             }
         }
         String difference = null;
@@ -334,17 +353,92 @@ final class Comparison {
             if (difference == null) {
                 difference =
                         isStoredAsJson && isIgnored(field, first) ? " is hidden from JSON" : field(field, first, again);
-                difference =
-                        difference == null ? null : at("'" + field.getName() + "' of " + nameOf(first), difference);
+                difference = difference == null ? null : at(place(field, first), difference);
+            }
+        }
+        for (Field field : CACHES.get(type)) {
+            if (difference == null && value(field, first) != null) {
+                difference = at(
+                        place(field, first),
+                        Kotlin.isLazy(field) ? lazy(field, first, again) : dropped(field, first, again));
             }
         }
         return difference;
     }
 
+    /** Names a field and its object's class in a message. */
+    static String place(Field field, Object owner) {
+        return "'" + field.getName() + "' of " + nameOf(owner);
+    }
+
+    /** Notes it if only one of two distinct objects is one of the {@link Constants}, or if they are two constants. */
+    private void identity(Object first, Object again) {
+        Constants constants = Constants.of(first.getClass());
+        Optional<String> name = constants.nameOf(first).or(() -> constants.nameOf(again));
+        if (name.isEmpty()) {
+            return;
+        }
+        if (first.equals(again)) {
+            metCopiedConstant |= Constants.original(again) == first;
+        } else {
+            metCopiedConstant = true;
+            String difference = "the constant " + name.get() + " would be confused with a copy of it";
+            (constants.singleton().isPresent() ? deviations : doubts).add(difference);
+        }
+    }
+
+    /** Compares a Kotlin property that is declared with {@code by lazy}, if the original has computed its value. */
+    private @Nullable String lazy(Field field, Object first, Object again) {
+        try {
+            Method isInitialized = field.getType().getMethod("isInitialized");
+            Method getValue = field.getType().getMethod("getValue");
+            return Boolean.TRUE.equals(isInitialized.invoke(value(field, first)))
+                    ? different(getValue.invoke(value(field, first)), getValue.invoke(value(field, again)))
+                    : null;
+        } catch (ReflectiveOperationException failure) {
+            return " cannot be computed again";
+        }
+    }
+
+    /**
+     * Checks that callers do not miss a transient field that has no accessor of its own. A method with another name may
+     * return the field, and is harmless only if it computes the same value again for the copy.
+     */
+    private @Nullable String dropped(Field field, Object first, Object again) {
+        Object value = value(field, first);
+        List<Method> readers = Accessors.others(first.getClass()).stream()
+                .filter(method -> method.getReturnType().isAssignableFrom(field.getType()))
+                .toList();
+        if (readers.isEmpty() || Objects.equals(value, value(field, again))) {
+            return null;
+        }
+        for (Method reader : readers) {
+            if (!Accessors.isCallable(reader, first.getClass())) {
+                doubts.add(place(field, first) + " is transient, and " + reader.getName() + "() may return it");
+            } else if (Objects.equals(value, Accessors.peekOrNull(reader, first))) {
+                return different(value, Accessors.peekOrNull(reader, again));
+            }
+        }
+        return null;
+    }
+
+    /** Returns a field's value as callers see it, which a getter may compute on first use. */
+    private static @Nullable Object visible(Field field, Object owner) {
+        Optional<Method> getter = getter(field).filter(Method::trySetAccessible);
+        return getter.isEmpty() || Modifier.isPublic(field.getModifiers())
+                ? value(field, owner)
+                : Accessors.peekOrNull(getter.get(), owner);
+    }
+
     private @Nullable String field(Field field, Object first, Object again) {
         if (Modifier.isTransient(field.getModifiers())) {
-            // Call the getter first, because a transient field may be a cache that its getter fills.
+            // Call the accessor first, because a transient field may be a cache that its accessor fills.
             getter(field).ifPresent(getter -> List.of(first, again).forEach(owner -> read(getter, owner)));
+            if (value(field, first) != null && !Modifier.isPublic(field.getModifiers())) {
+                Accessors.namedAfter(field, again.getClass()).stream()
+                        .filter(accessor -> !Accessors.isGetter(accessor))
+                        .forEach(accessor -> read(accessor, again));
+            }
         }
         Object value = value(field, first);
         Object copy = value(field, again);
@@ -450,9 +544,33 @@ final class Comparison {
                 .takeWhile(each -> !JdkClasses.contains(each))
                 .flatMap(each -> Arrays.stream(each.getDeclaredFields()))
                 .filter(Comparison::isState)
-                .filter(field -> !Transients.isDropped(field, type) || Accessors.isExposed(field, type))
+                .filter(field -> !isCache(field, type))
                 .peek(field -> field.setAccessible(true))
                 .toArray(Field[]::new);
+    }
+
+    private static List<Field> caches(Class<?> type) {
+        return DeclaredTypes.superclasses(type).stream()
+                .takeWhile(each -> !JdkClasses.contains(each))
+                .flatMap(each -> DeclaredTypes.fields(each).stream())
+                .filter(field -> isState(field) && isCache(field, type) && field.trySetAccessible())
+                .toList();
+    }
+
+    /**
+     * Returns whether a field is meant to be computed again instead of stored. That applies to a lazy Kotlin property,
+     * and to a transient field that is not public and has no accessor with its name.
+     */
+    private static boolean isCache(Field field, Class<?> type) {
+        return Kotlin.isLazy(field)
+                || (Transients.isDropped(field, type)
+                        && !Modifier.isPublic(field.getModifiers())
+                        && Accessors.namedAfter(field, type).isEmpty());
+    }
+
+    /** Returns whether the object is a JPA entity or embeddable. */
+    static boolean isEntity(Object object) {
+        return IS_ENTITY.get(object.getClass());
     }
 
     /**
@@ -471,7 +589,7 @@ final class Comparison {
      * Returns whether the class is a JPA entity, mapped superclass or embeddable. The annotations are compared by name,
      * since JPA is optional.
      */
-    private static boolean isEntity(Class<?> type) {
+    private static boolean isManaged(Class<?> type) {
         return DeclaredTypes.superclasses(type).stream()
                 .flatMap(each -> Arrays.stream(each.getAnnotations()))
                 .anyMatch(annotation ->

@@ -46,11 +46,9 @@ final class InitializedFields {
         Class<?> type = created.getClass();
         return Arrays.stream(Comparison.state(created))
                 .filter(field -> isTime(field) && Comparison.value(field, created) != null)
-                .filter(field -> ResultClasses.isShown(field, type)
+                .filter(field -> StoredFields.isShown(field, type)
                         ? isFinal(field) && !ResultClasses.isStoredByFields(type) && !isSetByJsonb(field, type)
-                        : Modifier.isTransient(field.getModifiers())
-                                || Visibility.isHidden(type, field.getName())
-                                || !Accessors.isExposed(field, type))
+                        : !StoredFields.mayBeStored(field, type))
                 .findFirst();
     }
 
@@ -91,7 +89,7 @@ final class InitializedFields {
         return Modifier.isFinal(field.getModifiers());
     }
 
-    private static boolean isTime(Field field) {
+    static boolean isTime(Field field) {
         return Stream.of(Temporal.class, Date.class, Calendar.class)
                 .anyMatch(time -> time.isAssignableFrom(field.getType()));
     }

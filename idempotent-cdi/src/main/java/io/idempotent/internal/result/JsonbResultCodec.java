@@ -126,7 +126,6 @@ public final class JsonbResultCodec implements ResultCodec {
 
     private final Jsonb writer = JsonbBuilder.create(standard().withPropertyVisibilityStrategy(Visibility.SHOWN));
     private final Jsonb reader = JsonbBuilder.create(reading().withCreatorParametersRequired(true));
-    private final TypedJson typed = new TypedJson(this);
     private volatile @Nullable Jsonb lenientReader;
 
     /**
@@ -172,8 +171,8 @@ public final class JsonbResultCodec implements ResultCodec {
     }
 
     /** Writes the format of {@link TypedJson}. */
-    byte[] writeTyped(Object result, Type type, int limit) {
-        return utf8(typed.write(result, type, limit));
+    byte[] writeTyped(Object result, Type type, int limit, StoredFields fields) {
+        return utf8(new TypedJson(this, fields).write(result, type, limit));
     }
 
     /**
@@ -240,7 +239,8 @@ public final class JsonbResultCodec implements ResultCodec {
     public Object read(byte[] content, Type type) {
         String stored = new String(content, StandardCharsets.UTF_8);
         return stored.startsWith(TypedJson.MARK)
-                ? Objects.requireNonNull(typed.read(stored, type))
+                ? Objects.requireNonNull(
+                        new TypedJson(this, new StoredFields(StoredFields.Reach.RETURNED)).read(stored, type))
                 : readPlain(stored, type);
     }
 

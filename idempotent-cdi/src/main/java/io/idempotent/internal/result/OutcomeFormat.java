@@ -294,6 +294,7 @@ public final class OutcomeFormat {
         RoundTripCheck.Written written = written(result);
         byte[] content = bounded(written.content());
         if (written.deviation().isEmpty()) {
+            written.warnings().forEach(warnings);
             return envelope(OutcomeKind.RESULT, content);
         }
         String reason = written.deviation().get() + "; " + RoundTripCheck.REMEDY;
@@ -459,9 +460,12 @@ public final class OutcomeFormat {
     }
 
     private RoundTripCheck.Written written(Object result) {
+        // If the HTTP response can be stored in the result's place, a retry needs no field that accessors do not
+        // return.
+        StoredFields.Reach reach = http().isPresent() ? StoredFields.Reach.RETURNED : StoredFields.Reach.COMPUTED_FROM;
         try {
             return writable(
-                    () -> roundTrip.check(result),
+                    () -> roundTrip.check(result, reach),
                     codec instanceof JsonbResultCodec
                             ? "; " + RoundTripCheck.REMEDY
                             : "; set whenSucceeded = REJECT if duplicates need no result");
@@ -689,7 +693,7 @@ public final class OutcomeFormat {
 
     private Object read(byte[] content, Type as) {
         try {
-            return codec.read(content, as);
+            return roundTrip.read(content, as);
         } catch (RuntimeException | StackOverflowError | LinkageError unreadable) {
             throw IdempotencyException.of(Refusal.ANSWER_GONE, operation, redacted(unreadable, MAX_CAUSES));
         }

@@ -7,13 +7,11 @@ import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Array;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
-import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Parameter;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,14 +27,13 @@ import jakarta.json.bind.annotation.JsonbTransient;
 import jakarta.json.bind.annotation.JsonbTypeAdapter;
 import jakarta.json.bind.annotation.JsonbTypeDeserializer;
 
-import io.idempotent.internal.platform.Weaving;
 import io.idempotent.internal.types.DeclaredTypes;
 import io.idempotent.internal.types.JdkClasses;
 import io.idempotent.internal.types.PerClass;
 import io.idempotent.internal.types.UnusableValueException;
 import org.jspecify.annotations.Nullable;
 
-/** Takes the records and classes of an application apart into their fields, and builds them again. */
+/** Decides which classes of an application are stored by their fields, and builds their objects again. */
 final class ResultClasses {
     /**
      * The JSON-B annotations that do not change the stored value. Any other annotation, such as an adapter, may mask or
@@ -49,10 +46,7 @@ final class ResultClasses {
             JsonbTransient.class,
             JsonbCreator.class);
 
-    private static final Set<String> VALUE = Set.of("value", "id", "asString", "toString");
-
     private static final PerClass<Boolean> IS_MAPPED = new PerClass<>(ResultClasses::hasMapping);
-    private static final PerClass<Map<Field, List<Method>>> ACCESSORS = new PerClass<>(ResultClasses::accessors);
 
     private ResultClasses() {}
 
@@ -100,113 +94,6 @@ final class ResultClasses {
     }
 
     /**
-     * Returns the fields of a result that callers can read, with their values. A field that no accessor returns, or
-     * that an annotation excludes from JSON, may hold a secret and is left out. {@link RoundTripCheck} then rejects the
-     * result if its deserialized copy differs because of that.
-     */
-    static Map<Field, @Nullable Object> shown(Object result) {
-        Map<Field, @Nullable Object> shown = new LinkedHashMap<>();
-        ACCESSORS.get(result.getClass()).forEach((field, accessors) -> {
-            if (Modifier.isPublic(field.getModifiers())
-                    || accessors.stream().anyMatch(accessor -> returns(accessor, field, result))) {
-                shown.put(field, Comparison.value(field, result));
-            }
-        });
-        return shown;
-    }
-
-    /** Returns whether a field is public or has an accessor with its name, and is not hidden from JSON. */
-    static boolean isShown(Field field, Class<?> type) {
-        List<Method> accessors = ACCESSORS.get(type).get(field);
-        return accessors != null
-                && (Modifier.isPublic(field.getModifiers())
-                        || accessors.stream().anyMatch(method -> Accessors.isNamedLike(method, field)));
-    }
-
-    /** Returns whether a field is public, or a method may return its value without converting it. */
-    static boolean hasAccessorOfItsType(Field field) {
-        return Modifier.isPublic(field.getModifiers())
-                || ACCESSORS.get(field.getDeclaringClass()).getOrDefault(field, List.of()).stream()
-                        .anyMatch(method ->
-                                DeclaredTypes.raw(method.getGenericReturnType()).isAssignableFrom(field.getType()));
-    }
-
-    /**
-     * Returns whether the accessor returns the field's value. The accessor is called before the field is read, because
-     * the field of a lazy JPA relation gets its value only when its accessor is called.
-     */
-    private static boolean returns(Method accessor, Field field, Object owner) {
-        if (!Accessors.isAccessor(accessor, field)) {
-            return Comparison.value(field, owner) == null || Accessors.returnsField(accessor, field);
-        }
-        try {
-            Object returned = accessor.invoke(owner);
-            Object value = Comparison.value(field, owner);
-            Object bare = returned instanceof Optional<?> optional && !(value instanceof Optional)
-                    ? optional.orElse(null)
-                    : returned;
-            return value == null || new Comparison().isEqual(value, bare);
-        } catch (ReflectiveOperationException failure) {
-            throw new IllegalStateException("An accessor has failed", failure);
-        }
-    }
-
-    /**
-     * Finds the possible accessors of each field, except transient fields and those that an annotation excludes from
-     * JSON. A field's possible accessors are the methods that are named after it. If a field has no such method, they
-     * are the methods that return the field's type and are not named after another field.
-     */
-    private static Map<Field, List<Method>> accessors(Class<?> type) {
-        List<Field> fields = List.of(Comparison.stateOf(type));
-        List<Method> methods = Arrays.stream(type.getMethods())
-                .filter(method -> method.getParameterCount() == 0
-                        && method.getReturnType() != void.class
-                        && !Modifier.isStatic(method.getModifiers())
-                        && method.getDeclaringClass() != Object.class
-                        && !Weaving.isWoven(method)
-                        && !Visibility.isHidden(type, Visibility.property(method))
-                        && method.trySetAccessible())
-                .toList();
-        Map<Field, List<Method>> accessors = new LinkedHashMap<>();
-        for (Field field : fields) {
-            List<Method> own = methods.stream()
-                    .filter(method -> Accessors.isNamedLike(method, field))
-                    .toList();
-            List<Method> others = methods.stream()
-                    .filter(method -> method.getReturnType() == field.getType()
-                            && fields.stream().noneMatch(any -> Accessors.isNamedLike(method, any))
-                            && mayShow(method, fields))
-                    .toList();
-            if (!Modifier.isTransient(field.getModifiers()) && !Visibility.isHidden(type, field.getName())) {
-                accessors.put(field, own.isEmpty() ? others : own);
-            }
-        }
-        return accessors;
-    }
-
-    /**
-     * Returns whether a method may be the accessor of a field although it is not named after that field. Any getter may
-     * be. In a class with only one field, so may other methods, if that field is immutable or the method's name is
-     * typical for a value object's accessor.
-     */
-    private static boolean mayShow(Method method, List<Field> fields) {
-        return Accessors.isGetter(method)
-                || (fields.size() == 1 && (isImmutable(fields.get(0)) || VALUE.contains(method.getName())));
-    }
-
-    /**
-     * Returns whether a field is final and has an immutable type. Being final is not enough, because a method such as
-     * {@code drain()} can empty the list in a final field.
-     */
-    private static boolean isImmutable(Field field) {
-        Class<?> type = field.getType();
-        return Modifier.isFinal(field.getModifiers())
-                && (type.isPrimitive()
-                        || type.isEnum()
-                        || (type != Object.class && RoundTripCheck.SINGLE_VALUES.containsKey(type)));
-    }
-
-    /**
      * Rebuilds an object from the stored values of its fields. It calls one of the class's constructors, and then sets
      * the fields that the constructor has not set to those values.
      *
@@ -233,13 +120,14 @@ final class ResultClasses {
 
     /**
      * Returns the constructors in the order in which they are tried, which is the same on every node. The one without
-     * parameters comes first, followed by the others with the most parameters first.
+     * parameters comes first, followed by the others with the most parameters first. A constructor that the compiler has
+     * generated counts only if it is the class's only one, as in a Kotlin value class.
      */
     private static List<Constructor<?>> constructors(Class<?> type) {
         return type.isRecord()
                 ? List.of(RoundTripCheck.canonical(type))
                 : Arrays.stream(type.getDeclaredConstructors())
-                        .filter(constructor -> !constructor.isSynthetic())
+                        .filter(constructor -> !constructor.isSynthetic() || type.getDeclaredConstructors().length == 1)
                         .sorted(Comparator.<Constructor<?>, Boolean>comparing(
                                         constructor -> constructor.getParameterCount() > 0)
                                 .thenComparing(constructor -> -constructor.getParameterCount())

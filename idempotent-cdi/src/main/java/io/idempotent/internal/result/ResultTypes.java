@@ -23,6 +23,7 @@ import java.nio.file.Path;
 import java.util.AbstractMap;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Enumeration;
 import java.util.HashSet;
@@ -48,6 +49,7 @@ import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.types.DeclaredTypes;
 import io.idempotent.internal.types.JdkClasses;
 import io.idempotent.internal.types.JsonTree;
+import io.idempotent.internal.types.Kotlin;
 import io.idempotent.internal.types.UnusableValueException;
 import io.idempotent.spi.ResultCodec;
 import org.jspecify.annotations.Nullable;
@@ -56,6 +58,9 @@ import org.jspecify.annotations.Nullable;
  * Checks at deployment whether results of a declared type can be replayed. It builds a sample result with a value in
  * every field, and lets {@link RoundTripCheck} serialize and deserialize it. If no sample can be built, the result of
  * the first call is checked instead.
+ *
+ * <p>Real results may leave a field null, or never be of one variant of a sealed type. So a problem fails deployment only
+ * if the emptiest possible result has one, too. Otherwise the log warns.
  */
 public final class ResultTypes {
     private static final List<Class<?>> ASYNCHRONOUS =
@@ -68,9 +73,8 @@ public final class ResultTypes {
             BaseStream.class,
             Iterator.class,
             Spliterator.class,
-            Enumeration.class,
-            File.class,
-            Path.class);
+            Enumeration.class);
+    private static final List<Class<?>> FILES = List.of(File.class, Path.class);
     /** The names of further asynchronous types. They are listed by name, since their libraries are optional. */
     private static final Set<String> ASYNCHRONOUS_NAMES = Set.of(
             "org.reactivestreams.Publisher",
@@ -98,6 +102,10 @@ public final class ResultTypes {
 
     private final Use use;
     private final Optional<ResultCodec> json;
+
+    /** Whether samples have null or zero in every field, instead of a value. */
+    private final boolean isEmptiest;
+
     private final Set<Type> around = new HashSet<>();
 
     /**
@@ -109,7 +117,8 @@ public final class ResultTypes {
     private int objects;
     private int trees;
 
-    private ResultTypes(Use use, Optional<ResultCodec> json) {
+    private ResultTypes(Use use, Optional<ResultCodec> json, boolean isEmptiest) {
+        this.isEmptiest = isEmptiest;
         this.json = json;
         this.use = use;
     }
@@ -138,13 +147,12 @@ public final class ResultTypes {
      */
     public static Optional<String> problem(
             Type declared, Use use, Optional<ResultCodec> json, Consumer<String> warning) {
-        ResultTypes check = new ResultTypes(use, json);
+        ResultTypes check = new ResultTypes(use, json, false);
         Optional<String> problem = check.problem(declared);
-        if (problem.isPresent() && check.objects <= MAX_OBJECTS) {
+        if (problem.isPresent()
+                && new ResultTypes(use, json, true).problem(declared).isPresent()) {
             return problem;
         }
-        // A sample result that was cut off at MAX_OBJECTS is incomplete, so a problem that it shows may not occur in
-        // real results. Such a problem, like those in "doubts", causes only a warning and does not fail the deployment.
         problem.or(() -> check.doubts.stream().findFirst())
                 .ifPresent(doubt -> warning.accept("the result type may not be storable: " + doubt));
         return Optional.empty();
@@ -250,9 +258,17 @@ public final class ResultTypes {
                     + " is asynchronous where only a value can be stored: return the value itself, or a CompletionStage"
                     + " or Uni of it, which needs 'recovery' if the operation is durable");
         }
-        if ((use == Use.JSON || use == Use.OTHER) && is(type, READ_ONCE, READ_ONCE_NAMES)) {
+        if (use != Use.JSON && use != Use.OTHER) {
+            return;
+        }
+        if (is(type, FILES, Set.of())) {
+            doubts.add(
+                    type.getTypeName()
+                            + " names a file that another node or a later duplicate may not find: return a String, or the content");
+        }
+        if (is(type, READ_ONCE, READ_ONCE_NAMES)) {
             throw new UnusableValueException(type.getTypeName()
-                    + " can be read only once or lies elsewhere, so that a duplicate would get nothing: return a"
+                    + " can be read only once, so that a duplicate would get nothing: return a"
                     + " value, such as byte[], String, List or a record");
         }
     }
@@ -375,9 +391,11 @@ public final class ResultTypes {
         for (int i = 0; i < values.length; i++) {
             RecordComponent component = components[i];
             int variable = variables.indexOf(components[i].getGenericType());
-            values[i] = variable >= 0 && variable < arguments.size()
-                    ? arguments.get(variable)
-                    : member(type, component.getName(), () -> of(component.getGenericType()));
+            values[i] = isEmptiest
+                    ? Array.get(Array.newInstance(component.getType(), 1), 0)
+                    : variable >= 0 && variable < arguments.size()
+                            ? arguments.get(variable)
+                            : member(type, component.getName(), () -> of(component.getGenericType()));
         }
         Class<?>[] types =
                 Arrays.stream(components).map(RecordComponent::getType).toArray(Class<?>[]::new);
@@ -390,20 +408,33 @@ public final class ResultTypes {
 
     private @Nullable Object bean(Class<?> type) {
         if (SealedTypes.hasVariants(type) && Modifier.isAbstract(type.getModifiers())) {
-            SealedTypes.variants(type).values().forEach(variant -> verify(of(variant), type));
+            variants(type);
             return null;
         }
         if (Modifier.isAbstract(type.getModifiers())) {
             throw new UnusableValueException(type.getTypeName()
                     + " is abstract, so that JSON-B cannot build it: declare a concrete or sealed type, or annotate it with"
-                    + " @JsonbTypeInfo. For a type of another library, provide a ResultCodec");
+                    + " @JsonbTypeInfo. For a type of another library, provide a ResultCodec"
+                    + (Kotlin.hasCompiled(type)
+                            ? ". The JVM sees a Kotlin type as sealed only with jvmTarget 17 or later"
+                            : ""));
+        }
+        Constants constants = Constants.of(type);
+        if (constants.lacksSingleton()) {
+            return null;
+        }
+        if (constants.isClosed()
+                && constants.isComparedByIdentity()
+                && !constants.all().isEmpty()) {
+            // A made-up instance would be unlike real results, and a singleton's constructor must not run again.
+            return constants.all().get(0);
         }
         if (++objects > MAX_OBJECTS) {
             return null;
         }
         try {
             Object bean = created(type.getDeclaredConstructor());
-            if (bean == null || fill(bean)) {
+            if (bean == null || isEmptiest || fill(bean)) {
                 return bean;
             }
             doubting(() -> verify(bean, type));
@@ -421,6 +452,22 @@ public final class ResultTypes {
         }
     }
 
+    /** Checks each variant of a sealed type. For the emptiest result, one storable variant is enough. */
+    private void variants(Class<?> sealed) {
+        List<UnusableValueException> problems = new ArrayList<>();
+        Collection<Type> variants = SealedTypes.variants(sealed).values();
+        for (Type variant : variants) {
+            try {
+                verify(of(variant), sealed);
+            } catch (UnusableValueException unstorable) {
+                problems.add(unstorable);
+            }
+        }
+        if (!problems.isEmpty() && (!isEmptiest || problems.size() == variants.size())) {
+            throw problems.get(0);
+        }
+    }
+
     /**
      * Builds a sample of a class whose constructors all have parameters. It returns null if they reject the sample
      * values.
@@ -431,7 +478,7 @@ public final class ResultTypes {
             Object value = Modifier.isTransient(field.getModifiers()) ? null : of(field);
             // Leave a field out of the sample result if callers can neither read it nor pass it to a constructor. The
             // constructor may compute that field from the other fields, and a made-up value would contradict it.
-            if (value != null && (ResultClasses.isShown(field, type) || isParameter(field, type))) {
+            if (value != null && (StoredFields.isShown(field, type) || isParameter(field, type))) {
                 values.put(field, value);
             }
         }
@@ -497,10 +544,14 @@ public final class ResultTypes {
      * results.
      */
     private @Nullable Object of(Field field) {
+        if (isEmptiest) {
+            return null;
+        }
         return member(field.getDeclaringClass(), field.getName(), () -> {
             // A field that holds a JSON tree stays null in the sample result. Serializing the sample therefore cannot
             // reveal that no accessor returns the field, which a replay would lose. So check for the accessor here.
-            if (JsonTree.of(field.getType()).isPresent() && !ResultClasses.hasAccessorOfItsType(field)) {
+            if (JsonTree.of(field.getType()).isPresent()
+                    && !StoredFields.mayBeStored(field, field.getDeclaringClass())) {
                 doubts.add(notReplayable(field.getDeclaringClass(), "no accessor returns '" + field.getName() + "'"));
             }
             try {

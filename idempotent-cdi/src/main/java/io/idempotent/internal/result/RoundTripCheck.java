@@ -21,6 +21,7 @@ import java.time.YearMonth;
 import java.time.ZonedDateTime;
 import java.util.Arrays;
 import java.util.Currency;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +34,8 @@ import java.util.function.Supplier;
 
 import jakarta.json.bind.JsonbException;
 
+import io.idempotent.internal.result.StoredFields.Reach;
+import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.types.JsonTree;
 import io.idempotent.internal.types.PerClass;
@@ -121,24 +124,55 @@ final class RoundTripCheck {
      *
      * @param deviation a description of how a replay would differ from the result, if the difference is too small to
      *     fail the call; empty if there is no difference
+     * @param warnings what the log should say about this result, which is replayed nevertheless
      */
     @SuppressWarnings("ArrayRecordComponent") // This record's equals and hashCode are never used.
-    record Written(byte[] content, Optional<String> deviation) {}
+    record Written(byte[] content, Optional<String> deviation, Map<Message, String> warnings) {
+        private Written(byte[] content, Optional<String> deviation) {
+            this(content, deviation, Map.of());
+        }
+
+        private static Written of(byte[] content, Comparison comparison, Set<String> computedFrom) {
+            Map<Message, String> warnings = new HashMap<>();
+            comparison
+                    .doubt()
+                    .ifPresent(
+                            doubt -> warnings.put(
+                                    Message.REPLAY_MAY_DIFFER,
+                                    "a replay may differ from the result: " + doubt
+                                            + "; return an enum or a record, or suppress this warning if callers cannot notice"));
+            if (!computedFrom.isEmpty()) {
+                warnings.put(
+                        Message.PRIVATE_FIELD_STORED,
+                        "the stored result includes fields that no accessor returns, because a replay needs them: "
+                                + String.join(", ", computedFrom)
+                                + ". If one is a secret, return a record without it. Otherwise add accessors, or"
+                                + " suppress this warning");
+            }
+            return new Written(content, comparison.deviation(), warnings);
+        }
+    }
 
     /** Writes and checks a result like {@link #check}, but returns only the bytes, even if a replay would differ. */
     byte[] write(Object result) {
         return check(result).content();
     }
 
+    /** Writes and checks a result, and stores any field that its replay needs and that a public method may read. */
+    Written check(Object result) {
+        return check(result, Reach.COMPUTED_FROM);
+    }
+
     /**
      * Writes a result, and checks that it can be replayed.
      *
      * @param result the result
+     * @param reach which fields may be stored if those that accessors return are not enough
      * @return the bytes that the codec wrote
      * @throws UnusableValueException if the copy that is read back differs from the result
      * @throws RuntimeException if the result cannot be written, or cannot be read back
      */
-    Written check(Object result) {
+    Written check(Object result, Reach reach) {
         if (!(codec instanceof JsonbResultCodec json)) {
             return verified(result, codec.write(result, type), Optional::empty);
         }
@@ -148,7 +182,7 @@ final class RoundTripCheck {
             if (!TypedJson.isFor(type)) {
                 throw plainFailure;
             }
-            return typed(result, json, plainFailure);
+            return typedInstead(result, json, reach, plainFailure);
         }
     }
 
@@ -164,8 +198,8 @@ final class RoundTripCheck {
         try {
             Comparison comparison = compared(result, content);
             hasPassed = isAccepted || (isClosed && !comparison.metNull());
-            Written written = new Written(content, comparison.deviation());
-            return written.deviation().isPresent() || comparison.metInitializedField()
+            Written written = Written.of(content, comparison, Set.of());
+            return written.deviation().isPresent() || comparison.metInitializedField() || comparison.metCopiedConstant()
                     ? exact.get().orElse(written)
                     : written;
         } catch (RuntimeException failure) {
@@ -197,7 +231,7 @@ final class RoundTripCheck {
      */
     private Optional<Written> exact(Object result, JsonbResultCodec json) {
         try {
-            return Optional.of(typed(result, json))
+            return Optional.of(typed(result, json, Reach.RETURNED))
                     .filter(typed -> typed.deviation().isEmpty() && typed.content().length <= limit);
         } catch (RuntimeException unsupported) {
             return Optional.empty();
@@ -210,7 +244,7 @@ final class RoundTripCheck {
      */
     private static boolean isOrdinary(@Nullable Object value) {
         if (value instanceof Record) {
-            return hasOrdinaryComponents(value);
+            return !Constants.isConstant(value) && hasOrdinaryComponents(value);
         }
         if (value instanceof BigDecimal number) {
             return number.precision() < 100 && number.scale() >= 0 && number.scale() < 100;
@@ -244,18 +278,31 @@ final class RoundTripCheck {
         }
     }
 
-    private Written typed(Object result, JsonbResultCodec json) {
-        byte[] content = json.writeTyped(result, type, limit);
-        return new Written(content, compared(result, content).deviation());
+    private Written typed(Object result, JsonbResultCodec json, Reach reach) {
+        StoredFields fields = new StoredFields(reach);
+        byte[] content = json.writeTyped(result, type, limit, fields);
+        return Written.of(content, compared(result, content), fields.computedFrom());
+    }
+
+    /** Tries the fields that accessors return first, so that no other field is stored unless the replay needs one. */
+    private Written typedWithFewestFields(Object result, JsonbResultCodec json, Reach reach) {
+        try {
+            return typed(result, json, Reach.RETURNED);
+        } catch (UnusableValueException mismatch) {
+            if (reach == Reach.RETURNED) {
+                throw mismatch;
+            }
+            return typed(result, json, reach);
+        }
     }
 
     /**
      * Serializes the result as {@link TypedJson} after plain JSON has failed to preserve it. Plain JSON is always tried
      * first, so that earlier releases can still read every result that they could have stored themselves.
      */
-    private Written typed(Object result, JsonbResultCodec json, RuntimeException plainFailure) {
+    private Written typedInstead(Object result, JsonbResultCodec json, Reach reach, RuntimeException plainFailure) {
         try {
-            return typed(result, json);
+            return typedWithFewestFields(result, json, reach);
         } catch (UnusableValueException mismatch) {
             throw isOvercomeByTypedFormat(plainFailure, result) ? mismatch : plainFailure;
         } catch (RuntimeException alsoFailed) {
@@ -282,9 +329,18 @@ final class RoundTripCheck {
         return root instanceof JsonbException || root instanceof ReflectiveOperationException;
     }
 
+    /**
+     * Deserializes stored content. If the application's own codec has made a copy of a singleton or constant, the
+     * original is returned instead.
+     */
+    Object read(byte[] content, Type as) {
+        Object read = codec.read(content, as);
+        return codec instanceof JsonbResultCodec || read == null ? read : Constants.original(read);
+    }
+
     private Comparison compared(Object result, byte[] content) {
         Comparison comparison = new Comparison(codec instanceof JsonbResultCodec);
-        String difference = comparison.difference(result, codec.read(content, type));
+        String difference = comparison.difference(result, read(content, type));
         metEntities |= comparison.metEntity();
         if (difference != null) {
             throw new UnusableValueException(difference);
@@ -335,13 +391,18 @@ final class RoundTripCheck {
         return metEntities;
     }
 
+    /** Returns whether the type is an immutable JDK class that is stored as a single JSON value. */
+    static boolean isSingleValue(Type type) {
+        return SINGLE_VALUES.containsKey(type) && !OPEN.contains(type);
+    }
+
     private static boolean isTrusted(Type type) {
         return type instanceof Class<?> simple && (simple.isPrimitive() || simple.isEnum() || TRUSTED.contains(simple));
     }
 
     private static boolean isClosed(Type type, Set<Type> seen) {
         return isTrusted(type)
-                || (SINGLE_VALUES.containsKey(type) && !OPEN.contains(type))
+                || isSingleValue(type)
                 || !seen.add(type)
                 || (type instanceof Class<?> single
                         && single.isRecord()

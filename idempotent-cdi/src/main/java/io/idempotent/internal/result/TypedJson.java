@@ -31,6 +31,8 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  *   choice            {"Paid": value}
  *   record or class   {"field": value, ...}
+ *   constant          {"#": "Status.OPEN", "field": value, ...}, if its class has no {@code equals} and is no singleton
+ *   its look-alike    {"#": null, "field": value, ...}
  *   map               [[key, value], ...]
  *   collection, array [value, ...]
  *   Optional          [] or [value]
@@ -48,10 +50,19 @@ final class TypedJson {
 
     private static final int MAX_DEPTH = 200;
 
-    private final JsonbResultCodec plain;
+    /**
+     * The member that says which of the {@link Constants} an object is, or that it is none. No field can have this name.
+     * Without the member, an object is read as the constant that has its state, if there is one.
+     */
+    private static final String CONSTANT = "#";
 
-    TypedJson(JsonbResultCodec plain) {
+    private final JsonbResultCodec plain;
+    private final StoredFields storedFields;
+
+    /** Creates the serializer for one result. The second argument chooses the fields to write. */
+    TypedJson(JsonbResultCodec plain, StoredFields storedFields) {
         this.plain = plain;
+        this.storedFields = storedFields;
     }
 
     /**
@@ -127,18 +138,32 @@ final class TypedJson {
     }
 
     private void writeFields(Object owner, Type type, BoundedText out, int depth) {
-        String separator = "";
-        out.add("{");
-        for (Map.Entry<Field, @Nullable Object> shown :
-                ResultClasses.shown(owner).entrySet()) {
+        String constant = constantMember(owner);
+        String separator = constant.isEmpty() ? "" : ",";
+        out.add("{" + constant);
+        for (Map.Entry<Field, @Nullable Object> shown : storedFields.of(owner).entrySet()) {
             out.add(separator + '"' + shown.getKey().getName() + "\":");
             at(
-                    () -> "'" + shown.getKey().getName() + "' of "
-                            + owner.getClass().getTypeName(),
+                    () -> Comparison.place(shown.getKey(), owner),
                     () -> write(shown.getValue(), typeOf(shown.getKey(), type), out, depth));
             separator = ",";
         }
         out.add("}");
+    }
+
+    /**
+     * Returns the member {@link #CONSTANT} as JSON, or an empty string if the object does not need it. Earlier releases
+     * cannot read an object that has the member.
+     */
+    private static String constantMember(Object owner) {
+        Constants constants = Constants.of(owner.getClass());
+        Optional<String> name = constants.nameOf(owner);
+        boolean isNeeded = (name.isPresent() || !constants.alike(owner).isEmpty())
+                && constants.singleton().isEmpty()
+                && constants.isComparedByIdentity();
+        return isNeeded
+                ? '"' + CONSTANT + "\":" + name.map(it -> '"' + it + '"').orElse("null")
+                : "";
     }
 
     private static Type typeOf(Field field, Type owner) {
@@ -246,14 +271,51 @@ final class TypedJson {
                 values.put(field, read(stored, typeOf(field, type)));
             } else if (field.getType().isPrimitive()
                     && Modifier.isFinal(field.getModifiers())
-                    && ResultClasses.isShown(field, raw)) {
+                    && StoredFields.isShown(field, raw)) {
                 throw changed();
             }
         }
-        if (values.size() != json.size()) {
+        JsonValue constant = json.get(CONSTANT);
+        if (values.size() + (constant == null ? 0 : 1) != json.size()) {
+            throw changed();
+        }
+        if (constant instanceof JsonString name) {
+            return named(name.getString(), raw, values);
+        }
+        return constant == null ? unnamed(raw, values) : ResultClasses.build(raw, values);
+    }
+
+    /**
+     * Returns the constant with this name, if it still has the stored values. Otherwise the result is a new object with
+     * those values, unless only the class itself may create objects: its callers could not recognize a new one.
+     */
+    private static Object named(String name, Class<?> raw, Map<Field, @Nullable Object> values) {
+        Constants constants = Constants.of(raw);
+        Object constant = constants.named(name).orElseThrow(TypedJson::changed);
+        if (values.entrySet().stream()
+                .allMatch(stored ->
+                        new Comparison().isEqual(Comparison.value(stored.getKey(), constant), stored.getValue()))) {
+            return constant;
+        }
+        if (constants.isClosed()) {
             throw changed();
         }
         return ResultClasses.build(raw, values);
+    }
+
+    /** Returns the singleton of a class, or else the constant with these values, or else a new object. */
+    private static Object unnamed(Class<?> raw, Map<Field, @Nullable Object> values) {
+        Constants constants = Constants.of(raw);
+        return constants.singleton().orElseGet(() -> {
+            if (constants.lacksSingleton()) {
+                throw changed();
+            }
+            Object built = ResultClasses.build(raw, values);
+            if (constants.alike(built).size() > 1 && constants.isComparedByIdentity()) {
+                throw changed();
+            }
+            return Constants.original(built);
+        });
     }
 
     private static <T> T only(Collection<T> one) {

@@ -113,8 +113,6 @@ public final class ClassFile {
      * @param enclosing the classes whose enclosing instance it accesses from an inner class, for example with
      *     {@code Desk.this}
      * @param others the classes of all other objects that it obtains, for example from fields, calls and casts
-     * @param returned for each return of a value, the name of the field that is returned unchanged, or else ""
-     * @param written the names of the fields that it sets
      */
     public record Code(
             Signature method,
@@ -125,15 +123,11 @@ public final class ClassFile {
             Set<Signature> inspected,
             Set<String> made,
             Set<String> enclosing,
-            Set<String> others,
-            Set<String> returned,
-            Set<String> written) {
+            Set<String> others) {
         private Code(Signature method, boolean isStatic) {
             this(
                     method,
                     isStatic,
-                    new HashSet<>(),
-                    new HashSet<>(),
                     new HashSet<>(),
                     new HashSet<>(),
                     new HashSet<>(),
@@ -304,14 +298,8 @@ public final class ClassFile {
         if (attribute.length > 0) {
             ByteBuffer whole = ByteBuffer.wrap(attribute);
             ByteBuffer instructions = whole.slice(8, whole.getInt(4));
-            String field = "";
             for (int i = 0; i < instructions.limit(); i += length(instructions, i)) {
                 read(method, instructions, i);
-                int opcode = instructions.get(i) & 0xff;
-                if (opcode >= 0xac && opcode <= 0xb0) { // These opcodes (ireturn to areturn) return a value.
-                    method.returned().add(field);
-                }
-                field = opcode == 0xb4 ? signature(index(instructions, i)).name() : "";
                 inspected(instructions, i).ifPresent(method.inspected()::add);
             }
         }
@@ -331,8 +319,6 @@ public final class ClassFile {
             case 0x2a -> ownCall(method, instructions, position); // aload_0
             case 0xb4 -> method.get(signature(index(instructions, position))); // getfield
             case 0xb2, 0xb6, 0xb8, 0xb9 -> call(method, signature(index(instructions, position)));
-            case 0xb3, 0xb5 ->
-                method.written().add(signature(index(instructions, position)).name());
             case 0xb7 -> special(method, signature(index(instructions, position)));
             case 0xba -> dynamic(method, references[index(instructions, position)]);
             case 0xbb -> method.made().add(type(index(instructions, position)));

@@ -20,6 +20,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonParser;
+import io.idempotent.internal.settings.Message;
 import org.javamoney.moneta.Money;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,7 +28,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.json.JsonMapper;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** Results that applications commonly return are replayed, or deployment says why not. */
 class EverydayResultsTest {
@@ -73,6 +73,13 @@ class EverydayResultsTest {
     }
 
     @Test
+    void treeThatAGetterConverts_isReplayed() {
+        Converted converted = new Converted();
+        converted.raw = JsonParser.parseString("[1]");
+        assertThat(replayedNextDay(converted, Converted.class).getRaw()).isEqualTo("[1]");
+    }
+
+    @Test
     void fieldsFromTheClock_areReplayedAsTheyWere() {
         Confirmation confirmation = new Confirmation();
         assertThat(replayedNextDay(confirmation, Confirmation.class).getBookedOn())
@@ -83,11 +90,11 @@ class EverydayResultsTest {
     }
 
     @Test
-    void businessMethods_areNotCalled_andMaskedValuesNotStored() {
+    void businessMethods_areNotCalled_andAStringThatTheyMayMaskIsWarnedOf() {
         assertThat(replayedNextDay(new Voucher("C"), Voucher.class).code).isEqualTo("C");
         assertThat(replayedNextDay(new Coupon("C"), Coupon.class).code).isEqualTo("C");
-        assertThatThrownBy(() -> new RoundTripCheck(JSON, Card.class).check(new Card("4111")))
-                .isInstanceOf(RuntimeException.class);
+        assertThat(new RoundTripCheck(JSON, Card.class).check(new Card("4111")).warnings())
+                .containsOnlyKeys(Message.PRIVATE_FIELD_STORED);
         assertThat(BUSINESS_CALLS).hasValue(0);
     }
 
@@ -95,7 +102,7 @@ class EverydayResultsTest {
     @ValueSource(
             classes = {
                 Priced.class,
-                Converted.class,
+                Unreadable.class,
                 Paged.class,
                 Polymorphic.class,
                 Formatted.class,
@@ -180,6 +187,10 @@ class EverydayResultsTest {
         public String getRaw() {
             return String.valueOf(raw);
         }
+    }
+
+    public static class Unreadable {
+        JsonElement raw;
     }
 
     public static class Priced {

@@ -40,7 +40,7 @@ class FaithfulResultsTest {
     public record Trimmed(String text) {
         @Override
         public String text() {
-            return text.strip();
+            return text.strip().replace(" ", "");
         }
     }
 
@@ -95,10 +95,11 @@ class FaithfulResultsTest {
     void resultThatWouldDiffer_commitsWithoutAReplay() throws Exception {
         OutcomeFormat trimmed = format(Trimmed.class);
         assertThat(trimmed.replay(trimmed.returned(new Trimmed("a")))).isEqualTo(new Trimmed("a"));
+        assertThat(trimmed.replay(trimmed.returned(new Trimmed(" a")))).isEqualTo(new Trimmed(" a"));
         Counted counted = new Counted();
         counted.count = 1;
         assertThat(List.of(
-                        trimmed.returned(new Trimmed(" a")),
+                        trimmed.returned(new Trimmed("a b")),
                         format(Formatted.class).returned(new Formatted(1, new Timestamp(5))),
                         format(Counted.class).returned(counted)))
                 .containsOnly(trimmed.gone());

@@ -176,10 +176,6 @@ class ResultTypesTest {
 
         Iterator<String> iterator();
 
-        File file();
-
-        Path path();
-
         Future<String> future();
 
         CompletionStage<String> stage();
@@ -189,8 +185,6 @@ class ResultTypesTest {
         Flow.Publisher<String> published();
 
         Optional<InputStream> hidden();
-
-        Letter behindABean();
 
         List<Stream<String>> inside();
 
@@ -206,9 +200,46 @@ class ResultTypesTest {
 
         Inner inner();
 
+        Rewritten rewritten();
+
+        Hopeless noVariant();
+    }
+
+    /** What a correct program can return, for example with null in the place that cannot be stored. */
+    @SuppressWarnings("unused")
+    interface Doubtful {
+        File file();
+
+        Path path();
+
+        Letter behindABean();
+
         Locked withoutAccessor();
 
+        SampleResults.HiddenComponent hiddenFromJson();
+
         Verdict variantWithoutAccessor();
+    }
+
+    public sealed interface Hopeless {}
+
+    public record Rewritten(String number) implements Hopeless {
+        public Rewritten {
+            number = "R-" + number;
+        }
+    }
+
+    static Stream<Method> doubtful() {
+        return Stream.of(Doubtful.class.getDeclaredMethods());
+    }
+
+    @ParameterizedTest
+    @MethodSource("doubtful")
+    void doubtful_deploysWithAWarning(Method method) {
+        List<String> warnings = new ArrayList<>();
+        assertThat(ResultTypes.problem(method.getGenericReturnType(), ResultTypes.Use.JSON, JSON, warnings::add))
+                .isEmpty();
+        assertThat(warnings).hasSize(1);
     }
 
     static Stream<Method> storable() {
@@ -245,14 +276,11 @@ class ResultTypesTest {
                         "lazy",
                         "numbers",
                         "iterator",
-                        "file",
-                        "path",
                         "future",
                         "stage",
                         "slow",
                         "published",
                         "hidden",
-                        "behindABean",
                         "inside")
                 .contains(method.getName());
         assertThat(ResultTypes.problem(method.getGenericReturnType(), ResultTypes.Use.OTHER, JSON, Assertions::fail)

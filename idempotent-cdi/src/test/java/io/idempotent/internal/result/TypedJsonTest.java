@@ -303,7 +303,8 @@ class TypedJsonTest {
             assertThatThrownBy(() -> stored(result, result.getClass()))
                     .isInstanceOf(UnusableValueException.class)
                     .hasMessageNotContaining("TOPSECRET");
-            assertThat(JSON.writeTyped(result, result.getClass(), 1000))
+            assertThat(JSON.writeTyped(
+                            result, result.getClass(), 1000, new StoredFields(StoredFields.Reach.COMPUTED_FROM)))
                     .asString()
                     .doesNotContain("TOPSECRET");
         }
@@ -362,7 +363,7 @@ class TypedJsonTest {
         Outbox outbox = new Outbox();
         outbox.ids.add("R-1");
 
-        assertThatThrownBy(() -> stored(outbox, Outbox.class)).isInstanceOf(RuntimeException.class);
+        assertThat(stored(outbox, Outbox.class)).isEqualTo("@1{\"ids\":[\"R-1\"]}");
         assertThat(outbox.drain()).containsExactly("R-1");
     }
 

@@ -181,7 +181,7 @@ class LiteTest {
         assertThat(problems(catchThrowable(() -> LiteBuild.into(folder, MEMORY, WrongPrograms.Results.class))))
                 .hasSize(2)
                 .allMatch(problem -> problem.startsWith("IDEMPOTENT-111 "))
-                .anyMatch(problem -> problem.contains("#sealed(String)") && problem.contains("'number'"))
+                .anyMatch(problem -> problem.contains("#prefixed(String)") && problem.contains("'number'"))
                 .anyMatch(problem -> problem.contains("#secretive(String)") && problem.contains("'pin'"));
     }
 

@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.lite;
 
+import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Future;
 
@@ -79,29 +80,23 @@ final class WrongPrograms {
         public void pay(String order) {}
     }
 
-    /** It shows its field to nobody. */
-    public static final class Sealed {
-        private final String number;
-
-        public Sealed(String number) {
-            this.number = number;
-        }
-
-        public boolean hasNumber(String other) {
-            return number.equals(other);
+    /** Its constructor would change the number again in a replay. */
+    public record Prefixed(String number) {
+        public Prefixed {
+            number = "R-" + number;
         }
     }
 
     public static class Secretive {
         @JsonbTransient
-        public String pin;
+        public String pin = UUID.randomUUID().toString();
     }
 
     @ApplicationScoped
     static class Results {
         @Idempotent(key = "#{order}")
-        public Sealed sealed(String order) {
-            return new Sealed(order);
+        public Prefixed prefixed(String order) {
+            return new Prefixed(order);
         }
 
         @Idempotent(key = "#{order}")
