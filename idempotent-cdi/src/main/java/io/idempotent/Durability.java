@@ -5,7 +5,7 @@ package io.idempotent;
 /** Selects where the records of an operation are stored. A record holds the state and the result of one key. */
 public enum Durability {
     /**
-     * The library chooses {@link #DURABLE} if {@code idempotent.datasource} is set and {@code idempotent.store} is not
+     * The library chooses {@link #DURABLE} if {@code idempotent.datasource} or an {@link IdempotencyDatasource} is set and {@code idempotent.store} is not
      * {@code memory}, otherwise {@link #VOLATILE}.
      */
     AUTO,

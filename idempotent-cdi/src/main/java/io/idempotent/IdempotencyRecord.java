@@ -2,7 +2,9 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent;
 
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.Base64;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -152,6 +154,20 @@ public record IdempotencyRecord(
                 Optional.empty(),
                 Optional.empty(),
                 Map.of());
+    }
+
+    /**
+     * Returns the datasource that holds this record, if operations name their own. The name is a part of the id.
+     *
+     * @return the name as in {@link IdempotencyDatasource}; empty if the record is in {@code idempotent.datasource}
+     * @since 1.2.0
+     */
+    public Optional<String> datasource() {
+        int separator = id.indexOf("~~");
+        return separator < 0
+                ? Optional.empty()
+                : Optional.of(
+                        new String(Base64.getUrlDecoder().decode(id.substring(separator + 2)), StandardCharsets.UTF_8));
     }
 
     /** Returns a description that omits the key and the child keys, because the string may be logged. */

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Gives operators access to the records in the database. It lists calls that are running, have failed or are in doubt.
  * It can also resolve a call in doubt, let a finished call run again, and erase records. You can inject this interface
- * if {@code idempotent.datasource} is set. It checks no role, so make sure that only operators can reach it.
+ * if {@code idempotent.datasource} is set, or an operation has an {@link IdempotencyDatasource}. It checks no role, so make sure that only operators can reach it.
  *
  * <p>Each method that changes a record takes the {@link IdempotencyRecord#id()} that you have read, and does nothing if
  * the record has changed since. The method stores a note with the record that says who decided, when and why. The note
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * remote system by its {@link #childKey(String, String) child key}.
  *
  * <p>Thread-safe. Every method throws an {@link IdempotencyException} with {@link Refusal#UNAVAILABLE} if the database
- * is unavailable.
+ * is unavailable. If there are several databases, the lists cover all that respond.
  */
 public interface IdempotencyRecords {
 

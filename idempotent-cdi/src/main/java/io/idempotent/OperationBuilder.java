@@ -140,6 +140,18 @@ public final class OperationBuilder<T> {
     }
 
     /**
+     * Stores the records in another datasource than {@code idempotent.datasource}; see {@link IdempotencyDatasource}.
+     * An unknown name makes {@link #build()} fail.
+     *
+     * @param datasource a JNDI name, the {@code @Named} value of a {@code DataSource} bean, or {@code default}
+     * @return a builder with this option
+     * @since 1.2.0
+     */
+    public OperationBuilder<T> datasource(String datasource) {
+        return with("datasource", datasource);
+    }
+
+    /**
      * Selects what happens if it is unknown whether a call took effect; see {@link Idempotent#recovery()}.
      *
      * @param recovery the rule for an unknown outcome. It is required for a durable operation under

@@ -19,7 +19,8 @@ public interface Monitoring {
      * Checks whether each configured store responds.
      *
      * @return the state of each store by its name, in this order: {@code database} or {@code memory}, then
-     *     {@code redis}
+     *     {@code redis}. If operations name datasources, {@code database} summarizes them, and is followed by
+     *     {@code database:<name>} for each. The node can serve calls while only such an entry is down
      */
     Map<String, State> stores();
 
@@ -55,7 +56,7 @@ public interface Monitoring {
      *
      * @param operation the operation's name
      * @param key a description for people: the key expressions, or else the source of the key
-     * @param store {@code database}, {@code redis}, {@code memory} or {@code custom}
+     * @param store {@code database}, {@code redis}, {@code memory} or {@code custom}; {@code database:<name>} if the operation names another datasource than {@code idempotent.datasource}
      * @param retention how long its records are retained
      */
     record Deployed(String operation, String key, String store, Duration retention) {}
@@ -66,7 +67,7 @@ public interface Monitoring {
         UP,
         /**
          * The store is partly unavailable. Either Redis is down and durable operations continue without it, or the
-         * databases of some tenants are down.
+         * databases of some tenants or some of several datasources are down.
          */
         DEGRADED,
         /** The store does not respond, and calls that need it are rejected. */

@@ -32,7 +32,7 @@ public final class DeployedOperations {
     private DeployedOperations() {}
 
     /**
-     * Compares the operations of the running application with a checked-in file: their names, their stores, and the shapes of their
+     * Compares the operations of the running application with a checked-in file: their names, their stores and datasources, and the shapes of their
      * keys, payloads and results. If they differ, or the file does not exist, it writes the present state beside the file, with
      * {@code .new} appended to the name, and fails. To accept a change, move that file over the old one.
      *

@@ -48,6 +48,7 @@ final class OperationShape {
                 "key: " + String.join(", ", key),
                 "payload: " + (payload.isEmpty() ? "none" : String.join(", ", payload)),
                 "result: " + result));
+        definition.datasource().ifPresent(name -> lines.add("datasource: " + name));
         definition.replayOn().stream()
                 .map(type -> "replays: " + type.getName())
                 .sorted()

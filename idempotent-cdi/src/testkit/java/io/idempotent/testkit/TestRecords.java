@@ -15,7 +15,7 @@ import io.idempotent.internal.memory.MemoryStore;
 import io.idempotent.internal.settings.SettingsReader;
 
 /**
- * Deletes and ages the records of earlier calls, in memory or in the test's database. With a database per tenant, that
+ * Deletes and ages the records of earlier calls, in memory or in the databases of all datasources. With a database per tenant, that
  * is the current tenant's. Records in Redis or in a custom store cannot be changed.
  */
 public final class TestRecords {
@@ -65,6 +65,6 @@ public final class TestRecords {
             }
             inMemory.accept(memory);
         });
-        stores.database().map(RecordTables::new).ifPresent(inDatabase);
+        stores.databases().stream().map(RecordTables::new).forEach(inDatabase);
     }
 }

@@ -132,7 +132,10 @@ record Combination(
 
     enum Store {
         DATABASE,
-        /** The reservation is an auto-commit statement instead of {@code REQUIRES_NEW}. */
+        /**
+         * The reservation is an auto-commit statement instead of {@code REQUIRES_NEW}. The operations also name their
+         * datasource, which saves a deployment of its own for that feature.
+         */
         DATABASE_WITH_AUTO_COMMIT,
         DATABASE_AND_REDIS,
         REDIS,
@@ -200,6 +203,11 @@ record Combination(
 
     boolean isDurable() {
         return store != Store.REDIS && store != Store.MEMORY;
+    }
+
+    /** Tokens are always stored in the default datasource. */
+    boolean namesDatasource() {
+        return store == Store.DATABASE_WITH_AUTO_COMMIT && entry != Entry.TOKEN;
     }
 
     boolean hasCaller() {

@@ -206,7 +206,8 @@ final class Sender {
         return result == null ? 200 : (Integer) result;
     }
 
-    private <T> IdempotentOperation<T> built(OperationBuilder<T> builder) {
+    private <T> IdempotentOperation<T> built(OperationBuilder<T> plain) {
+        OperationBuilder<T> builder = combination.namesDatasource() ? plain.datasource("shop") : plain;
         return withRules(combination.has(Duplicates.PERIOD) ? builder.period(Duration.ofHours(1)) : builder)
                 .transaction(TransactionBoundary.REQUIRED)
                 .durability(combination.durability())

@@ -35,7 +35,7 @@ final class ShopSource {
                 @ApplicationScoped @Path("shop") @Produces("text/plain") public static class Resource { %s }
 
                 @ApplicationScoped public static class Setup implements io.idempotent.spi.TenantResolver {
-                    @jakarta.enterprise.inject.Produces @ApplicationScoped javax.sql.DataSource source() throws Exception { return %s.dataSource(); }
+                    @jakarta.enterprise.inject.Produces @ApplicationScoped @jakarta.inject.Named("shop") javax.sql.DataSource source() throws Exception { return %s.dataSource(); }
                     public java.util.Optional<String> tenant() { return Event.presentTenant(); }
                 }
                 @InterceptorBinding @Retention(RetentionPolicy.RUNTIME) public @interface SetsTenant {}
@@ -122,7 +122,7 @@ final class ShopSource {
                         it.whenInProgress(),
                         it.whenSucceeded(),
                         it.has(Duplicates.PERIOD) ? "PT1H" : "",
-                        declaration)
+                        (it.namesDatasource() ? "@IdempotencyDatasource(\"shop\") " : "") + declaration)
                 .replace("NAME", it.operation());
     }
 }

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * Runs each test with the application's beans on Weld, with a transaction manager and an empty H2 database. That
- * database holds the records, and replaces every injected datasource and that of every persistence unit.
+ * database holds the records, and replaces every injected datasource, that of every persistence unit, and every datasource that an operation names.
  *
  * <p>The beans are the classes of the project and its tests that have a bean defining annotation, and those of jars
  * with a {@code beans.xml}. A bean that is nested in a test class exists only for that class. The test's fields and

@@ -3,6 +3,7 @@
 package io.idempotent.junit;
 
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import javax.sql.DataSource;
 
@@ -13,9 +14,15 @@ import jakarta.enterprise.event.TransactionPhase;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
+import jakarta.transaction.Transactional;
 
+import io.idempotent.Idempotency;
+import io.idempotent.IdempotencyDatasource;
+import io.idempotent.Idempotent;
+import io.idempotent.IdempotentOperation;
 import io.idempotent.testkit.Deliveries;
 import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -39,6 +46,27 @@ class JdbcTest {
         Deliveries.assertOnce(() -> sales.sell("S-1"), () -> sales.rows("sale"));
         assertThat(sales.rows("shop_idempotency_reservation")).isOne();
         assertThat(mail.sent()).containsExactly("S-1");
+    }
+
+    @Test
+    void datasourcesThatOperationsName_areTheTestDatabase(Archive archive, Idempotency idempotency) throws Exception {
+        IdempotentOperation<Void> built =
+                idempotency.operation("report").datasource("reports").build();
+
+        assertThat(archive.store("A-1")).isEqualTo(archive.store("A-1"));
+        built.key("R-1").run(() -> {});
+
+        assertThat(sales.rows("shop_idempotency_reservation")).isEqualTo(2);
+    }
+
+    @ApplicationScoped
+    @IdempotencyDatasource("java:app/jdbc/archive")
+    static class Archive {
+        @Transactional
+        @Idempotent(key = "#{id}")
+        public UUID store(String id) {
+            return UUID.randomUUID();
+        }
     }
 
     @ApplicationScoped

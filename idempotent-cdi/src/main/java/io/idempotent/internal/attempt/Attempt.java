@@ -207,6 +207,7 @@ public final class Attempt {
      * because it reads that thread's interrupt flag.
      */
     public CallState.Threw threw(Throwable failure) {
+        SecondDatasource.explain(failure, warnings());
         boolean timedOut = locksKeyAfterTimeout()
                 && (Thread.currentThread().isInterrupted() || TimeoutClassifier.mayStillRun(failure));
         FailureType type = typeOf(failure);

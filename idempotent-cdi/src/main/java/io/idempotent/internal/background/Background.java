@@ -45,6 +45,7 @@ public final class Background implements AutoCloseable {
     private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(5);
 
     private final ScheduledThreadPoolExecutor scheduler;
+    private final ExecutorService own;
     private final HandOffs ends;
     private final HandOffs maintenance;
     private final HandOffs reconcilers;
@@ -59,7 +60,7 @@ public final class Background implements AutoCloseable {
         Executor managed = server.jndi(ExecutorService.class, MANAGED)
                 .map(found -> GlassFishExecutor.around(found, scheduler))
                 .orElse(null);
-        Executor own = owned(forQuickWork.apply(threads));
+        own = owned(forQuickWork.apply(threads));
         ends = new HandOffs(managed != null ? withFallback(managed, own) : own);
         maintenance = new HandOffs(managed != null ? managed : own);
         reconcilers = new HandOffs(managed != null ? managed : owned(threads.unbounded()));
@@ -106,11 +107,22 @@ public final class Background implements AutoCloseable {
     }
 
     /**
-     * Creates an instance whose own thread pool has no limit, for applications with several databases. Tasks that wait
+     * Creates an instance whose own thread pool has no limit, for applications with a database per tenant. Tasks that wait
      * for one database then cannot occupy all threads.
      */
     public static Background unbounded(ServerLookup server) {
         return new Background(server, DaemonThreads::unbounded);
+    }
+
+    /**
+     * Enlarges a bounded thread pool for one more database, so that the tasks that wait for one database cannot occupy
+     * all threads.
+     */
+    public synchronized void addThreadsForDatabase() {
+        if (own instanceof ThreadPoolExecutor pool && pool.getCorePoolSize() > 0) {
+            pool.setMaximumPoolSize(pool.getMaximumPoolSize() + MAX_THREADS);
+            pool.setCorePoolSize(pool.getMaximumPoolSize());
+        }
     }
 
     /** Returns the executor that records the outcomes of asynchronous calls. */

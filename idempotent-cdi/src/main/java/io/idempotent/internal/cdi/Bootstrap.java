@@ -28,6 +28,9 @@ import io.idempotent.internal.call.Drivers;
 import io.idempotent.internal.call.Waiters;
 import io.idempotent.internal.datasource.DatabasePerTenant;
 import io.idempotent.internal.datasource.Databases;
+import io.idempotent.internal.datasource.DatasourceRecords;
+import io.idempotent.internal.datasource.DatasourceStatus;
+import io.idempotent.internal.datasource.Datasources;
 import io.idempotent.internal.deployment.BeanMethod;
 import io.idempotent.internal.deployment.DefinitionCheck;
 import io.idempotent.internal.deployment.OverrideCheck;
@@ -69,6 +72,7 @@ import org.eclipse.microprofile.config.ConfigProvider;
  * @param stores the configured stores
  * @param numbers issues document numbers, if there is a database
  * @param records gives operators access to the records, if there is a database
+ * @param report logs the startup summary
  * @param monitoring reports the health and activity of the library
  * @param registerMeters registers the meters with Micrometer, if the application uses it
  * @param shutdown waits for running calls
@@ -81,7 +85,8 @@ record Bootstrap(
         Secrets secrets,
         Stores stores,
         Optional<DocumentNumbers> numbers,
-        Optional<Supplier<IdempotencyRecords>> records,
+        IdempotencyRecords records,
+        StartupReport report,
         Monitoring monitoring,
         Runnable registerMeters,
         GracefulShutdown shutdown,
@@ -96,8 +101,10 @@ record Bootstrap(
     /**
      * Starts the library. Returns empty if the application does not use the library yet: no method is annotated, and no
      * store is configured.
+     *
+     * @param isNeeded whether to start even then, because an operation that was unknown at startup names a datasource
      */
-    static Optional<Bootstrap> start(DeployedApplication application) {
+    static Optional<Bootstrap> start(DeployedApplication application, boolean isNeeded) {
         Config config = ConfigProvider.getConfig();
         ByteOrderMarks.warnings(config).forEach(Warnings::log);
         UndefinedVariables.warnings(config).forEach(Warnings::log);
@@ -108,7 +115,7 @@ record Bootstrap(
                         "is not a setting of this version and has no effect; docs/settings.md lists all settings.")));
         List<AutoCloseable> resources = new ArrayList<>();
         try {
-            return started(application, SettingsReader.read(config), resources);
+            return started(application, SettingsReader.read(config), isNeeded, resources);
         } catch (RuntimeException | Error failed) {
             close(resources);
             throw failed;
@@ -136,12 +143,13 @@ record Bootstrap(
     }
 
     /**
-     * Registers the meters and checks the database, unless that has been done before. Both wait for the application's
+     * Registers the meters and checks the databases, unless that has been done before. Both wait for the application's
      * startup code, which may configure the meter registry and migrate the database.
      */
     void applicationStarted() {
         registerMeters.run();
-        stores.databases().ifPresent(databases -> failDeployment(databases.applicationStarted()));
+        failDeployment(stores.datasources().applicationStarted());
+        report.applicationStarted();
     }
 
     /**
@@ -149,7 +157,7 @@ record Bootstrap(
      * so that one failed deployment also reports all other problems.
      */
     private static Optional<Bootstrap> started(
-            DeployedApplication application, Settings settings, List<AutoCloseable> resources) {
+            DeployedApplication application, Settings settings, boolean isNeeded, List<AutoCloseable> resources) {
         CdiLookup server = application.server();
         List<Problem> problems = new ArrayList<>(settings.problems());
         EncryptionKeys.emptySetting(ConfigProvider.getConfig())
@@ -160,13 +168,13 @@ record Bootstrap(
         if (!Quarkus.isArc(server.container()) || application.hasBeanOf(methods)) {
             problems.addAll(InterceptorOrder.problems(server.container()));
         }
-        Stores stores = new Stores(server, settings, problems, resources);
+        Stores stores = new Stores(server, settings, methods, problems, resources);
         Findings findings = new Findings(settings);
         problems.addAll(application.problems(methods, settings, findings));
         settings.deprecated().warnings().forEach(findings::warn);
         OverrideCheck.unmatched(ConfigProvider.getConfig().getPropertyNames(), methods)
                 .forEach(findings::warn);
-        if (stores.isEmpty() && problems.isEmpty()) {
+        if (stores.isEmpty() && problems.isEmpty() && !isNeeded) {
             if (methods.isEmpty()) {
                 return Optional.empty();
             }
@@ -197,9 +205,11 @@ record Bootstrap(
         StartupReport report = new StartupReport(application, settings, stores, operations);
         CallingComponent.warning().ifPresent(findings::warn);
         report.logWhenReady(findings);
+        Datasources datasources = stores.datasources();
+        DatasourceStatus status = new DatasourceStatus(datasources, DaemonThreads.of(server, "datasources"));
         NodeMonitoring monitoring = new NodeMonitoring(
                 settings.isInMemory() ? "memory" : "database",
-                databases.map(Databases::status).or(() -> stores.memory().map(StoreStatus::of)),
+                () -> datasources.all().isEmpty() ? stores.memory().map(StoreStatus::of) : Optional.of(status),
                 stores.redis(),
                 report::deployed,
                 CLOCK);
@@ -226,22 +236,19 @@ record Bootstrap(
             job.startOn(background);
         });
         stores.factory().serve(operations.byName(), operations.reconciled(), events);
-        databases.ifPresent(all -> {
-            resources.add(0, all);
-            all.startOn(background);
-        });
+        resources.addAll(0, List.of(datasources, status));
+        datasources.startOn(background);
+        status.startOn(background, settings.reconcile().interval());
         Waiters waiting = new Waiters(
                 settings.waiting().maxCalls().orElseGet(() -> RequestThreads.maxWaiting(application.server())),
                 Bootstrap::pause,
                 System::nanoTime);
-        List<Instrument> instruments = metrics.instruments(
-                () -> reconciliation
-                        .map(ReconciliationJob::inDoubt)
-                        .or(() -> databases.map(Databases::inDoubtAtLastRound))
-                        .orElse(List.of()),
+        List<Instrument> instruments = new ArrayList<>(metrics.instruments(
+                () -> reconciliation.map(ReconciliationJob::inDoubt).orElseGet(status::inDoubtAtLastRound),
                 waiting,
                 renewals,
-                stores.redis());
+                stores.redis()));
+        instruments.addAll(status.instruments(operations.byName().keySet()));
         telemetry.ifPresent(present -> resources.addAll(present.observe(instruments)));
         micrometer.ifPresent(present -> {
             resources.add(present);
@@ -266,7 +273,8 @@ record Bootstrap(
                 new Secrets(stores.secrets(), Bootstrap::pause),
                 stores,
                 databases.map(all -> series -> next(all, series)),
-                databases.map(all -> all::records),
+                new DatasourceRecords(datasources, status),
+                report,
                 monitoring,
                 () -> micrometer.ifPresent(present -> present.applicationStarted()),
                 shutdown,
@@ -278,7 +286,7 @@ record Bootstrap(
      * down.
      */
     static Monitoring withoutStores() {
-        return new NodeMonitoring("database", Optional.empty(), Optional.empty(), List::of, CLOCK);
+        return new NodeMonitoring("database", Optional::empty, Optional.empty(), List::of, CLOCK);
     }
 
     @SuppressWarnings("deprecation") // The deprecated exception is still thrown, because applications catch it.

@@ -27,12 +27,13 @@ final class ChangedKeys {
         SortedMap<String, String> shapes = new TreeMap<>();
         deployed.forEach(each -> shapes.put(each.name(), shape(each.operation(), hasTenants)));
         for (String name : stored.replace(shapes)) {
-            findings.warn(new Problem(
-                    Message.KEY_CHANGED,
-                    "operation '" + name + "'",
-                    "its key or its store has changed since the last startup, so retries of earlier calls can run again. If"
-                            + " retries are pending, restore the key's parts and their types, 'type', 'includePrincipal',"
-                            + " 'durability' and the TenantResolver; docs/compatibility.md lists the safe changes"));
+            findings.warn(
+                    new Problem(
+                            Message.KEY_CHANGED,
+                            "operation '" + name + "'",
+                            "its key or its store has changed since the last startup, so retries of earlier calls can run again. If"
+                                    + " retries are pending, restore the key's parts and their types, 'type', 'includePrincipal',"
+                                    + " 'durability', the datasource and the TenantResolver; docs/compatibility.md lists the safe changes"));
         }
     }
 

@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.cdi;
 
+import java.util.List;
 import java.util.Optional;
 
 import io.idempotent.internal.sql.SqlDatabase;
@@ -10,14 +11,19 @@ import io.idempotent.spi.IdempotencyStore;
 /**
  * Gives the test kit access to the stores of a running application.
  *
- * @param database the database of the current tenant
+ * @param databases each database once; with a database per tenant, that of the current tenant
  * @param volatileStore Redis, memory, or the application's own store
  */
-public record DeployedStores(Optional<SqlDatabase> database, Optional<IdempotencyStore> volatileStore) {
-    /** Returns the stores of an application, and opens its database if no call has done so. */
+public record DeployedStores(List<SqlDatabase> databases, Optional<IdempotencyStore> volatileStore) {
+    /** Returns the stores of an application, and opens its databases if no call has done so. */
     public static DeployedStores of(IdempotencyRuntime runtime) {
         Stores stores = runtime.started().stores();
+        // Only when all databases are open is it known which datasources lead to the same one.
+        stores.datasources().all().forEach(each -> each.databases().current());
         return new DeployedStores(
-                stores.databases().map(all -> all.current().sql().database()), stores.volatileStore());
+                stores.datasources().distinct().stream()
+                        .map(each -> each.databases().current().sql().database())
+                        .toList(),
+                stores.volatileStore());
     }
 }

@@ -74,7 +74,8 @@ public class HttpBridge implements Attempts {
 
     @Override
     public Optional<KeyedOperation> find(Method method, Class<?> beanClass) {
-        Operation idempotent = runtime.started().operations().of(method, beanClass);
+        Operation idempotent =
+                runtime.startedFor(method, beanClass).operations().of(method, beanClass);
         BeanMethod resource = new BeanMethod(method, beanClass);
         return idempotent.outcomes().responseFormat().isPresent()
                 ? Optional.of(new KeyedMethod(resource, idempotent, mode(resource, idempotent)))
@@ -85,7 +86,7 @@ public class HttpBridge implements Attempts {
     public Optional<KeyedOperation> findStoringResults(Method method, Class<?> beanClass) {
         return Optional.of(beanClass)
                 .filter(this::isBean)
-                .map(type -> runtime.started().operations().of(method, type))
+                .map(type -> runtime.startedFor(method, type).operations().of(method, type))
                 .filter(idempotent -> idempotent.outcomes().responseFormat().isEmpty())
                 .map(idempotent -> new KeyedMethod(new BeanMethod(method, beanClass), idempotent, RequestMode.JOINED));
     }

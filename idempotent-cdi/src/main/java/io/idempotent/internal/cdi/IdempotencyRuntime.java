@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.cdi;
 
+import java.lang.reflect.Method;
 import java.lang.reflect.Type;
 import java.util.Arrays;
 import java.util.Optional;
@@ -34,14 +35,18 @@ import io.idempotent.TransactionBoundary;
 import io.idempotent.internal.attempt.Attempt;
 import io.idempotent.internal.attempt.OpenRequests;
 import io.idempotent.internal.call.Drivers;
+import io.idempotent.internal.deployment.BeanMethod;
 import io.idempotent.internal.deployment.Components;
+import io.idempotent.internal.deployment.DatasourceDeclarations;
 import io.idempotent.internal.deployment.Modules;
 import io.idempotent.internal.deployment.RetainedBeans;
 import io.idempotent.internal.memory.MemoryStore;
+import io.idempotent.internal.monitoring.LateMonitoring;
 import io.idempotent.internal.platform.GlassFish;
 import io.idempotent.internal.platform.Helidon;
 import io.idempotent.internal.platform.Quarkus;
 import io.idempotent.internal.settings.Message;
+import io.idempotent.internal.settings.Overrides;
 import io.idempotent.internal.settings.ServerLookup;
 import io.idempotent.internal.settings.Warnings;
 import io.idempotent.internal.tx.CallingComponent;
@@ -63,6 +68,7 @@ public class IdempotencyRuntime {
     private volatile @Nullable ContainerTransactions transactions;
     private volatile Optional<Components> components = Optional.empty();
     private volatile boolean isUnused;
+    private volatile boolean hasApplicationStarted;
     private volatile boolean awaitsServlets;
     private volatile boolean rejectsRequests;
     private volatile Runnable removeShutdownHandler = () -> {};
@@ -123,7 +129,7 @@ public class IdempotencyRuntime {
             return;
         }
         try {
-            startOnce().ifPresent(Bootstrap::applicationStarted);
+            applicationStarted();
         } catch (RuntimeException failed) {
             // Stop the library here, because a container that fails to start does not destroy its beans.
             stop();
@@ -142,6 +148,11 @@ public class IdempotencyRuntime {
      * {@link #deliver}).
      */
     public void servletsInitialized() {
+        applicationStarted();
+    }
+
+    private void applicationStarted() {
+        hasApplicationStarted = true;
         startOnce().ifPresent(Bootstrap::applicationStarted);
     }
 
@@ -270,13 +281,36 @@ public class IdempotencyRuntime {
     }
 
     /**
+     * Returns the library for a method, which may be one that the server has hidden during deployment. If that method
+     * names a datasource, the library starts even without a configured store.
+     */
+    Bootstrap startedFor(Method method, Class<?> beanClass) {
+        Bootstrap known = started;
+        return known != null
+                ? known
+                : started(DatasourceDeclarations.of(new BeanMethod(method, beanClass))
+                        .isPresent());
+    }
+
+    private Bootstrap started(boolean namesDatasource) {
+        if (started == null && namesDatasource && startOnce().isEmpty()) {
+            startOnce(true).filter(any -> hasApplicationStarted).ifPresent(Bootstrap::applicationStarted);
+        }
+        return started();
+    }
+
+    /**
      * Starts the library unless it has started. A call can trigger this before the start event, for example from
      * another bean's initialization. Returns empty if the application does not use the library.
      */
-    private synchronized Optional<Bootstrap> startOnce() {
-        if (started == null && !isUnused) {
+    private Optional<Bootstrap> startOnce() {
+        return startOnce(false);
+    }
+
+    private synchronized Optional<Bootstrap> startOnce(boolean isNeeded) {
+        if (started == null && (!isUnused || isNeeded)) {
             DeployedApplication application = application();
-            started = Modules.in(application.configuredModule(), () -> Bootstrap.start(application))
+            started = Modules.in(application.configuredModule(), () -> Bootstrap.start(application, isNeeded))
                     .orElse(null);
             isUnused = started == null;
             if (!isUnused) {
@@ -397,17 +431,20 @@ public class IdempotencyRuntime {
     @Produces
     @ApplicationScoped
     IdempotencyRecords records() {
-        return started()
-                .records()
-                .orElseThrow(() -> new IllegalStateException(
-                        "Records for operators need idempotent.datasource, which idempotent.store=memory does not use"))
-                .get();
+        if (started().stores().datasources().all().isEmpty()) {
+            throw new IllegalStateException(
+                    "Records for operators need idempotent.datasource, which idempotent.store=memory does not use");
+        }
+        return started().records();
     }
 
     @Produces
     @ApplicationScoped
     Monitoring monitoring() {
-        return startOnce().map(Bootstrap::monitoring).orElseGet(Bootstrap::withoutStores);
+        return startOnce()
+                .map(Bootstrap::monitoring)
+                .orElseGet(() -> new LateMonitoring(
+                        () -> startOnce().map(Bootstrap::monitoring).orElseGet(Bootstrap::withoutStores)));
     }
 
     @Produces
@@ -434,7 +471,9 @@ public class IdempotencyRuntime {
                         name,
                         (members, boundary) -> new DefinedOperation<>(
                                 IdempotencyRuntime.this,
-                                started().operations().of(members, result, boundary),
+                                started(members.containsKey(Overrides.DATASOURCE))
+                                        .operations()
+                                        .of(members, result, boundary),
                                 result != Void.class));
             }
         };

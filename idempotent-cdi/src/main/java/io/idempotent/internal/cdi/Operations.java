@@ -14,11 +14,11 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 import io.idempotent.IdempotencyException;
-import io.idempotent.KeyType;
 import io.idempotent.Refusal;
 import io.idempotent.TransactionBoundary;
 import io.idempotent.WhenSucceeded;
 import io.idempotent.internal.deployment.BeanMethod;
+import io.idempotent.internal.deployment.DatasourceDeclarations;
 import io.idempotent.internal.deployment.DefinitionCheck;
 import io.idempotent.internal.deployment.DeploymentContext;
 import io.idempotent.internal.deployment.IdempotentClasses;
@@ -69,6 +69,7 @@ final class Operations {
     private final Supplier<Bytes> trace;
     private final boolean readsNoFences;
     private final boolean knowsAllClasses;
+    private final MovedOperations moves;
     private final RouteCheck routes = new RouteCheck();
 
     private final Map<BeanMethod, Operation> methods = new ConcurrentHashMap<>();
@@ -99,6 +100,7 @@ final class Operations {
                 responses.isPresent(),
                 server::reconcilers);
         this.production = new ProductionCheck(context, server);
+        this.moves = new MovedOperations(stores.datasources(), context.findings());
     }
 
     /**
@@ -171,7 +173,7 @@ final class Operations {
 
     /**
      * Creates and checks the operations of these methods at startup, and returns the errors. Once the database is open,
-     * warnings are also logged if it has records of an operation that no longer exists or whose key has changed.
+     * warnings are also logged if it has records of an operation that no longer exists, has moved to another database, or whose key has changed.
      */
     List<Problem> prepare(List<BeanMethod> idempotent) {
         List<Problem> all = new ArrayList<>();
@@ -187,14 +189,17 @@ final class Operations {
             List<DeployedOperation> ofMethods = deployed();
             stores.whenOpen(
                     sql -> UndeployedOperations.warn(SqlAdmin.of(sql).operationNames(), ofMethods, context.findings()));
-            stores.whenOpen(sql -> ChangedKeys.warn(
-                    SqlAdmin.of(sql).keyShapes(), ofMethods, callFactory.hasTenants(), context.findings()));
+            stores.whenOpen(sql -> moves.check(sql, ofMethods, byName.keySet(), callFactory.hasTenants()));
         }
         return all;
     }
 
     private Definition checked(BeanMethod asked, List<Problem> problems) {
-        return production.check((against, found) -> checked(asked, against, found), problems);
+        Definition definition = production.check((against, found) -> checked(asked, against, found), problems);
+        if (problems.isEmpty()) {
+            problems.addAll(stores.require(definition, Problem.place(asked.method()), context.findings()));
+        }
+        return definition;
     }
 
     private Definition checked(BeanMethod asked, DeploymentContext against, List<Problem> problems) {
@@ -207,8 +212,13 @@ final class Operations {
                                 "is bound to @Idempotent in a way that cannot be read; put the annotation on the method or"
                                         + " its class, instead of adding it from a CDI extension")
                         .refusal(place));
-        Definition definition =
-                Definition.ofMethod(method, annotation, SettingsReader::value, against.settings(), problems);
+        Definition definition = Definition.ofMethod(
+                method,
+                annotation,
+                DatasourceDeclarations.of(asked),
+                SettingsReader::value,
+                against.settings(),
+                problems);
         problems.addAll(MethodCheck.problems(asked, definition, against));
         callerProblem(definition, place).ifPresent(problems::add);
         return definition;
@@ -254,6 +264,9 @@ final class Operations {
         TransactionBoundary transaction = transaction(definition, boundary);
         callerProblem(definition, place).ifPresent(problems::add);
         TransactionRules rules = TransactionRules.ofProgram(members, transaction, settings.rollback());
+        if (problems.isEmpty()) {
+            problems.addAll(stores.require(definition, place, context.findings()));
+        }
         if (problems.isEmpty()) {
             context.claimName(definition.name(), List.of(definition, result, transaction, rules))
                     .ifPresent(problems::add);
@@ -312,13 +325,10 @@ final class Operations {
             boolean isAsync,
             TransactionRules rules,
             List<String> classes) {
-        // All token operations share one store. Otherwise a token would work once per store.
-        boolean isDurable = definition.isDurable()
-                || (definition.type() == KeyType.TOKEN && stores.durable().isPresent());
         Warnings warnings = new Warnings(definition.name(), classes);
         return new Operation(
                 definition,
-                stores.of(isDurable),
+                stores.of(definition),
                 outcomes.warningTo(warnings::once),
                 new OutcomeCipher(settings.encryption(), warnings),
                 transaction,
@@ -331,7 +341,9 @@ final class Operations {
 
     private Operation register(DeployedOperation declared) {
         Operation operation = declared.operation();
-        deployed.putIfAbsent(operation.name(), declared);
+        if (deployed.putIfAbsent(operation.name(), declared) == null) {
+            moves.check(operation.name());
+        }
         byName.put(operation.name(), operation);
         if (operation.reconciles()) {
             reconciled.put(operation.name(), operation);

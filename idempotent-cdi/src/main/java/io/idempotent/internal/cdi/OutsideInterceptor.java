@@ -18,6 +18,7 @@ import jakarta.interceptor.InvocationContext;
 import io.idempotent.Durability;
 import io.idempotent.IdempotencyException;
 import io.idempotent.Idempotent;
+import io.idempotent.internal.attempt.SecondDatasource;
 import io.idempotent.internal.call.CallDriver.Caller;
 import io.idempotent.internal.call.CallDriver.Invocation;
 import io.idempotent.internal.call.Drivers;
@@ -84,12 +85,12 @@ public class OutsideInterceptor implements Serializable {
         if (BeanMethod.isOfPlatform(invocation.getMethod())) {
             return InvocationState.proceed(runtime, invocation, Optional.empty(), false);
         }
-        Bootstrap library = runtime.started();
         // ArC intercepts static methods, too. They have no target, and are rejected.
         Object target = invocation.getTarget();
         Method method = invocation.getMethod();
-        Operation operation =
-                library.operations().of(method, target == null ? method.getDeclaringClass() : target.getClass());
+        Class<?> beanClass = target == null ? method.getDeclaringClass() : target.getClass();
+        Bootstrap library = runtime.startedFor(method, beanClass);
+        Operation operation = library.operations().of(method, beanClass);
         try {
             return runtime.<@Nullable Object>separated(
                     operation.warnings(), operation.transaction(), () -> call(library, operation, invocation));
@@ -132,10 +133,15 @@ public class OutsideInterceptor implements Serializable {
 
     private @Nullable Object withoutKey(Operation operation, InvocationContext invocation, boolean isRequest)
             throws Exception {
-        return InvocationState.proceedWithoutKey(
-                runtime,
-                invocation,
-                runtime.drivers().http().keyless(operation, caller(operation, invocation), isRequest));
+        try {
+            return InvocationState.proceedWithoutKey(
+                    runtime,
+                    invocation,
+                    runtime.drivers().http().keyless(operation, caller(operation, invocation), isRequest));
+        } catch (Exception failure) {
+            SecondDatasource.explain(failure, operation.warnings());
+            throw failure;
+        }
     }
 
     private static Caller caller(Operation operation, InvocationContext invocation) {

@@ -6,26 +6,28 @@ import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.function.Supplier;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.idempotent.IdempotencyKey;
 import io.idempotent.KeyType;
-import io.idempotent.internal.datasource.CachedLookup;
-import io.idempotent.internal.datasource.OneDatabase;
+import io.idempotent.internal.datasource.DatabasePerTenant;
+import io.idempotent.internal.datasource.Datasource;
 import io.idempotent.internal.monitoring.ActivityLog;
+import io.idempotent.internal.monitoring.StoreStatus;
 import io.idempotent.internal.operation.Definition;
 import io.idempotent.internal.platform.PersistenceUnits;
+import io.idempotent.internal.settings.DatasourceName;
 import io.idempotent.internal.settings.Findings;
 import io.idempotent.internal.settings.ServerLookup;
 import io.idempotent.internal.settings.Settings;
 import io.idempotent.internal.sql.dialect.Dialects;
 import io.idempotent.internal.sql.schema.DatabaseLocation;
-import io.idempotent.internal.sql.schema.SqlBackend;
-import io.idempotent.internal.state.Transaction;
 import io.idempotent.internal.tiered.CircuitBreaker;
 import io.idempotent.internal.tx.ContainerTransactions;
 import io.idempotent.internal.tx.OwnTransactions;
@@ -34,56 +36,98 @@ import io.idempotent.spi.IdempotencyStore;
 import io.idempotent.spi.Monitoring;
 import org.eclipse.microprofile.config.ConfigProvider;
 
-/** Describes the stores and the operations, for the log and the console. */
-record StartupReport(DeployedApplication application, Settings settings, Stores stores, Operations operations) {
+/** Describes the stores and the operations, for the log and the console. Thread-safe. */
+final class StartupReport {
+    private final DeployedApplication application;
+    private final Settings settings;
+    private final Stores stores;
+    private final Operations operations;
+
+    /** The descriptions of the databases that have passed their checks. */
+    private final Map<DatasourceName, String> databases = new ConcurrentHashMap<>();
+
+    private final AtomicBoolean isLogged = new AtomicBoolean();
+
+    StartupReport(DeployedApplication application, Settings settings, Stores stores, Operations operations) {
+        this.application = application;
+        this.settings = settings;
+        this.stores = stores;
+        this.operations = operations;
+    }
+
     /**
-     * Logs the startup summary of the stores and operations once the database has passed its checks. With a database
-     * per tenant, the summary is logged at once, because those databases are only opened on demand.
+     * Logs the startup summary of the stores and operations once all databases have passed their checks. With a
+     * database per tenant, the summary is logged at once, because those databases are only opened on demand.
      */
     void logWhenReady(Findings findings) {
-        if (!(stores.databases().orElse(null) instanceof OneDatabase)) {
-            log(stores.databases()
-                    .flatMap(any -> settings.datasource())
-                    .map(name -> "a database per tenant at " + name));
+        if (stores.databases().orElse(null) instanceof DatabasePerTenant) {
+            String datasource = settings.datasource().orElseThrow();
+            databases.put(DatasourceName.of(datasource, settings), "a database per tenant at " + datasource);
+            log();
             return;
         }
-        String datasource = settings.datasource().orElseThrow();
-        List<String> ofUnits = PersistenceUnits.datasources(application.modules(), ConfigProvider.getConfig());
-        ServerLookup server = new CachedLookup(application.server());
-        // Look up the transactions and the datasource now, while the thread can resolve their JNDI names.
-        Supplier<Optional<Transaction>> transaction = ServerTransactions.of(server);
-        SqlBackend.missingDatasource(server, datasource);
-        Callable<Optional<DatabaseLocation>> examine = () -> {
-            Optional<DatabaseLocation> location = DatabaseLocation.of(server, datasource, Dialects::find);
-            location.ifPresent(records -> new WrongDatabaseCheck(server, datasource, records)
-                    .warnings(ofUnits)
-                    .forEach(findings::warn));
-            return location;
-        };
+        if (stores.datasources().all().isEmpty() && !stores.isEmpty()) {
+            log();
+        }
+        List<String> ofUnits = stores.databases().isPresent()
+                ? PersistenceUnits.datasources(application.modules(), ConfigProvider.getConfig())
+                : List.of();
         stores.whenOpen(open -> {
-            String database;
-            try {
-                // The application's first call may open the database. The connections for this report must not join
-                // that call's transaction.
-                database = (transaction.get().isPresent()
-                                ? server.bean(ContainerTransactions.class)
-                                        .map(OwnTransactions::new)
-                                        .orElseThrow()
-                                        .suspending(examine)
-                                : examine.call())
-                        .map(DatabaseLocation::toString)
-                        .orElse("a database");
-            } catch (Exception unexamined) {
-                database = "a database";
+            DatasourceName name = open.database().datasource();
+            // An operation may name a datasource that it only uses through JDBC, so no persistence unit is expected.
+            String database = examine(name, name.isDefault() ? ofUnits : List.of(), findings) + " at " + name.name();
+            databases.put(name, database);
+            if (isLogged.get() && stores.datasources().hasNamed()) {
+                ActivityLog.opened(database);
+            } else if (stores.datasources().all().stream().allMatch(each -> databases.containsKey(each.name()))) {
+                log();
             }
-            log(Optional.of(database + " at " + datasource));
         });
     }
 
-    private void log(Optional<String> database) {
+    /** Logs the summary now if it is still waiting for one of several databases, because the others already serve calls. */
+    void applicationStarted() {
+        if (!databases.isEmpty()) {
+            log();
+        }
+    }
+
+    /** Returns a description of a datasource's database, and warns if it seems to be the wrong one. */
+    private String examine(DatasourceName name, List<String> ofUnits, Findings findings) {
+        ServerLookup server = stores.cachedLookup();
+        Callable<Optional<DatabaseLocation>> examine = () -> {
+            Optional<DatabaseLocation> location = DatabaseLocation.of(server, name.name(), Dialects::find);
+            location.ifPresent(records -> new WrongDatabaseCheck(server, name.name(), records)
+                    .warnings(ofUnits)
+                    .forEach(warning -> findings.warn(name.concerning(warning))));
+            return location;
+        };
+        try {
+            // The application's first call may open the database. The connections for this report must not join that
+            // call's transaction.
+            return (ServerTransactions.of(server).get().isPresent()
+                            ? server.bean(ContainerTransactions.class)
+                                    .map(OwnTransactions::new)
+                                    .orElseThrow()
+                                    .suspending(examine)
+                            : examine.call())
+                    .map(DatabaseLocation::toString)
+                    .orElse("a database");
+        } catch (Exception unexamined) {
+            return "a database";
+        }
+    }
+
+    private void log() {
+        if (isLogged.getAndSet(true)) {
+            return;
+        }
+        Stream<String> ofDatasources = stores.datasources().all().stream()
+                .map(Datasource::name)
+                .map(name -> databases.getOrDefault(name, "a database that is not available yet at " + name.name()));
         Optional<String> other = stores.volatileStore()
                 .map(store -> store instanceof CircuitBreaker redis ? redis.server() : kind(store));
-        ActivityLog.started(Stream.concat(database.stream(), other.stream()).toList(), deployed());
+        ActivityLog.started(Stream.concat(ofDatasources, other.stream()).toList(), deployed());
     }
 
     List<Monitoring.Deployed> deployed() {
@@ -98,8 +142,12 @@ record StartupReport(DeployedApplication application, Settings settings, Stores 
     }
 
     private String kind(IdempotencyStore store) {
-        if (stores.durable().equals(Optional.of(store))) {
-            return "database";
+        for (Datasource each : stores.datasources().all()) {
+            if (each.databases().store().equals(store)) {
+                return each.name().isDefault()
+                        ? "database"
+                        : "database" + StoreStatus.PART + each.name().name();
+            }
         }
         if (store instanceof CircuitBreaker) {
             return "redis";

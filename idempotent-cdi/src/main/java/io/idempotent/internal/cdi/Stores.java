@@ -3,26 +3,42 @@
 package io.idempotent.internal.cdi;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
+import io.idempotent.KeyType;
 import io.idempotent.internal.database.DeferredStore;
 import io.idempotent.internal.datasource.CachedLookup;
 import io.idempotent.internal.datasource.DatabaseFactory;
 import io.idempotent.internal.datasource.DatabasePerTenant;
 import io.idempotent.internal.datasource.Databases;
+import io.idempotent.internal.datasource.Datasource;
+import io.idempotent.internal.datasource.Datasources;
 import io.idempotent.internal.datasource.OneDatabase;
+import io.idempotent.internal.datasource.SharedTestDatabase;
+import io.idempotent.internal.deployment.BeanMethod;
+import io.idempotent.internal.deployment.DatasourceDeclarations;
+import io.idempotent.internal.deployment.Modules;
 import io.idempotent.internal.memory.MemoryStore;
+import io.idempotent.internal.operation.Definition;
 import io.idempotent.internal.operation.Operation;
 import io.idempotent.internal.redis.RedisBackend;
 import io.idempotent.internal.redis.RedisProbe;
 import io.idempotent.internal.redis.RedisStore;
 import io.idempotent.internal.redis.RedissonVersion;
+import io.idempotent.internal.settings.DatasourceName;
+import io.idempotent.internal.settings.Findings;
 import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.settings.ServerLookup;
 import io.idempotent.internal.settings.Settings;
+import io.idempotent.internal.settings.SettingsReader;
 import io.idempotent.internal.settings.Warnings;
 import io.idempotent.internal.sql.SqlStore;
 import io.idempotent.internal.sql.dialect.Dialects;
@@ -31,13 +47,14 @@ import io.idempotent.internal.sql.schema.SqlBackend;
 import io.idempotent.internal.tiered.CircuitBreaker;
 import io.idempotent.internal.tiered.TieredStore;
 import io.idempotent.internal.tx.ServerTransactions;
+import io.idempotent.spi.Binding;
 import io.idempotent.spi.Digest;
 import io.idempotent.spi.IdempotencyStore;
 import io.idempotent.spi.TenantDatabases;
 import io.idempotent.spi.TenantResolver;
 
 /**
- * Creates and holds the stores that the settings name. The deployment checks ensure that each operation has the store
+ * Creates and holds the stores that the settings and the operations name. The deployment checks ensure that each operation has the store
  * that it needs.
  */
 final class Stores {
@@ -50,48 +67,125 @@ final class Stores {
     private final Optional<RedisBackend> backend;
     private final Optional<CircuitBreaker> redis;
     private final DatabaseFactory factory;
+    private final ServerLookup cached;
+    private final boolean isPerTenant;
+    private final boolean sharesTestDatabase;
+    private final boolean wantsDatabase;
+    private final DatasourceCheck check;
+    private final Datasources datasources;
     private final Optional<Databases> databases;
     private final Optional<MemoryStore> memory;
-    private final Optional<IdempotencyStore> durable;
     private final Optional<IdempotencyStore> volatileStore;
 
     /**
      * Opens the stores. Opening the database is postponed if the application may still have to migrate it.
      *
+     * @param methods the idempotent methods that are known at startup, which may name datasources
      * @param problems collects the reasons why a store cannot be opened
      * @param resources collects the resources to close at shutdown, in closing order
      */
-    Stores(CdiLookup server, Settings settings, List<Problem> problems, List<AutoCloseable> resources) {
+    Stores(
+            CdiLookup server,
+            Settings settings,
+            List<BeanMethod> methods,
+            List<Problem> problems,
+            List<AutoCloseable> resources) {
         this.server = server;
         this.settings = settings;
         this.problems = problems;
         this.resources = resources;
+        cached = new CachedLookup(server);
+        // Look up the transactions now, while the thread can resolve their JNDI name. CachedLookup retains the result.
+        ServerTransactions.of(cached);
+        isPerTenant = server.has(TenantDatabases.class);
+        check = new DatasourceCheck(ServerTransactions.exist(server), isPerTenant);
+        sharesTestDatabase = server.has(SharedTestDatabase.class);
+        Set<DatasourceName> named = namedBy(methods);
+        wantsDatabase = settings.datasource().isPresent() || !named.isEmpty();
         memory = settings.isInMemory() ? Optional.of(inMemory()) : Optional.empty();
         backend = memory.isPresent() ? Optional.empty() : backend();
         redis = backend.map(this::withCircuitBreaker);
 
-        boolean isPerTenant = server.has(TenantDatabases.class);
         factory = new DatabaseFactory(settings, backend.map(any -> this::tiered), isPerTenant);
-        databases = usableDatasource()
-                .map(name -> isPerTenant
-                        ? new DatabasePerTenant(
-                                server, server::inRequestContext, server::reconcile, name, settings, factory)
-                        : oneDatabase(name));
-        databases.ifPresent(all -> problems.addAll(all.problems()));
-        durable = databases.map(Databases::store);
+        datasources = new Datasources(
+                Stream.concat(usableDatasource().map(name -> new DatasourceName(name, true)).stream(), named.stream())
+                        .toList(),
+                this::databasesOf);
+        factory.whenOpen(datasources::opened);
+        databases = datasources.ofSetting().map(Datasource::databases);
+        problems.addAll(datasources.problems());
         volatileStore = memory.map(IdempotencyStore.class::cast)
                 .or(() -> server.bean(IdempotencyStore.class))
                 .or(this::redis);
     }
 
-    /** Returns whether the application has no store at all. */
-    boolean isEmpty() {
-        return durable.isEmpty() && volatileStore.isEmpty();
+    /** Returns the datasources that the methods name. An operation that cannot use its datasource is a problem. */
+    private Set<DatasourceName> namedBy(List<BeanMethod> methods) {
+        Set<DatasourceName> names = new TreeSet<>(Comparator.comparing(DatasourceName::name));
+        for (BeanMethod method : methods) {
+            // The other problems of the definition are reported when its operation is created.
+            Modules.seeing(
+                            method.beanClass(),
+                            () -> Binding.find(method.method(), method.beanClass())
+                                    .map(binding -> Definition.ofMethod(
+                                            method.method(),
+                                            binding,
+                                            DatasourceDeclarations.of(method),
+                                            SettingsReader::value,
+                                            settings,
+                                            new ArrayList<>())))
+                    .ifPresent(definition -> namedBy(definition).ifPresent(name -> {
+                        List<Problem> unsupported = check.problems(definition, name, Problem.place(method.method()));
+                        problems.addAll(unsupported);
+                        if (unsupported.isEmpty()) {
+                            names.add(name);
+                        }
+                    }));
+        }
+        return names;
     }
 
-    /** Returns the store for durable operations, in which the database is authoritative. */
-    Optional<IdempotencyStore> durable() {
-        return durable;
+    /** Returns the datasource of an operation, unless it uses {@code idempotent.datasource} or no database. */
+    private Optional<DatasourceName> namedBy(Definition definition) {
+        return definition
+                .datasource()
+                .filter(any -> !settings.isInMemory() && !sharesTestDatabase)
+                .map(name -> DatasourceName.of(name, settings))
+                .filter(name -> !name.isDefault());
+    }
+
+    /** Returns whether the application has no store at all. */
+    boolean isEmpty() {
+        return datasources.all().isEmpty() && volatileStore.isEmpty();
+    }
+
+    /**
+     * Makes sure that an operation has its store, and returns the problems that prevent that. A datasource that was not
+     * known at startup is opened now.
+     */
+    List<Problem> require(Definition definition, String place, Findings findings) {
+        Optional<DatasourceName> named = namedBy(definition);
+        if (named.isPresent()) {
+            List<Problem> unsupported = check.problems(definition, named.get(), place);
+            return unsupported.isEmpty() ? datasources.require(named.get()) : unsupported;
+        }
+        if (datasources.hasNamed()
+                && volatileStore.isPresent()
+                && !definition.isDurable()
+                && !definition.isDurabilityDeclared()) {
+            findings.warn(new Problem(
+                    Message.VOLATILE_BESIDE_DATASOURCES,
+                    place,
+                    "names no datasource, and there is no default one, so its records do not commit with its writes; name"
+                            + " the datasource that it writes to, or set durability = VOLATILE"));
+        }
+        return databases.isPresent() || volatileStore.isPresent()
+                ? List.of()
+                : List.of(new Problem(
+                        Message.OPERATION_WITHOUT_DATASOURCE,
+                        place,
+                        "names no datasource, and there is no default one; name the datasource that it writes to, or set"
+                                + " idempotent.datasource"));
     }
 
     /** Returns the store for operations that are not durable: Redis, memory, or the application's own store. */
@@ -99,6 +193,16 @@ final class Stores {
         return volatileStore;
     }
 
+    Datasources datasources() {
+        return datasources;
+    }
+
+    /** Returns a lookup that also finds the datasources and the transactions on a thread without JNDI. */
+    ServerLookup cachedLookup() {
+        return cached;
+    }
+
+    /** Returns the databases of {@code idempotent.datasource}. */
     Optional<Databases> databases() {
         return databases;
     }
@@ -107,7 +211,7 @@ final class Stores {
         return factory;
     }
 
-    /** Registers a listener that runs before the first use of the database, or of each tenant's database. */
+    /** Registers a listener that runs before the first use of each database. */
     void whenOpen(Consumer<SqlStore> listener) {
         factory.whenOpen(listener);
     }
@@ -138,11 +242,23 @@ final class Stores {
                 .<IdempotencyStore>map(
                         all -> new DeferredStore(() -> all.current().sql()))
                 .or(() -> volatileStore)
-                .orElseThrow();
+                .orElseGet(() -> new DeferredStore(() -> {
+                    throw Bootstrap.NO_STORE.refusal("idempotent/token");
+                }));
     }
 
-    IdempotencyStore of(boolean isDurable) {
-        return (isDurable ? durable : volatileStore).orElseThrow();
+    /** Returns the store of an operation that {@link #require} has accepted. */
+    IdempotencyStore of(Definition definition) {
+        // All token operations share one store. Otherwise a token would work once per store.
+        if (!definition.isDurable() && (definition.type() != KeyType.TOKEN || databases.isEmpty())) {
+            return volatileStore.orElseThrow();
+        }
+        Datasource datasource = namedBy(definition)
+                .map(datasources::find)
+                .orElseGet(datasources::ofSetting)
+                .orElseThrow();
+        datasources.assign(definition.name(), datasource);
+        return datasource.databases().store();
     }
 
     private static MemoryStore inMemory() {
@@ -166,12 +282,16 @@ final class Stores {
         return settings.datasource();
     }
 
-    private OneDatabase oneDatabase(String datasource) {
-        ServerLookup cached = new CachedLookup(server);
-        // Look up the transactions now, while the thread can resolve their JNDI name. CachedLookup retains the result.
-        ServerTransactions.of(cached);
+    private Databases databasesOf(DatasourceName name, OneDatabase.Peers peers) {
+        String datasource = name.name();
+        if (isPerTenant) {
+            return new DatabasePerTenant(
+                    server, server::inRequestContext, server::reconcile, datasource, settings, factory);
+        }
         TenantResolver resolver = server.bean(TenantResolver.class).orElse(Optional::empty);
         return new OneDatabase(
+                name,
+                peers,
                 () -> SchemaState.of(cached, datasource, settings, Dialects::of),
                 found -> SqlBackend.open(cached, datasource, settings, Dialects::of, found),
                 sql -> factory.create(sql, resolver::tenant, server::reconcile),
@@ -218,8 +338,7 @@ final class Stores {
                 "idempotent.redis",
                 "Redisson is too old; upgrade org.redisson:redisson to " + RedissonVersion.LOWEST + " or newer");
         boolean hasClient = RedissonVersion.hasClientBean(server);
-        if (settings.redis().isConfigured()
-                || (hasClient && settings.datasource().isEmpty())) {
+        if (settings.redis().isConfigured() || (hasClient && !wantsDatabase)) {
             problems.add(tooOld);
         } else if (hasClient) {
             Warnings.log(new Problem(
@@ -237,7 +356,7 @@ final class Stores {
         backend.connect(redis::probe);
         // A misconfigured Redis fails deployment only if there is no database. With a database, calls work without
         // Redis, and the circuit breaker has already logged the cause.
-        if (settings.datasource().isEmpty()) {
+        if (!wantsDatabase) {
             probe.misconfiguration()
                     .ifPresent(text -> problem(Message.REDIS_CLUSTER_AS_SINGLE_SERVER, "idempotent.redis", text));
         }

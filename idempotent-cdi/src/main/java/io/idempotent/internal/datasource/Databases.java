@@ -15,7 +15,7 @@ import io.idempotent.spi.IdempotencyStore;
 import io.idempotent.spi.Monitoring;
 
 /**
- * Gives access to the application's databases, each of which is a {@link LazyDatabase}. The two implementations differ
+ * Gives access to the databases behind one datasource, each of which is a {@link LazyDatabase}. The two implementations differ
  * in how they find their databases, and in what they do at startup.
  */
 public sealed interface Databases extends AutoCloseable permits OneDatabase, DatabasePerTenant {

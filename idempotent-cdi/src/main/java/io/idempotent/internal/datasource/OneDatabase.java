@@ -19,6 +19,7 @@ import io.idempotent.internal.background.Background;
 import io.idempotent.internal.database.LazyDatabase;
 import io.idempotent.internal.database.OpenDatabase;
 import io.idempotent.internal.monitoring.StoreStatus;
+import io.idempotent.internal.settings.DatasourceName;
 import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.sql.SqlStore;
@@ -29,13 +30,15 @@ import io.idempotent.spi.Monitoring;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Manages the application's only database, and checks its tables only after the application's own migrations have run.
+ * Manages the only database of a datasource, and checks its tables only after the application's own migrations have run.
  * If the tables are already up to date, the check runs at once. Otherwise it runs when the application has started or
  * first uses the database, and is retried until it passes. Thread-safe.
  */
 public final class OneDatabase extends LazyDatabase implements Databases {
     private static final System.Logger LOG = System.getLogger("io.idempotent");
 
+    private final DatasourceName name;
+    private final Peers peers;
     private final Supplier<SchemaState> state;
     private final Function<Consumer<String>, Optional<SqlStore>> check;
     private final Function<SqlStore, OpenDatabase> factory;
@@ -47,6 +50,15 @@ public final class OneDatabase extends LazyDatabase implements Databases {
     private volatile @Nullable Background background;
     private volatile boolean hasApplicationStarted;
 
+    /** What the application's other datasources change for this one. */
+    public interface Peers {
+        /** Returns whether the application may start while this database is down, to serve the calls of the others. */
+        boolean tolerateOutage();
+
+        /** Returns whether another datasource leads to the same tables, and reconciles their records. */
+        boolean reconcileInstead();
+    }
+
     /**
      * Creates the instance without accessing the database.
      *
@@ -54,6 +66,8 @@ public final class OneDatabase extends LazyDatabase implements Databases {
      *     the reasons to the consumer that it was given
      */
     public OneDatabase(
+            DatasourceName name,
+            Peers peers,
             Supplier<SchemaState> state,
             Function<Consumer<String>, Optional<SqlStore>> check,
             Function<SqlStore, OpenDatabase> factory,
@@ -61,7 +75,12 @@ public final class OneDatabase extends LazyDatabase implements Databases {
         // After a failure to open the database, let the next call try again without a delay. That call may arrive right
         // after the application's migration has created the missing tables.
         super(Duration.ZERO, ticker);
-        this.state = state;
+        this.name = name;
+        this.peers = peers;
+        this.state = () -> {
+            SchemaState found = state.get();
+            return found == SchemaState.UNREACHABLE && !peers.tolerateOutage() ? SchemaState.SETTLED : found;
+        };
         this.check = check;
         this.factory = factory;
         this.ticker = ticker;
@@ -87,9 +106,9 @@ public final class OneDatabase extends LazyDatabase implements Databases {
                 .orElseThrow(() -> new IllegalStateException(failed(problems).toString()));
         Background scheduler = Objects.requireNonNull(background);
         scheduler.repeatWhen(open.purge()::isDue, "A purge", PacedPurge.STEP_INTERVAL, open.purge()::step);
-        open.reconciliation().startOn(scheduler);
+        open.reconciliation().startOn(scheduler, () -> !peers.reconcileInstead());
         if (!logged.isEmpty()) {
-            LOG.log(System.Logger.Level.INFO, "The database of idempotent.datasource has passed its checks.");
+            LOG.log(System.Logger.Level.INFO, "The database of " + name.place() + " has passed its checks.");
         }
         return open;
     }
@@ -98,13 +117,17 @@ public final class OneDatabase extends LazyDatabase implements Databases {
     public void startOn(Background scheduler) {
         background = scheduler;
         if (checked.isEmpty() || !tryOpening().isEmpty()) {
-            scheduler.repeatWhile(() -> ifOpen().isEmpty(), "The deferred database check", RETRY_INTERVAL, this::retry);
+            scheduler.repeatWhile(
+                    () -> ifOpen().isEmpty() && !isClosed(),
+                    "The deferred database check",
+                    RETRY_INTERVAL,
+                    this::retry);
         }
     }
 
     /**
      * Opens the database now that the application has started, and returns the problems that fail the deployment.
-     * Missing tables are only logged, because a migration may still be running in another thread or process.
+     * Missing tables are only logged, because a migration may still be running in another thread or process. So is an outage that the {@link Peers} tolerate.
      */
     @Override
     public List<Problem> applicationStarted() {
@@ -113,8 +136,9 @@ public final class OneDatabase extends LazyDatabase implements Databases {
         if (problems.isEmpty()) {
             return List.of();
         }
-        if (state.get() == SchemaState.MISSING) {
-            log(missing(problems));
+        SchemaState found = state.get();
+        if (found == SchemaState.MISSING || found == SchemaState.UNREACHABLE) {
+            log(found == SchemaState.MISSING ? missing(problems) : failed(problems));
             return List.of();
         }
         // The database could not be opened, but its tables are not reported as missing now. A migration may have
@@ -191,26 +215,27 @@ public final class OneDatabase extends LazyDatabase implements Databases {
         }
     }
 
-    private static List<Problem> unusable(List<String> problems) {
+    private List<Problem> unusable(List<String> problems) {
         return problems.stream()
-                .map(text -> new Problem(Message.UNUSABLE_DATASOURCE, "idempotent.datasource", text))
+                .map(text -> new Problem(Message.UNUSABLE_DATASOURCE, name.place(), text))
                 .toList();
     }
 
-    private static Problem missing(List<String> problems) {
-        return new Problem(
+    private Problem missing(List<String> problems) {
+        return name.concerning(new Problem(
                 Message.MISSING_TABLES,
                 "idempotent.schema",
                 "the application has started, but tables of the library are missing. Until they exist, calls that need them are"
                         + " rejected as unavailable and readiness is down. Add the library's DDL scripts to your migrations, or set"
-                        + " idempotent.schema=create for a user who may create tables. " + String.join("; ", problems));
+                        + " idempotent.schema=create for a user who may create tables. "
+                        + String.join("; ", problems)));
     }
 
-    private static Problem failed(List<String> problems) {
+    private Problem failed(List<String> problems) {
         return new Problem(
                 Message.DATABASE_CHECKS_FAILED,
-                "idempotent.datasource",
+                name.place(),
                 "the database has not passed its startup checks. Until it does, calls that need it are rejected as unavailable"
-                        + " and readiness is down. " + String.join("; ", problems));
+                        + (peers.tolerateOutage() ? ". " : " and readiness is down. ") + String.join("; ", problems));
     }
 }

@@ -113,8 +113,13 @@ public final class BeanClassCheck {
     private List<Problem> problems(BeanMethod method) {
         Binding found = Binding.find(method.method(), method.beanClass()).orElseThrow();
         List<Problem> problems = new ArrayList<>();
-        Definition definition =
-                Definition.ofMethod(method.method(), found, SettingsReader::value, context.settings(), problems);
+        Definition definition = Definition.ofMethod(
+                method.method(),
+                found,
+                DatasourceDeclarations.of(method),
+                SettingsReader::value,
+                context.settings(),
+                problems);
         problems.addAll(MethodCheck.problems(method, definition, context));
         return problems;
     }

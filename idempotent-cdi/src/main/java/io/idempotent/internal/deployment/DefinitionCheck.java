@@ -238,7 +238,10 @@ public final class DefinitionCheck {
 
     private void durable(Definition definition, Optional<String> notTransactional) {
         rejectIf(
-                context.knowsStore() && context.settings().datasource().isEmpty(),
+                context.knowsStore()
+                        && context.settings().datasource().isEmpty()
+                        && (definition.datasource().isEmpty()
+                                || context.settings().isInMemory()),
                 Message.DURABLE_WITHOUT_DATABASE,
                 context.settings().isInMemory()
                         ? "a DURABLE operation needs a database, which idempotent.store=memory does not use;"

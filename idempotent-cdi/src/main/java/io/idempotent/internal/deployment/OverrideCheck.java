@@ -6,11 +6,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import io.idempotent.internal.settings.ByteOrderMarks;
 import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Overrides;
 import io.idempotent.internal.settings.Problem;
+import io.idempotent.internal.types.DeclaredTypes;
 import io.idempotent.spi.Binding;
 
 /**
@@ -36,6 +38,7 @@ public final class OverrideCheck {
             // with. Some servers do not report JAX-RS resource classes at deployment, so the list "methods" may lack
             // that class.
             Overrides.prefix(name)
+                    .filter(prefix -> !namesDatasourceOfClass(name, className, methods))
                     .filter(prefix -> !read.contains(prefix)
                             && !prefixes(BeanClassCheck.idempotentMethods(className))
                                     .contains(prefix))
@@ -47,6 +50,13 @@ public final class OverrideCheck {
                                     + " that declares the method, or remove it")));
         }
         return warnings;
+    }
+
+    /** A datasource can be configured for a class, even if only its methods have {@code @Idempotent}. */
+    private static boolean namesDatasourceOfClass(String property, String className, List<BeanMethod> methods) {
+        return Stream.concat(methods.stream(), BeanClassCheck.idempotentMethods(className).stream())
+                .flatMap(each -> DeclaredTypes.hierarchy(each.beanClass()).stream())
+                .anyMatch(type -> property.equals(Overrides.classPrefix(type) + Overrides.DATASOURCE));
     }
 
     private static Set<String> prefixes(List<BeanMethod> methods) {

@@ -33,6 +33,11 @@ public final class ActivityLog {
         }
     }
 
+    /** Logs a database that was opened after the summary had been logged. */
+    public static void opened(String store) {
+        LOG.log(System.Logger.Level.INFO, "Idempotent now also uses " + store);
+    }
+
     /**
      * Reads the library's version from a resource. The manifest cannot be used, because an uber-jar has the
      * application's manifest.

@@ -33,7 +33,7 @@ import io.idempotent.spi.Renewal;
 public final class Metrics implements Consumer<IdempotencyEvent> {
     static final String DURATION = "idempotent.call.duration";
     static final String DURATION_DESCRIPTION = "Duration of idempotent calls, by outcome";
-    static final String OPERATION = "idempotent.operation";
+    public static final String OPERATION = "idempotent.operation";
     static final String OUTCOME = "idempotent.outcome";
     static final String SECONDS = "s";
 

@@ -63,7 +63,7 @@ public final class NodeMonitoring implements Monitoring, Consumer<IdempotencyEve
             Outcome.UNAVAILABLE);
 
     private final String storeName;
-    private final Optional<StoreStatus> status;
+    private final Supplier<Optional<StoreStatus>> status;
     private final Optional<CircuitBreaker> redis;
     private final Supplier<List<Deployed>> deployed;
     private final Clock clock;
@@ -74,14 +74,14 @@ public final class NodeMonitoring implements Monitoring, Consumer<IdempotencyEve
      *
      * @param storeName the name of the store that holds the calls whose outcome is unknown: {@code database} or
      *     {@code memory}
-     * @param status the status of that store, or empty if there is none
+     * @param status returns the status of that store, or empty if there is none
      * @param redis the circuit breaker in front of Redis, or empty if Redis is not used
      * @param deployed lists the operations
      * @param clock determines the minute in which a call is counted
      */
     public NodeMonitoring(
             String storeName,
-            Optional<StoreStatus> status,
+            Supplier<Optional<StoreStatus>> status,
             Optional<CircuitBreaker> redis,
             Supplier<List<Deployed>> deployed,
             Clock clock) {
@@ -100,8 +100,8 @@ public final class NodeMonitoring implements Monitoring, Consumer<IdempotencyEve
     @Override
     public Map<String, State> stores() {
         Map<String, State> stores = new LinkedHashMap<>();
-        status.ifPresent(store -> stores.put(storeName, store.state()));
-        State withoutRedis = status.isPresent() ? State.DEGRADED : State.DOWN;
+        status.get().ifPresent(store -> stores.putAll(store.states(storeName)));
+        State withoutRedis = stores.isEmpty() ? State.DOWN : State.DEGRADED;
         redis.ifPresent(breaker -> stores.put("redis", breaker.isClosed() ? State.UP : withoutRedis));
         return stores;
     }
@@ -109,7 +109,8 @@ public final class NodeMonitoring implements Monitoring, Consumer<IdempotencyEve
     @Override
     public List<InDoubt> inDoubt() {
         try {
-            return status.isPresent() ? status.get().inDoubt() : List.of();
+            Optional<StoreStatus> store = status.get();
+            return store.isPresent() ? store.get().inDoubt() : List.of();
         } catch (Exception failure) {
             throw IdempotencyException.of(
                     Refusal.UNAVAILABLE, "records", "the store cannot list the calls in doubt now.", failure);

@@ -3,6 +3,9 @@
 package io.idempotent.internal.monitoring;
 
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 import io.idempotent.internal.reconcile.InDoubtRecords;
 import io.idempotent.spi.Monitoring.InDoubt;
@@ -14,6 +17,8 @@ import io.idempotent.spi.Monitoring.State;
  */
 @FunctionalInterface
 public interface StoreStatus {
+    /** Separates the name of a store from the name of one of its datasources, as in {@code database:loans}. */
+    String PART = ":";
 
     /** Queries the store for the current number of calls whose outcome is unknown, per operation. */
     List<InDoubt> inDoubt() throws Exception;
@@ -29,6 +34,24 @@ public interface StoreStatus {
         } catch (Exception failure) {
             return State.DOWN;
         }
+    }
+
+    /** Returns the state of the store under the given name, followed by the states of its datasources, if any. */
+    default Map<String, State> states(String name) {
+        return Map.of(name, state());
+    }
+
+    /** Adds up the counts of several databases for each operation. */
+    static List<InDoubt> sum(Stream<InDoubt> counts) {
+        Map<String, InDoubt> byOperation = new TreeMap<>();
+        counts.forEach(count -> byOperation.merge(
+                count.operation(),
+                count,
+                (one, other) -> new InDoubt(
+                        one.operation(),
+                        one.calls() + other.calls(),
+                        one.oldest().isBefore(other.oldest()) ? one.oldest() : other.oldest())));
+        return List.copyOf(byOperation.values());
     }
 
     static StoreStatus of(InDoubtRecords records) {

@@ -53,7 +53,10 @@ public final class StoresHealth implements SyntheticBeanCreator<HealthCheck> {
     }
 
     private static HealthCheckResponse response(Map<String, State> stores) {
-        boolean isReady = !stores.containsValue(State.DOWN);
+        // One of several datasources may be down. The entry that summarizes them is down only if all are.
+        boolean isReady = stores.entrySet().stream()
+                .noneMatch(store ->
+                        store.getValue() == State.DOWN && !store.getKey().contains(StoreStatus.PART));
         Map<String, Object> states = stores.entrySet().stream()
                 .collect(Collectors.toMap(
                         Map.Entry::getKey, store -> store.getValue().name().toLowerCase(Locale.ROOT)));

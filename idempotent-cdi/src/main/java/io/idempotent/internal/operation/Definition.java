@@ -46,6 +46,8 @@ import io.idempotent.spi.Binding;
  *     if neither the operation nor the settings specify a value
  * @param durability how records are stored; {@link Durability#AUTO} is replaced by a concrete value unless the records
  *     are stored in memory
+ * @param isDurabilityDeclared whether the application has chosen the durability, instead of leaving it to the library
+ * @param datasource the datasource that the operation names; empty if it names none, or is volatile
  * @param acknowledgeInDoubt the HTTP status that a retry gets while nobody knows whether the first call took effect;
  *     empty if the retry is rejected
  * @param retention how long a record is retained; with a period, this time counts from the start of a run
@@ -68,6 +70,8 @@ public record Definition(
         Set<Integer> replayStatuses,
         OnErrorStatus onErrorStatus,
         Durability durability,
+        boolean isDurabilityDeclared,
+        Optional<String> datasource,
         Recovery recovery,
         OptionalInt acknowledgeInDoubt,
         List<String> childKeys,
@@ -105,6 +109,7 @@ public record Definition(
     public static Definition ofMethod(
             Method method,
             Binding found,
+            Optional<DeclaredDatasource> datasource,
             Function<String, Optional<String>> config,
             Settings settings,
             List<Problem> problems) {
@@ -113,7 +118,7 @@ public record Definition(
                 .flatMap(prefix -> config.apply(prefix + member).stream())
                 .findFirst();
         return new Reader(Problem.place(method), overrides, problems)
-                .definition(found.annotation(), nameOf(method, found), found.isOnMethod(), settings);
+                .definition(found.annotation(), nameOf(method, found), found.isOnMethod(), datasource, settings);
     }
 
     /** Returns the operation's name: the declared name, or else the class name and method name joined by {@code #}. */
@@ -130,8 +135,10 @@ public record Definition(
      */
     public static Definition ofProgram(
             String place, Map<String, Object> members, Settings settings, List<Problem> problems) {
+        Optional<DeclaredDatasource> datasource = Optional.ofNullable((String) members.get(Overrides.DATASOURCE))
+                .map(name -> new DeclaredDatasource(name, false));
         return new Reader(place, none -> Optional.empty(), problems)
-                .definition(annotation(members), (String) members.getOrDefault("name", ""), true, settings);
+                .definition(annotation(members), (String) members.getOrDefault("name", ""), true, datasource, settings);
     }
 
     /**
@@ -166,8 +173,14 @@ public record Definition(
     /** Reads the attributes of the annotation, applies the configured overrides, and collects the errors. */
     private record Reader(String place, Function<String, Optional<String>> overrides, List<Problem> problems) {
 
-        Definition definition(Idempotent declared, String name, boolean isOnMethod, Settings settings) {
-            Durability durability = resolved(choice("durability", declared.durability()), settings);
+        Definition definition(
+                Idempotent declared,
+                String name,
+                boolean isOnMethod,
+                Optional<DeclaredDatasource> datasource,
+                Settings settings) {
+            Durability wanted = choice("durability", declared.durability());
+            Durability durability = resolved(wanted, datasource.isPresent(), settings);
             Duration defaultRetention = isDurable(durability)
                     ? settings.sqlRetention()
                     : settings.redis().retention();
@@ -221,6 +234,8 @@ public record Definition(
                     Arrays.stream(declared.replayStatuses()).boxed().collect(Collectors.toUnmodifiableSet()),
                     resolved(choice("onErrorStatus", declared.onErrorStatus()), settings),
                     durability,
+                    wanted != Durability.AUTO,
+                    datasource.flatMap(named -> datasource(named, durability)),
                     choice("recovery", declared.recovery()),
                     declared.acknowledgeInDoubt() == 0
                             ? OptionalInt.empty()
@@ -272,11 +287,30 @@ public record Definition(
                     : declared;
         }
 
-        private static Durability resolved(Durability declared, Settings settings) {
+        private static Durability resolved(Durability declared, boolean namesDatasource, Settings settings) {
             if (declared != Durability.AUTO || settings.isInMemory()) {
                 return declared;
             }
-            return settings.datasource().isPresent() ? Durability.DURABLE : Durability.VOLATILE;
+            return namesDatasource || settings.datasource().isPresent() ? Durability.DURABLE : Durability.VOLATILE;
+        }
+
+        private Optional<String> datasource(DeclaredDatasource named, Durability durability) {
+            if (named.name().isBlank()) {
+                problem(
+                        Message.INVALID_DATASOURCE,
+                        "the name of its datasource is blank; name the datasource that it writes to");
+                return Optional.empty();
+            }
+            if (durability != Durability.VOLATILE) {
+                return Optional.of(named.name().strip());
+            }
+            if (!named.isOfClass()) {
+                problem(
+                        Message.INVALID_DATASOURCE,
+                        "names a datasource, but a VOLATILE operation stores nothing there; remove 'durability' or the"
+                                + " datasource");
+            }
+            return Optional.empty();
         }
 
         private String name(String name) {

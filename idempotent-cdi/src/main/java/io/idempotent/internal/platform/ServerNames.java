@@ -21,6 +21,14 @@ public final class ServerNames {
     /** The name of Jersey's result type for a response that is sent in chunks. */
     public static final String CHUNKED_OUTPUT = "org.glassfish.jersey.server.ChunkedOutput";
 
+    /** Explains a failure for which {@link #needsXa} returns true. */
+    public static final String XA_REMEDY =
+            "the transaction already uses another datasource, and XA is required for two. If the method writes to one,"
+                    + " name that one in idempotent.datasource, or make both XA. To name it for this operation alone,"
+                    + " use @IdempotencyDatasource. Without XA, read the other one in a NOT_SUPPORTED method of another"
+                    + " bean. An idempotent method whose caller uses another datasource needs REQUIRES_NEW; see"
+                    + " docs/how-to/several-datasources.md";
+
     /**
      * The principal names of unauthenticated callers, in lower case and without angle brackets. GlassFish, Payara,
      * WildFly and Helidon use the first, Open Liberty the second, and Spring Security the third. Other products give

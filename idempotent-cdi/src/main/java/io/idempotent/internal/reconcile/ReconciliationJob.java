@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 
 import io.idempotent.IdempotencyEvent.Outcome;
 import io.idempotent.internal.attempt.EventPublisher;
@@ -76,8 +77,14 @@ public final class ReconciliationJob implements AutoCloseable {
      * @param background runs the scans and the reconcilers
      */
     public void startOn(Background background) {
-        background.repeat("The expired-lease scan", settings.interval(), this::endExpired);
-        background.repeat("The scan for attempts in doubt", settings.interval(), () -> ask(background.reconcilers()));
+        startOn(background, () -> true);
+    }
+
+    /** Schedules the scans like {@link #startOn(Background)}, but skips them while {@code isDue} returns false. */
+    public void startOn(Background background, BooleanSupplier isDue) {
+        background.repeatWhen(isDue, "The expired-lease scan", settings.interval(), this::endExpired);
+        background.repeatWhen(
+                isDue, "The scan for attempts in doubt", settings.interval(), () -> ask(background.reconcilers()));
     }
 
     /**

@@ -34,7 +34,8 @@ public final class Findings {
      * @param id the number of the suppressed message
      */
     public record Suppression(String subject, String id) {
-        private static final Pattern SUBJECT = Pattern.compile("operation '(.*)'|([^#]*).*", Pattern.DOTALL);
+        private static final Pattern SUBJECT =
+                Pattern.compile("(?:operation|datasource) '(.*)'|([^#]*).*", Pattern.DOTALL);
 
         public Suppression {
             subject = subject.replace('$', '.');

@@ -14,6 +14,9 @@ import io.idempotent.spi.Binding;
  * Fault Tolerance, a name has the form {@code <class>/<method>/Idempotent/<attribute>}.
  */
 public final class Overrides {
+    /** The attribute that overrides {@code @IdempotencyDatasource}. It is also the key of the builder's option. */
+    public static final String DATASOURCE = "datasource";
+
     private static final String ANNOTATION = "/Idempotent/";
 
     private Overrides() {}
@@ -33,16 +36,30 @@ public final class Overrides {
      * prefix is the property name without the attribute, such as {@code com.acme.Orders/pay/Idempotent/}.
      */
     public static List<String> prefixes(Method method, Binding binding) {
-        List<String> classes = Stream.concat(
-                        Stream.of(owner(method, binding), method.getDeclaringClass()), binding.boundClass().stream())
-                .map(Class::getName)
-                .distinct()
-                .toList();
         return Stream.concat(
-                        classes.stream().map(type -> type + "/" + method.getName()),
-                        binding.isOnMethod() ? Stream.empty() : classes.stream())
-                .map(place -> place + ANNOTATION)
+                        methodPrefixes(method, binding).stream(),
+                        binding.isOnMethod()
+                                ? Stream.empty()
+                                : classes(method, binding).map(Overrides::classPrefix))
                 .toList();
+    }
+
+    /** Returns those of the {@link #prefixes} that name the method. */
+    public static List<String> methodPrefixes(Method method, Binding binding) {
+        return classes(method, binding)
+                .map(type -> type.getName() + "/" + method.getName() + ANNOTATION)
+                .toList();
+    }
+
+    /** Returns the prefix of the properties that apply to a whole class. */
+    public static String classPrefix(Class<?> type) {
+        return type.getName() + ANNOTATION;
+    }
+
+    private static Stream<Class<?>> classes(Method method, Binding binding) {
+        return Stream.concat(
+                        Stream.of(owner(method, binding), method.getDeclaringClass()), binding.boundClass().stream())
+                .distinct();
     }
 
     /**

@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
 import io.idempotent.Idempotent;
@@ -65,12 +66,15 @@ public final class SettingsReader {
 
     /**
      * The name suffixes of the properties that override an attribute of {@link Idempotent}. Only durations and enums
-     * can be overridden, and only if they play no part in identifying a call.
+     * can be overridden, and only if they play no part in identifying a call. So can the datasource.
      */
-    private static final List<String> OVERRIDES = Arrays.stream(Idempotent.class.getDeclaredMethods())
-            .filter(member -> member.getReturnType().isEnum() || member.getReturnType() == String.class)
-            .map(Method::getName)
-            .filter(member -> !List.of("name", "type", "keyHeader").contains(member))
+    private static final List<String> OVERRIDES = Stream.concat(
+                    Arrays.stream(Idempotent.class.getDeclaredMethods())
+                            .filter(member -> member.getReturnType().isEnum() || member.getReturnType() == String.class)
+                            .map(Method::getName)
+                            .filter(member ->
+                                    !List.of("name", "type", "keyHeader").contains(member)),
+                    Stream.of(Overrides.DATASOURCE))
             .map(member -> "/Idempotent/" + member)
             .toList();
 

@@ -20,11 +20,11 @@ final class AbortWatch {
                     + " SQLException was caught, let it pass, or run that statement in a transaction of its own.";
 
     private final BooleanSupplier isAborted;
-    private final TransactionSynchronizationRegistry registry;
+    private final SqlDatabase database;
 
-    AbortWatch(BooleanSupplier isAborted, TransactionSynchronizationRegistry registry) {
+    AbortWatch(BooleanSupplier isAborted, SqlDatabase database) {
         this.isAborted = isAborted;
-        this.registry = registry;
+        this.database = database;
     }
 
     /**
@@ -38,6 +38,7 @@ final class AbortWatch {
             // may just have thrown the SQLException.
             throw new IllegalStateException(ABORTED);
         }
+        TransactionSynchronizationRegistry registry = database.registry();
         new JtaTransaction(registry, registry.getTransactionKey()).beforeCommit(this::requireNotAborted);
     }
 
@@ -46,7 +47,7 @@ final class AbortWatch {
      */
     void requireNotAborted() {
         if (isAborted.getAsBoolean()) {
-            throw SqlDatabase.loggedException(ABORTED);
+            throw database.loggedException(ABORTED);
         }
     }
 }

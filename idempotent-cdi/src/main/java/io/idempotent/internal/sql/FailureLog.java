@@ -8,6 +8,7 @@ import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 
 import io.idempotent.internal.platform.ServerNames;
+import io.idempotent.internal.settings.DatasourceName;
 import io.idempotent.internal.settings.LogThrottle;
 import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
@@ -19,7 +20,6 @@ import io.idempotent.internal.store.MisconfiguredStoreException;
  * many calls it affects. Thread-safe.
  */
 final class FailureLog {
-    private static final String PLACE = "idempotent.datasource";
 
     /**
      * Matches the messages with which pools report that a transaction cannot enlist another datasource. These errors
@@ -27,16 +27,15 @@ final class FailureLog {
      */
     private static final Pattern NOT_ENLISTED = Pattern.compile("(?i)enlist|non-XA");
 
-    private static final Problem NEEDS_XA = new Problem(
-            Message.SECOND_DATASOURCE,
-            PLACE,
-            "the transaction already uses another datasource, and XA is required for two; name that one in"
-                    + " idempotent.datasource, or make both XA");
-
     private final LogThrottle throttle;
+    private volatile DatasourceName datasource = DatasourceName.DEFAULT;
 
     FailureLog(LongSupplier ticker) {
         this.throttle = new LogThrottle(ticker);
+    }
+
+    void knownAs(DatasourceName name) {
+        datasource = name;
     }
 
     /**
@@ -54,25 +53,26 @@ final class FailureLog {
      */
     IllegalStateException noConnection(SQLException failure, boolean isTransactionOpen) {
         List<SQLException> errors = RedactedSqlError.databaseErrors(failure);
-        String text = "The transaction gets no connection of idempotent.datasource ("
+        String text = "The transaction gets no connection of " + datasource.place() + " ("
                 + errors.get(errors.size() - 1).getMessage() + ")";
         boolean isReachable = errors.stream()
                 .noneMatch(error -> String.valueOf(error.getSQLState()).matches("08...|57..."));
         if (isReachable && isTransactionOpen && ServerNames.needsXa(failure)) {
-            log(NEEDS_XA);
-            return new MisconfiguredStoreException(NEEDS_XA);
+            Problem needsXa = new Problem(Message.SECOND_DATASOURCE, datasource.place(), ServerNames.XA_REMEDY);
+            log(needsXa);
+            return new MisconfiguredStoreException(needsXa);
         }
         if (isReachable
                 && RedactedSqlError.all(failure).stream()
                         .anyMatch(cause -> NOT_ENLISTED
                                 .matcher(String.valueOf(cause.getMessage()))
                                 .find())) {
-            return rejection(
-                    new Problem(
-                            Message.NO_CONNECTION,
-                            PLACE,
-                            text
-                                    + ". If it writes to another datasource, name that one in idempotent.datasource, or make both XA"));
+            return rejection(new Problem(
+                    Message.NO_CONNECTION,
+                    datasource.place(),
+                    text
+                            + ". If it writes to another datasource, name that one in idempotent.datasource, or make both XA."
+                            + " To name it for one operation, use @IdempotencyDatasource"));
         }
         report(failure, text);
         return new IllegalStateException(text);
@@ -83,7 +83,7 @@ final class FailureLog {
      * problem is logged at most once a minute.
      */
     IllegalStateException rejection(Problem problem) {
-        log(problem);
+        log(problem.place().equals(datasource.place()) ? problem : datasource.concerning(problem));
         return new IllegalStateException(problem.text());
     }
 
@@ -111,7 +111,7 @@ final class FailureLog {
             Warnings.log(
                     new Problem(
                             Message.DATABASE_FAILED,
-                            PLACE,
+                            datasource.place(),
                             "the database failed (" + cause + "). Calls that need it are rejected as unavailable. "
                                     + details + "; this cause is logged at most once a minute."),
                     RedactedSqlError.redact(failure));

@@ -29,6 +29,7 @@ import jakarta.transaction.Status;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 
 import io.idempotent.internal.platform.PayaraPool;
+import io.idempotent.internal.settings.DatasourceName;
 import io.idempotent.internal.settings.DeprecatedSettings;
 import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
@@ -48,7 +49,7 @@ public final class SqlDatabase {
     private static final int TRIES = 5;
     private static final String CONNECTION_EXCEPTION = "08";
     private static final String NOT_ENLISTED =
-            "idempotent.datasource gave a connection outside of the transaction, as some pools do during a commit."
+            " gave a connection outside of the transaction, as some pools do during a commit."
                     + " Call flush() before an idempotent method returns an entity, and call no idempotent method from"
                     + " a BEFORE_COMPLETION observer.";
 
@@ -66,6 +67,7 @@ public final class SqlDatabase {
 
     // The following fields are set at startup, before any call.
     private volatile Statements statements;
+    private volatile DatasourceName datasource = DatasourceName.DEFAULT;
     private volatile Route route = Route.DIRECT;
     private volatile Set<String> methods = Set.of();
     private volatile boolean rejectsAutoCommit;
@@ -344,7 +346,7 @@ public final class SqlDatabase {
      * is still active then, the connection takes part in it.
      */
     public <T> T inCallersTransaction(SqlFunction<Session, T> work) throws SQLException {
-        return route.follow(() -> onConnectionOfCallers(work, SqlDatabase::loggedException));
+        return route.follow(() -> onConnectionOfCallers(work, this::loggedException));
     }
 
     /**
@@ -391,7 +393,7 @@ public final class SqlDatabase {
                 throw new IllegalStateException("This thread is in no transaction that can still commit");
             }
             if (rejectsAutoCommit && session.isAutoCommit()) {
-                throw ifNotEnlisted.apply(NOT_ENLISTED);
+                throw ifNotEnlisted.apply(datasource.place() + NOT_ENLISTED);
             }
             try {
                 return work.apply(session);
@@ -410,8 +412,8 @@ public final class SqlDatabase {
      * Logs a mistake of the application and returns the exception to throw. Without the log entry the mistake would go
      * unnoticed: an HTTP client only gets a response that asks it to retry, and a retry does not help.
      */
-    static IllegalStateException loggedException(String mistake) {
-        Warnings.log(new Problem(Message.UNUSABLE_TRANSACTION, "idempotent.datasource", mistake));
+    IllegalStateException loggedException(String mistake) {
+        Warnings.log(new Problem(Message.UNUSABLE_TRANSACTION, datasource.place(), mistake));
         return new IllegalStateException(mistake);
     }
 
@@ -428,7 +430,7 @@ public final class SqlDatabase {
             Warnings.log(
                     new Problem(
                             Message.CONNECTION_NOT_EXPOSED,
-                            "idempotent.datasource",
+                            datasource.place(),
                             "The server does not expose the connection of a transaction. With JPA an idempotent call may need a second one: make the"
                                     + " pool larger than the number of threads that use it, or use XA."),
                     RedactedSqlError.redact(other));
@@ -449,7 +451,7 @@ public final class SqlDatabase {
             Warnings.log(
                     new Problem(
                             Message.ABORTS_NOT_REPORTED,
-                            "idempotent.datasource",
+                            datasource.place(),
                             "The driver does not report whether an error has aborted a transaction, whose commit then rolls"
                                     + " back silently. Call setRollbackOnly wherever the application catches an"
                                     + " SQLException."),
@@ -488,7 +490,7 @@ public final class SqlDatabase {
      */
     Optional<AbortWatch> watchForAbort(Connection connection) throws SQLException {
         return detectsAborts
-                ? Optional.of(new AbortWatch(dialect.watchForAbort(connection).orElseThrow(), registry))
+                ? Optional.of(new AbortWatch(dialect.watchForAbort(connection).orElseThrow(), this))
                 : Optional.empty();
     }
 
@@ -541,6 +543,16 @@ public final class SqlDatabase {
      */
     public synchronized void useOnly(Set<Migration> migrations) {
         statements = statements.usingOnly(migrations);
+    }
+
+    /** Sets the name by which messages refer to this database's datasource. */
+    public void knownAs(DatasourceName name) {
+        datasource = name;
+        failures.knownAs(name);
+    }
+
+    public DatasourceName datasource() {
+        return datasource;
     }
 
     /** Makes all statements use the given table names from now on. */
@@ -627,7 +639,7 @@ public final class SqlDatabase {
             Warnings.log(new Problem(
                     Message.PENDING_MIGRATION,
                     "idempotent.schema",
-                    " a migration has not run in one of the databases behind idempotent.datasource. Run "
+                    " a migration has not run in one of the databases behind " + datasource.place() + ". Run "
                             + missing.get().script() + " in each, and restart. Until then, "
                             + missing.get().withoutIt()));
         }

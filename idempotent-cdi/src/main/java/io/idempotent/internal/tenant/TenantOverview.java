@@ -10,12 +10,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
-import java.util.stream.Stream;
 
 import io.idempotent.IdempotencyException;
 import io.idempotent.Refusal;
@@ -89,9 +87,10 @@ public final class TenantOverview implements StoreStatus {
 
     @Override
     public List<InDoubt> inDoubt() {
-        return sum(fromAll(
-                (tenant, database) -> SqlAdmin.of(database.sql()).doubts().operations())
-                .stream());
+        return StoreStatus.sum(
+                fromAll((tenant, database) ->
+                                SqlAdmin.of(database.sql()).doubts().operations())
+                        .stream());
     }
 
     /**
@@ -104,19 +103,8 @@ public final class TenantOverview implements StoreStatus {
                 .sorted(TENANTS_FIRST)
                 .flatMap(database -> database.ifOpen().stream())
                 .forEach(database -> distinct.putIfAbsent(database.identity().orElseThrow(), database));
-        return sum(distinct.values().stream().flatMap(database -> database.reconciliation().inDoubt().stream()));
-    }
-
-    private static List<InDoubt> sum(Stream<InDoubt> counts) {
-        Map<String, InDoubt> byOperation = new TreeMap<>();
-        counts.forEach(count -> byOperation.merge(
-                count.operation(),
-                count,
-                (one, other) -> new InDoubt(
-                        one.operation(),
-                        one.calls() + other.calls(),
-                        one.oldest().isBefore(other.oldest()) ? one.oldest() : other.oldest())));
-        return List.copyOf(byOperation.values());
+        return StoreStatus.sum(
+                distinct.values().stream().flatMap(database -> database.reconciliation().inDoubt().stream()));
     }
 
     /**

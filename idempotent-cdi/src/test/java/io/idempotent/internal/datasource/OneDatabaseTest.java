@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
+import io.idempotent.internal.settings.DatasourceName;
 import io.idempotent.internal.sql.schema.SchemaState;
 import io.idempotent.testing.LogBook;
 import org.junit.jupiter.api.Test;
@@ -20,6 +21,18 @@ class OneDatabaseTest {
         AtomicLong now = new AtomicLong();
         AtomicInteger tries = new AtomicInteger();
         OneDatabase database = new OneDatabase(
+                DatasourceName.DEFAULT,
+                new OneDatabase.Peers() {
+                    @Override
+                    public boolean tolerateOutage() {
+                        return false;
+                    }
+
+                    @Override
+                    public boolean reconcileInstead() {
+                        return false;
+                    }
+                },
                 () -> SchemaState.MISSING,
                 problems -> {
                     problems.accept("try " + tries.incrementAndGet());

@@ -264,6 +264,7 @@ class SettingsPageTest {
         return Definition.ofMethod(
                 method,
                 Binding.find(method, Guarded.class).orElseThrow(),
+                Optional.empty(),
                 config,
                 SettingsReader.read(name -> Optional.empty()),
                 new ArrayList<>());

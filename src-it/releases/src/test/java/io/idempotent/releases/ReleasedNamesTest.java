@@ -16,8 +16,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
-import javassist.bytecode.ClassFile;
-import javassist.bytecode.ConstPool;
 
 import io.idempotent.Idempotent;
 import io.idempotent.Refusal;
@@ -26,6 +24,8 @@ import io.idempotent.internal.settings.Settings;
 import io.idempotent.internal.settings.SettingsReader;
 import io.idempotent.spi.Binding;
 import io.idempotent.testing.Release;
+import javassist.bytecode.ClassFile;
+import javassist.bytecode.ConstPool;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -68,6 +68,7 @@ record ReleasedNamesTest(Release release) {
         Definition.ofMethod(
                 pay,
                 Binding.find(pay, Desk.class).orElseThrow(),
+                Optional.empty(),
                 name -> {
                     read.add(name);
                     return Optional.empty();

@@ -17,6 +17,8 @@ import jakarta.enterprise.inject.spi.ProcessInjectionPoint;
 import jakarta.enterprise.inject.spi.ProcessProducer;
 import jakarta.persistence.EntityManager;
 
+import io.idempotent.internal.datasource.SharedTestDatabase;
+
 /** Makes the test's database the datasource of all beans, so that none of them reaches the real one by injection. */
 class ServerBeans implements Extension {
     static final String DATASOURCE = "idempotentTestDatabase";
@@ -52,6 +54,7 @@ class ServerBeans implements Extension {
                 .alternative(true)
                 .priority(Integer.MAX_VALUE)
                 .createWith(any -> database);
+        beans.addBean().types(SharedTestDatabase.class).createWith(any -> new SharedTestDatabase());
     }
 
     /** The application's migrations run first, so that Hibernate adds only the tables that are still missing. */

@@ -78,7 +78,7 @@ final class SqlInDoubtRecords implements InDoubtRecords {
     private void warnOfUnreadable(long row, Exception failure) {
         Warnings.log(new Problem(
                 Message.UNREADABLE_ROW,
-                "idempotent.datasource",
+                database.datasource().place(),
                 "Row " + row + " of " + database.tableNames().reservation() + " cannot be read ("
                         + failure.getClass().getName()
                         + ") and stays as it is: a later version of the library wrote it, or it was edited."

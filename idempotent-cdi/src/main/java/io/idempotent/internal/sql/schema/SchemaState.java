@@ -28,6 +28,8 @@ public enum SchemaState {
      */
     UNBOUND,
 
+    /** The datasource gives no connection, for example because its database is down. */
+    UNREACHABLE,
     /** At least one of the library's tables, or the configured schema, does not exist. */
     MISSING,
 
@@ -61,7 +63,13 @@ public enum SchemaState {
                     .map(OwnTransactions::new)
                     .orElseThrow()
                     .suspending(() -> {
-                        try (Connection connection = source.get().getConnection()) {
+                        Connection connection;
+                        try {
+                            connection = source.get().getConnection();
+                        } catch (SQLException down) {
+                            return UNREACHABLE;
+                        }
+                        try (connection) {
                             Dialect dialect =
                                     dialects.apply(connection.getMetaData().getDatabaseProductName());
                             TableNames unqualified = TableNames.with(settings.tablePrefix());

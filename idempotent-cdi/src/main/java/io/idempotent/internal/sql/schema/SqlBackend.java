@@ -18,6 +18,7 @@ import jakarta.transaction.TransactionSynchronizationRegistry;
 
 import io.idempotent.internal.platform.PayaraPool;
 import io.idempotent.internal.result.OutcomeCipher;
+import io.idempotent.internal.settings.DatasourceName;
 import io.idempotent.internal.settings.Findings;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.settings.SchemaMode;
@@ -53,7 +54,7 @@ public final class SqlBackend {
     private SqlBackend() {}
 
     /**
-     * Opens and checks the database of an application that has only one.
+     * Opens and checks the database of a datasource that leads to only one.
      *
      * @param server where to look for the datasource
      * @param datasource a JNDI name, the {@code @Named} value of a DataSource bean, or {@code default} for the one bean
@@ -100,11 +101,14 @@ public final class SqlBackend {
 
     /** Looks the datasource up, and returns an error message if it does not exist. */
     public static Optional<String> missingDatasource(ServerLookup server, String datasource) {
-        return DataSources.find(server, datasource).isPresent() ? Optional.empty() : Optional.of(notFound(datasource));
+        return DataSources.find(server, datasource).isPresent()
+                ? Optional.empty()
+                : Optional.of(notFound(new DatasourceName(datasource, true)));
     }
 
-    private static String notFound(String datasource) {
-        return "idempotent.datasource names '" + datasource
+    private static String notFound(DatasourceName name) {
+        String datasource = name.name();
+        return (name.isDefault() ? "idempotent.datasource" : "an operation") + " names '" + datasource
                 + "', but there is neither such a JNDI resource nor such a DataSource bean"
                 + (DataSources.isOfApplication(datasource) ? NOT_VISIBLE : "");
     }
@@ -116,9 +120,10 @@ public final class SqlBackend {
             Function<String, Dialect> dialects,
             Consumer<String> problems,
             Session.SqlFunction<SqlDatabase, List<String>> checks) {
+        DatasourceName name = DatasourceName.of(datasource, settings);
         Optional<DataSource> source = DataSources.find(server, datasource);
         if (source.isEmpty()) {
-            problems.accept(notFound(datasource));
+            problems.accept(notFound(name));
             return Optional.empty();
         }
         Optional<TransactionSynchronizationRegistry> registry = ServerTransactions.registry(server);
@@ -131,6 +136,7 @@ public final class SqlBackend {
             SqlDatabase database = SqlDatabase.open(
                     source.get(), transactions.get(), registry.get(), SqlDatabase.Options.of(settings), dialects);
             database.useTables(TableNames.with(settings.tablePrefix()));
+            database.knownAs(name);
             List<String> found = checks.apply(database);
             found.forEach(problems);
             return found.isEmpty() ? Optional.of(new SqlStore(database)) : Optional.empty();
@@ -142,8 +148,8 @@ public final class SqlBackend {
                     ? opening.call()
                     : new OwnTransactions(transactions.get()).suspending(opening);
         } catch (Exception unusable) {
-            problems.accept(
-                    "the database behind idempotent.datasource '" + datasource + "' cannot be used: " + unusable);
+            problems.accept("the database behind " + (name.isDefault() ? "idempotent.datasource '" : "'") + datasource
+                    + "' cannot be used: " + unusable);
             return Optional.empty();
         }
     }
@@ -156,6 +162,8 @@ public final class SqlBackend {
     private static List<String> prepareSingle(SqlDatabase database, ServerLookup server, Settings settings)
             throws SQLException {
         Findings findings = new Findings(settings);
+        Consumer<Problem> warnings =
+                warning -> findings.warn(database.datasource().concerning(warning));
         List<Problem> ofSchemas = new ArrayList<>();
         HomeSchema home = new HomeSchema(
                 database.dialect(),
@@ -163,11 +171,11 @@ public final class SqlBackend {
                 server.bean(TenantResolver.class).isPresent(),
                 ofSchemas::add);
         home.applyTo(database);
-        List<String> problems = prepare(database, settings, findings::warn);
+        List<String> problems = prepare(database, settings, warnings);
         if (problems.isEmpty()) {
             home.applyTo(database);
-            ofSchemas.forEach(findings::warn);
-            SingleDatabase.watch(database, settings.schemaName().isPresent(), findings::warn);
+            ofSchemas.forEach(warnings);
+            SingleDatabase.watch(database, settings.schemaName().isPresent(), warnings);
         }
         return problems;
     }

@@ -15,6 +15,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Function;
@@ -89,6 +90,7 @@ public final class RecordsJson {
         JsonObjectBuilder json =
                 ProblemDocument.JSON.createObjectBuilder().add("id", shown.id()).add("operation", shown.operation());
         shown.tenant().ifPresent(tenant -> json.add("tenant", tenant));
+        shown.datasource().ifPresent(datasource -> json.add("datasource", datasource));
         json.add("state", word(shown.state()))
                 .add("since", shown.since().toString())
                 .add("attempts", shown.attempts())
@@ -125,9 +127,10 @@ public final class RecordsJson {
                 .add(
                         "stores",
                         array(stores.entrySet().stream()
-                                .map(store -> store(store.getKey(), store.getValue()))
+                                .map(store -> store(store.getKey(), store.getValue(), stores.keySet()))
                                 .toList()));
-        if (!stores.containsValue(State.DOWN)) {
+        if (stores.entrySet().stream()
+                .noneMatch(store -> store.getValue() == State.DOWN && !isDatasource(store.getKey()))) {
             json.add("inDoubt", inDoubt(monitoring.inDoubt()));
         }
         return json.build();
@@ -166,7 +169,15 @@ public final class RecordsJson {
                 .build();
     }
 
-    private static JsonObject store(String name, State state) {
+    /** Returns whether the name of a store refers to one of several datasources. */
+    private static boolean isDatasource(String store) {
+        return store.startsWith("database:");
+    }
+
+    private static JsonObject store(String name, State state, Set<String> all) {
+        String withOutage = all.stream().anyMatch(RecordsJson::isDatasource)
+                ? "Some datasources cannot be used, and their records are missing here."
+                : "Some tenants' databases cannot be used, and their records are missing here. The log names them.";
         JsonObjectBuilder json =
                 ProblemDocument.JSON.createObjectBuilder().add("name", name).add("state", word(state));
         return switch (state) {
@@ -175,11 +186,15 @@ public final class RecordsJson {
                 json.add(
                                 "note",
                                 name.equals("database")
-                                        ? "Some tenants' databases cannot be used, and their records are missing here. The log names them."
+                                        ? withOutage
                                         : "It does not respond. Durable operations use the database alone; others are rejected.")
                         .build();
             case DOWN ->
-                json.add("note", "It does not respond. Idempotent calls are rejected.")
+                json.add(
+                                "note",
+                                isDatasource(name)
+                                        ? "It does not respond. The calls of its operations are rejected."
+                                        : "It does not respond. Idempotent calls are rejected.")
                         .build();
         };
     }

@@ -116,6 +116,7 @@ function facts(record) {
     record.expiresAt && "expires " + exactly(record.expiresAt),
     hasThrown(record) && "threw " + record.failure,
     record.tenant && "tenant " + record.tenant,
+    record.datasource && "datasource " + record.datasource,
     record.attempts > 1 && record.attempts + " attempts",
     expired && "lease expired " + ago(record.leaseUntil) + " ago",
     record.timesAsked > 0 && "reconciler asked " + times(record.timesAsked),
@@ -199,6 +200,7 @@ function showJob(row, job) {
     job.lastRun && "last run " + exactly(job.lastRun),
     job.nextDue && (Date.parse(job.nextDue) > serverNow() ? "next due " : "due since ") + exactly(job.nextDue),
     job.record?.tenant && "tenant " + job.record.tenant,
+    job.record?.datasource && "datasource " + job.record.datasource,
     job.record?.note,
   ];
   write(more.lastChild, "· " + about.filter(Boolean).join(" · "));

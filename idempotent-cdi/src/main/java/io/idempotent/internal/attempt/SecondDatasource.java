@@ -1,0 +1,23 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.internal.attempt;
+
+import io.idempotent.internal.platform.ServerNames;
+import io.idempotent.internal.settings.Message;
+import io.idempotent.internal.settings.Warnings;
+
+/**
+ * Explains the failure of a call in which a pool rejected one of the application's connections, because the transaction
+ * already had a connection of another datasource without XA. If the rejected connection is the library's, the store
+ * logs the same message.
+ */
+public final class SecondDatasource {
+    private SecondDatasource() {}
+
+    /** Logs the cause and the remedy once for the operation, if the failure has that cause. */
+    public static void explain(Throwable failure, Warnings warnings) {
+        if (ServerNames.needsXa(failure)) {
+            warnings.once(Message.SECOND_DATASOURCE, ServerNames.XA_REMEDY);
+        }
+    }
+}

@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.internal.cdi;
+
+import java.util.List;
+import java.util.Optional;
+
+import io.idempotent.KeyType;
+import io.idempotent.internal.operation.Definition;
+import io.idempotent.internal.settings.DatasourceName;
+import io.idempotent.internal.settings.Message;
+import io.idempotent.internal.settings.Problem;
+
+/** Rejects the operations that cannot work with the datasource that they name. */
+record DatasourceCheck(boolean hasTransactions, boolean isPerTenant) {
+    /** Returns why the operation cannot use a datasource other than {@code idempotent.datasource}, if it cannot. */
+    List<Problem> problems(Definition definition, DatasourceName named, String place) {
+        return unsupported(definition, named)
+                .map(reason -> new Problem(
+                        Message.UNSUPPORTED_WITH_DATASOURCE, place, "names the " + named.place() + ", but " + reason))
+                .stream()
+                .toList();
+    }
+
+    private Optional<String> unsupported(Definition definition, DatasourceName named) {
+        if (!hasTransactions) {
+            return Optional.of("this server has no Jakarta Transactions, which durable operations need; use a server"
+                    + " that has them");
+        }
+        if (isPerTenant) {
+            return Optional.of("TenantDatabases lists and routes only the databases of idempotent.datasource; remove"
+                    + " the operation's datasource, or deploy the operation in an application of its own");
+        }
+        if (definition.type() == KeyType.TOKEN) {
+            return Optional.of("all one-time tokens are stored in idempotent.datasource, or a token could be used once"
+                    + " in each database; set idempotent.datasource=" + named.name() + ", or choose KeyType.HEADER");
+        }
+        return Optional.empty();
+    }
+}

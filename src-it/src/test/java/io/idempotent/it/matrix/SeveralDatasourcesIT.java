@@ -1,0 +1,230 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.it.matrix;
+
+import java.io.IOException;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+
+import io.idempotent.it.Patience;
+import io.idempotent.it.matrix.lending.Fines;
+import io.idempotent.it.matrix.lending.Lending;
+import io.idempotent.testing.Crowd;
+import io.idempotent.testing.TestDatabase;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * {@link Lending} on two pools without XA: {@code books} on MariaDB, and {@code loans} on PostgreSQL. The first node
+ * gets concurrent duplicates, and is killed during a call in each database. The second node gets the retries.
+ */
+@Tag("matrix")
+@Execution(ExecutionMode.CONCURRENT)
+class SeveralDatasourcesIT {
+    private static final Duration LIMIT = Duration.ofMinutes(2);
+    private static final String WEB_XML = """
+            <web-app xmlns="https://jakarta.ee/xml/ns/jakartaee" version="6.0">
+              <resource-ref>
+                <res-ref-name>java:app/jdbc/fines</res-ref-name>
+                <res-type>javax.sql.DataSource</res-type>
+                <lookup-name>%s</lookup-name>
+              </resource-ref>
+            </web-app>
+            """;
+
+    private final Pool books = pool("books", TestDatabase.MARIADB);
+    private final Pool loans = pool("loans", TestDatabase.POSTGRESQL);
+
+    /** The lease never expires by itself, so that a busy machine changes nothing. */
+    private final Map<String, String> environment = new HashMap<>(Map.of(
+            "IDEMPOTENT_LEASE", "1h",
+            "IDEMPOTENT_SCHEMA", "create",
+            "IDEMPOTENT_HTTP_ALLOW_ANONYMOUS", "true"));
+
+    private static Pool pool(String name, TestDatabase database) {
+        Pool pool = new Pool(name, Pool.of(database, false, true).url(), false, true);
+        execute(pool, "CREATE TABLE entry(id VARCHAR(60))");
+        return pool;
+    }
+
+    @Test
+    void quarkus() throws Exception {
+        environment.put("QUARKUS_DATASOURCE_BOOKS_JDBC_URL", books.url().replace("jdbc:mysql:", "jdbc:mariadb:"));
+        environment.put("QUARKUS_DATASOURCE_LOANS_JDBC_URL", loans.url());
+        play(
+                node -> new QuarkusServer("Quarkus datasources " + node, Jdk.from(17), "quarkus-datasources"),
+                new Deployment("", Path.of(""), "api/stores"),
+                Map.of("books", books, "loans", loans));
+    }
+
+    @Test
+    void payara() throws Exception {
+        playWithWar(node -> new PayaraMicroServer("Payara datasources " + node, "payara-micro", Jdk.from(17)), "jdbc/");
+    }
+
+    @Test
+    void wildFly() throws Exception {
+        playWithWar(node -> new WildFlyServer("WildFly datasources " + node, "wildfly", Jdk.from(17)), "java:/jdbc/");
+    }
+
+    private void playWithWar(Function<String, ServerProcess> servers, String prefix) throws Exception {
+        environment.put("JNDI_PREFIX", prefix);
+        play(servers, war(prefix), Map.of("books", books, "loans", loans, "fines", loans));
+    }
+
+    private static Deployment war(String prefix) throws IOException {
+        String settings = String.join(
+                "\n",
+                "idempotent.datasource=" + prefix + "books",
+                Lending.Books.class.getName() + "/Idempotent/datasource=" + prefix + "books",
+                Lending.InLoans.class.getName() + "/Idempotent/datasource=" + prefix + "loans");
+        Map<String, byte[]> files = new HashMap<>(Ear.libraries("WEB-INF/lib/"));
+        files.keySet().removeIf(jar -> !jar.contains("/idempotent-"));
+        files.putAll(Ear.classes("WEB-INF/classes/", Lending.class.getNestMembers()));
+        files.putAll(Ear.classes("WEB-INF/classes/", Fines.class.getNestMembers()));
+        files.put("WEB-INF/web.xml", WEB_XML.formatted(prefix + "loans").getBytes(StandardCharsets.UTF_8));
+        files.put("WEB-INF/classes/META-INF/microprofile-config.properties", settings.getBytes(StandardCharsets.UTF_8));
+        Path war = Files.write(Installed.newDirectory("wars").resolve("lending.war"), Ear.zip(files));
+        return new Deployment("lending", war, "api/stores");
+    }
+
+    /** The map has the path of each endpoint, and the pool that it writes to. */
+    private void play(Function<String, ServerProcess> servers, Deployment application, Map<String, Pool> endpoints)
+            throws Exception {
+        Map<String, String> results = new HashMap<>();
+        try (ServerProcess first = servers.apply("first")) {
+            Http http = start(first, application);
+            for (String path : endpoints.keySet()) {
+                results.put(path, concurrentDuplicates(http, path));
+                assertThat(entries(endpoints.get(path), path)).as(path).isOne();
+            }
+            assertThat(count(books, "idempotency_reservation")).isOne();
+            assertThat(count(loans, "idempotency_reservation")).isEqualTo(endpoints.size() - 1);
+            assertThat(succeeded(http, "books/nested", "nested")).isEqualTo(succeeded(http, "books/nested", "nested"));
+            assertThat(List.of(entries(books, "nested"), entries(loans, "nested")))
+                    .containsOnly(1L);
+            assertThat(first.log()).doesNotContain("IDEMPOTENT-397");
+            secondDatasourceIsExplained(first, http);
+
+            for (String path : endpoints.keySet()) {
+                CompletableFuture<HttpResponse<byte[]>> call = http.keyedLater(path, "gated" + path, "gated" + path);
+                http.awaitGate("gated" + path, call);
+            }
+            List<ProcessHandle> processes = first.processes();
+            processes.forEach(ProcessHandle::destroyForcibly);
+            assertThat(Patience.of(LIMIT).until(() -> !first.isAlive()))
+                    .as("the node dies")
+                    .isTrue();
+        }
+        try (ServerProcess second = servers.apply("second")) {
+            Http http = start(second, application);
+            for (String path : endpoints.keySet()) {
+                assertThat(succeeded(http, path, path)).as(path).isEqualTo(results.get(path));
+                retryAfterCrash(http, path, endpoints.get(path));
+            }
+            assertThat(second.log()).doesNotContainPattern("IDEMPOTENT-(216|380|397|623)");
+        }
+    }
+
+    private Http start(ServerProcess server, Deployment application) {
+        server.provide(books);
+        server.provide(loans);
+        server.start(environment, List.of(application));
+        Http http = new Http(server.address(application));
+        assertThat(Patience.of(LIMIT).until(() -> !http.get("stores").contains("DOWN")))
+                .as("all datasources are up")
+                .isTrue();
+        assertThat(http.get("stores")).contains("database=UP", "books=UP", "loans=UP");
+        return http;
+    }
+
+    /** Sends one call from many threads at once, and returns the one result that they get. */
+    private static String concurrentDuplicates(Http http, String path) throws Exception {
+        Set<String> results = ConcurrentHashMap.newKeySet();
+        Crowd.once(6, LIMIT, thread -> {
+            HttpResponse<byte[]> response = http.keyed(path, path, path);
+            assertThat(response.statusCode()).as(Http.text(response)).isIn(200, 409);
+            if (response.statusCode() == 200) {
+                results.add(Http.text(response));
+            }
+        });
+        String replayed = succeeded(http, path, path);
+        assertThat(results).as(path).containsExactly(replayed);
+        return replayed;
+    }
+
+    private void secondDatasourceIsExplained(ServerProcess server, Http http) {
+        assertThat(List.of(
+                        http.call("loans/spanning", Map.of("Content-Type", "text/plain")),
+                        http.keyed("loans/library-first", "wrong", "wrong"),
+                        http.keyed("loans/library-last", "wrong", "wrong")))
+                .extracting(HttpResponse::statusCode)
+                .containsOnly(500);
+        for (String place : List.of("operation 'spanning'", "operation 'library-first'", "datasource '")) {
+            assertThat(Patience.of(LIMIT).until(() -> server.log().contains("IDEMPOTENT-397 " + place)))
+                    .as("397 for " + place)
+                    .isTrue();
+        }
+        assertThat(entries(books, "wrong")).isZero();
+    }
+
+    /** The killed call has left its reservation, but not its entry. Once the lease has expired, a retry runs once. */
+    private static void retryAfterCrash(Http http, String path, Pool pool) {
+        String id = "gated" + path;
+        http.openGate(id);
+        assertThat(entries(pool, id)).as(id).isZero();
+        execute(pool, "UPDATE idempotency_reservation SET lease_until = 0 WHERE state = 'P'");
+
+        assertThat(succeeded(http, path, id)).isEqualTo(succeeded(http, path, id));
+        assertThat(entries(pool, id)).as(id).isOne();
+    }
+
+    private static String succeeded(Http http, String path, String id) {
+        HttpResponse<byte[]> response = http.keyed(path, id, id);
+        assertThat(response.statusCode()).as(Http.text(response)).isEqualTo(200);
+        return Http.text(response);
+    }
+
+    private static long entries(Pool pool, String id) {
+        return count(pool, "entry WHERE id = '" + id + "'");
+    }
+
+    private static long count(Pool pool, String rows) {
+        try (Connection connection = DriverManager.getConnection(pool.url());
+                Statement statement = connection.createStatement();
+                ResultSet found = statement.executeQuery("SELECT COUNT(*) FROM " + rows)) {
+            found.next();
+            return found.getLong(1);
+        } catch (SQLException failure) {
+            throw new IllegalStateException(failure);
+        }
+    }
+
+    private static void execute(Pool pool, String sql) {
+        try (Connection connection = DriverManager.getConnection(pool.url());
+                Statement statement = connection.createStatement()) {
+            statement.execute(sql);
+        } catch (SQLException failure) {
+            throw new IllegalStateException(failure);
+        }
+    }
+}
