@@ -52,7 +52,7 @@ public class HeldCalls {
         database.update(
                 "INSERT INTO jobs.run VALUES (?, ?, 'S', 'tick')",
                 System.getenv("NODE"),
-                execution.getFireTime().toEpochMilli());
+                String.valueOf(execution.getFireTime().toEpochMilli()));
     }
 
     @Incoming("held")
