@@ -169,6 +169,9 @@ record Bootstrap(
             problems.addAll(InterceptorOrder.problems(server.container()));
         }
         Stores stores = new Stores(server, settings, methods, problems, resources);
+        if (stores.datasources().hasNamed() && settings.datasource().isEmpty()) {
+            problems.addAll(DatasourceCheck.withoutDefault(application));
+        }
         Findings findings = new Findings(settings);
         problems.addAll(application.problems(methods, settings, findings));
         settings.deprecated().warnings().forEach(findings::warn);

@@ -5,6 +5,7 @@ package io.idempotent.internal.cdi;
 import java.util.List;
 import java.util.Optional;
 
+import io.idempotent.DocumentNumbers;
 import io.idempotent.KeyType;
 import io.idempotent.internal.operation.Definition;
 import io.idempotent.internal.settings.DatasourceName;
@@ -19,6 +20,17 @@ record DatasourceCheck(boolean hasTransactions, boolean isPerTenant) {
                 .map(reason -> new Problem(
                         Message.UNSUPPORTED_WITH_DATASOURCE, place, "names the " + named.place() + ", but " + reason))
                 .stream()
+                .toList();
+    }
+
+    /** Returns the problems of an application whose operations name datasources, but that has no default one. */
+    static List<Problem> withoutDefault(DeployedApplication application) {
+        return application.beansInjecting(DocumentNumbers.class).stream()
+                .map(bean -> new Problem(
+                        Message.UNSUPPORTED_WITH_DATASOURCE,
+                        bean.getName(),
+                        "injects DocumentNumbers, whose counters are only stored in the default datasource; set"
+                                + " idempotent.datasource"))
                 .toList();
     }
 

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
+import jakarta.enterprise.inject.spi.Bean;
 import jakarta.enterprise.inject.spi.BeanContainer;
 
 import io.idempotent.internal.deployment.BeanClassCheck;
@@ -73,6 +74,14 @@ record DeployedApplication(CdiLookup server, Optional<IdempotentClasses> checked
                 .filter(all -> !all.intercepted().contains(beanClass))
                 .ifPresent(all -> new ClassChecks(Set.of(beanClass.getName()), all.interceptors(), false)
                         .warn(beanClass, findings));
+    }
+
+    /** Returns the beans that inject the given type, as far as the container reports injection points. */
+    List<Class<?>> beansInjecting(Class<?> type) {
+        return components().beans().stream()
+                .filter(bean -> bean.getInjectionPoints().stream().anyMatch(point -> type.equals(point.getType())))
+                .<Class<?>>map(Bean::getBeanClass)
+                .toList();
     }
 
     private Components components() {

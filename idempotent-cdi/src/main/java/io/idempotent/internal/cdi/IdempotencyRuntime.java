@@ -34,6 +34,7 @@ import io.idempotent.OperationBuilder;
 import io.idempotent.TransactionBoundary;
 import io.idempotent.internal.attempt.Attempt;
 import io.idempotent.internal.attempt.OpenRequests;
+import io.idempotent.internal.attempt.SecondDatasource;
 import io.idempotent.internal.call.Drivers;
 import io.idempotent.internal.deployment.BeanMethod;
 import io.idempotent.internal.deployment.Components;
@@ -217,12 +218,18 @@ public class IdempotencyRuntime {
                             + " through it, a rollback there loses work that is recorded as done. Let the call get"
                             + " its own connection from the DataSource; if it does, or uses JPA, nothing is wrong");
         }
-        return CallingComponent.around(
-                boundary,
-                () -> boundary == TransactionBoundary.REQUIRED
-                                && started().isAfterCommit().getAsBoolean()
-                        ? new OwnTransactions(transactions()).suspending(call)
-                        : call.call());
+        try {
+            return CallingComponent.around(
+                    boundary,
+                    () -> boundary == TransactionBoundary.REQUIRED
+                                    && started().isAfterCommit().getAsBoolean()
+                            ? new OwnTransactions(transactions()).suspending(call)
+                            : call.call());
+        } catch (Exception failure) {
+            // An attempt explains its own failure, but a call without a key and the commit of a batch have no attempt.
+            SecondDatasource.explain(failure, warnings);
+            throw failure;
+        }
     }
 
     CallFactory callFactory() {

@@ -18,7 +18,6 @@ import jakarta.interceptor.InvocationContext;
 import io.idempotent.Durability;
 import io.idempotent.IdempotencyException;
 import io.idempotent.Idempotent;
-import io.idempotent.internal.attempt.SecondDatasource;
 import io.idempotent.internal.call.CallDriver.Caller;
 import io.idempotent.internal.call.CallDriver.Invocation;
 import io.idempotent.internal.call.Drivers;
@@ -133,15 +132,10 @@ public class OutsideInterceptor implements Serializable {
 
     private @Nullable Object withoutKey(Operation operation, InvocationContext invocation, boolean isRequest)
             throws Exception {
-        try {
-            return InvocationState.proceedWithoutKey(
-                    runtime,
-                    invocation,
-                    runtime.drivers().http().keyless(operation, caller(operation, invocation), isRequest));
-        } catch (Exception failure) {
-            SecondDatasource.explain(failure, operation.warnings());
-            throw failure;
-        }
+        return InvocationState.proceedWithoutKey(
+                runtime,
+                invocation,
+                runtime.drivers().http().keyless(operation, caller(operation, invocation), isRequest));
     }
 
     private static Caller caller(Operation operation, InvocationContext invocation) {

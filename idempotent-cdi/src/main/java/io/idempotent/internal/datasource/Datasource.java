@@ -63,7 +63,9 @@ public final class Datasource {
 
     /** Starts to check whether the database responds, unless the previous check is still running. */
     synchronized Future<?> probe(Executor threads) {
-        if (last.end().isDone() && tables.isPresent()) {
+        if (last.end().isDone()
+                && databases instanceof OneDatabase one
+                && one.ifOpen().isPresent()) {
             last = new Probe(CompletableFuture.runAsync(this::check, threads), System.nanoTime());
         }
         return last.end();

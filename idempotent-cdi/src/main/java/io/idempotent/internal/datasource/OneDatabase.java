@@ -226,9 +226,14 @@ public final class OneDatabase extends LazyDatabase implements Databases {
                 Message.MISSING_TABLES,
                 "idempotent.schema",
                 "the application has started, but tables of the library are missing. Until they exist, calls that need them are"
-                        + " rejected as unavailable and readiness is down. Add the library's DDL scripts to your migrations, or set"
+                        + " rejected as unavailable" + readiness()
+                        + ". Add the library's DDL scripts to your migrations, or set"
                         + " idempotent.schema=create for a user who may create tables. "
                         + String.join("; ", problems)));
+    }
+
+    private String readiness() {
+        return peers.tolerateOutage() ? "" : " and readiness is down";
     }
 
     private Problem failed(List<String> problems) {
@@ -236,6 +241,6 @@ public final class OneDatabase extends LazyDatabase implements Databases {
                 Message.DATABASE_CHECKS_FAILED,
                 name.place(),
                 "the database has not passed its startup checks. Until it does, calls that need it are rejected as unavailable"
-                        + (peers.tolerateOutage() ? ". " : " and readiness is down. ") + String.join("; ", problems));
+                        + readiness() + ". " + String.join("; ", problems));
     }
 }

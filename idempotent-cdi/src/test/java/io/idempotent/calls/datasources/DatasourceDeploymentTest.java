@@ -17,8 +17,10 @@ import java.util.concurrent.Callable;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Stereotype;
+import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
 
+import io.idempotent.DocumentNumbers;
 import io.idempotent.Durability;
 import io.idempotent.Idempotency;
 import io.idempotent.IdempotencyDatasource;
@@ -210,6 +212,32 @@ class DatasourceDeploymentTest {
             assertThatThrownBy(application.bean(Idempotency.class).operation("unnamed")::build)
                     .hasMessageContaining("IDEMPOTENT-622");
             assertThat(log.warnings()).isEmpty();
+        }
+    }
+
+    @ApplicationScoped
+    static class Receipts {
+        @Inject
+        DocumentNumbers numbers;
+
+        @Transactional
+        @Idempotent(key = "#{id}")
+        @IdempotencyDatasource("loans")
+        public long issue(String id) {
+            loans.write(id);
+            return numbers.next("receipt");
+        }
+    }
+
+    @Test
+    void documentNumbers_comeFromTheDefaultDatasource() {
+        assertThatThrownBy(() -> Pools.start(NO_DEFAULT, Receipts.class))
+                .hasStackTraceContaining("IDEMPOTENT-621 " + Receipts.class.getName() + ": injects DocumentNumbers");
+
+        try (Application application = Pools.start(Map.of(), Receipts.class)) {
+            assertThat(application.bean(Receipts.class).issue("1")).isOne();
+            assertThat(books.count("idempotency_series WHERE series = 'receipt'"))
+                    .isOne();
         }
     }
 

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.Dependent;
 import jakarta.enterprise.inject.Produces;
+import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import jakarta.transaction.Transactional;
@@ -45,6 +46,9 @@ import io.idempotent.testkit.Deliveries;
 import io.idempotent.testkit.TestRecords;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import org.eclipse.microprofile.health.HealthCheck;
+import org.eclipse.microprofile.health.HealthCheckResponse;
+import org.eclipse.microprofile.health.Readiness;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -136,11 +140,19 @@ class SeveralDatasourcesTest {
         }
     }
 
+    @Dependent
+    static class Probes {
+        @Inject
+        @Readiness
+        HealthCheck readiness;
+    }
+
     @BeforeAll
     static void start() {
         Pools.open();
         try (LogBook log = LogBook.open()) {
-            application = Pools.start(Map.of("idempotent.reconcile.interval", "100ms"), Desk.class, Services.class);
+            application = Pools.start(
+                    Map.of("idempotent.reconcile.interval", "100ms"), Desk.class, Services.class, Probes.class);
             startup = Stream.concat(log.warnings().stream(), log.activity().stream())
                     .toList();
         }
@@ -163,6 +175,10 @@ class SeveralDatasourcesTest {
     private static void awaitState(String store, State state) {
         Eventually.holds(
                 BOUND, () -> application.bean(Monitoring.class).stores().get(store) == state);
+    }
+
+    private static HealthCheckResponse.Status readiness() {
+        return application.bean(Probes.class).readiness.call().getStatus();
     }
 
     private static IdempotencyRecords records() {
@@ -357,12 +373,15 @@ class SeveralDatasourcesTest {
 
     @Test
     void databaseThatIsDown_rejectsOnlyItsOwnCalls() throws Exception {
-        loans.goDown();
-        Pools.lending.goDown();
         try (LogBook log = LogBook.open()) {
+            loans.goDown();
+            Pools.lending.goDown();
             assertThatThrownBy(() -> desk.lend(id, () -> loans.write(id)))
                     .isInstanceOf(StoreUnavailableException.class);
-            assertThat(log.warnings()).anyMatch(line -> line.contains("datasource 'loans': the database failed"));
+            Eventually.holds(
+                    BOUND,
+                    () -> log.warnings().stream()
+                            .anyMatch(line -> line.contains("datasource 'loans': the database failed")));
         }
         Eventually.holds(BOUND, () -> gauge("idempotent.datasource.up") == 1);
 
@@ -371,9 +390,11 @@ class SeveralDatasourcesTest {
         assertThat(application.bean(Monitoring.class).stores())
                 .contains(entry("database", State.DEGRADED), entry("database:loans", State.DOWN));
         assertThatThrownBy(() -> find("lend")).isInstanceOf(IdempotencyException.class);
+        assertThat(readiness()).isEqualTo(HealthCheckResponse.Status.UP);
 
         books.goDown();
         awaitState("database", State.DOWN);
+        assertThat(readiness()).isEqualTo(HealthCheckResponse.Status.DOWN);
         assertThatThrownBy(() -> records().running(10)).isInstanceOf(IdempotencyException.class);
     }
 
