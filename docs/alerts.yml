@@ -21,15 +21,18 @@ groups:
         labels: { severity: ticket }
         annotations: { summary: "{{ $labels.idempotent_operation }}: a call paused for longer than its lease." }
       - alert: JobNotSucceeding
-        # The ranges bridge restarts. A job that has never succeeded counts from its first deployment.
-        # Allow more than two periods for a job that pauses, for example on weekends.
+        # The first line asks the database, so it holds for rare jobs and after a restart. The rest covers the jobs for which that
+        # metric is -1, such as those in Redis alone. It alerts after two periods without a success, which Prometheus must retain.
         expr: >
-          time() - (
-            max by (idempotent_operation) (max_over_time(idempotent_job_last_success_seconds[10w]))
-            or min by (idempotent_operation) (min_over_time(timestamp(idempotent_job_period_seconds)[10w:1h])))
-          > 2 * max by (idempotent_operation) (idempotent_job_period_seconds) + 300
+          max by (idempotent_operation) (idempotent_job_overdue) > 0
+          or (time() - (
+              max by (idempotent_operation) (max_over_time(idempotent_job_last_success_seconds[10w]))
+              or min by (idempotent_operation) (min_over_time(timestamp(idempotent_job_period_seconds)[10w:1h])))
+            > 2 * max by (idempotent_operation) (max_over_time(idempotent_job_period_seconds[10w])) + 300
+            unless max by (idempotent_operation) (idempotent_job_overdue) >= 0)
+        for: 5m
         labels: { severity: ticket }
-        annotations: { summary: "{{ $labels.idempotent_operation }}: no node has completed the job for two periods." }
+        annotations: { summary: "{{ $labels.idempotent_operation }}: the job was due, and no node has completed it." }
       - alert: RedisDown
         expr: min(idempotent_redis_up) == 0
         for: 10m

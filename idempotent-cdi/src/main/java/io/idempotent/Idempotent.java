@@ -335,13 +335,16 @@ public @interface Idempotent {
     String retention() default "";
 
     /**
-     * Runs a scheduled method at most once per period across all nodes. Without it, every node of a cluster would run
-     * the job when its own timer fires. Set the period to the timer's interval. By default, the other calls within a
-     * period return without running the method.
+     * Runs a scheduled method once per tick or per period across all nodes. Without it, every node of a cluster would
+     * run the job when its own timer fires. By default, the other calls return without running the method. Two runs
+     * never overlap, unless the first run exceeds {@link #maximumHold()}.
      *
-     * <p>A timer may fire early by a tenth of the period, but by at most 15 seconds. If an EJB timer or Quarkus's
-     * scheduler fires late, the period starts at the scheduled time. Two runs never overlap, unless the first run
-     * exceeds {@link #maximumHold()}.
+     * <p>With {@code "schedule"}, a run blocks the job until just before the next tick of its EJB timer or Quarkus
+     * trigger. A call that comes from neither, or from a single-action timer, is rejected with
+     * {@link Refusal#INVALID_OPERATION}.
+     *
+     * <p>With a duration, a run blocks the job for that time. The next run may start early by a tenth of the duration,
+     * but by at most 15 seconds.
      *
      * <p>If a run fails or its node crashes, the next call runs the job, so no {@link #recovery()} is needed. A checked
      * exception also rolls back a transaction that the method began, unless {@code dontRollbackOn} or
@@ -350,7 +353,7 @@ public @interface Idempotent {
      * <p>The method needs a {@link #key()} only if it has parameters other than those that the scheduler passes. Each
      * key has its own period. Do not set {@link #retention()}, because the record expires when the next run is due.
      *
-     * @return a duration of at least 1 second. The default is no period
+     * @return {@code "schedule"}, or a duration of at least 1 second. The default is no period
      */
     @Nonbinding
     String period() default "";

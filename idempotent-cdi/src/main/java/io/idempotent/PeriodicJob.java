@@ -11,10 +11,10 @@ import java.util.Optional;
  * has a {@link Idempotent#period()}. All times come from the database's clock.
  *
  * @param operation the operation's name
- * @param period the operation's period
+ * @param period the operation's period. With {@code period = "schedule"}, it is the time from the last run to the next tick, or zero if that is unknown
  * @param state whether the job is on time
  * @param lastRun when the last run started, whether or not that run succeeded
- * @param nextDue the earliest time at which the job runs again; empty while the job is running
+ * @param nextDue the earliest time at which the job runs again, which is not before its timer's next tick. It is empty while the job is running, after its timer's last tick, and if an operator has released a job that follows its schedule
  * @param record the record of the last run, with the tenant, the key and the id for {@link IdempotencyRecords#runAgain}
  */
 public record PeriodicJob(
@@ -27,7 +27,7 @@ public record PeriodicJob(
 
     /** Describes whether a job is on time. The constants are ordered by urgency, the most urgent first. */
     public enum State {
-        /** The last run failed or crashed, or the next run is late by more than a minute or more than the period. */
+        /** The last run failed or crashed, or the next run is late by more than a minute or more than a fixed period. */
         OVERDUE,
         /** The job is running, and its lease has not expired. */
         RUNNING,

@@ -401,6 +401,8 @@ public final class OutcomeRecorder {
         stages.finished(attempt);
         if (outcome == Outcome.EXECUTED && attempt.call().definition().hasPeriod()) {
             ticks.succeeded(attempt);
+        } else if (outcome == Outcome.FREED && attempt.call().definition().hasPeriod()) {
+            ticks.failed(attempt);
         }
         events.ended(attempt, outcome, committedType.or(() -> thrownType));
         running.remove(attempt);

@@ -5,183 +5,182 @@ package io.idempotent.internal.attempt;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import io.idempotent.StoreUnavailableException;
 import io.idempotent.internal.operation.Call;
-import io.idempotent.internal.operation.Definition;
+import io.idempotent.internal.operation.FixedPeriod;
 import io.idempotent.internal.operation.Period;
-import io.idempotent.internal.platform.Schedule;
+import io.idempotent.internal.result.RunNote;
+import io.idempotent.internal.settings.Durations;
 import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.store.JobStore;
+import io.idempotent.internal.store.JobStore.LastRun;
 import io.idempotent.internal.store.LayeredStore;
-import io.idempotent.internal.store.LruMaps;
-import io.idempotent.internal.store.StoreClock;
-import io.idempotent.spi.Digest;
-import io.idempotent.spi.Hold;
+import io.idempotent.internal.store.ProvisionalClaim;
+import io.idempotent.spi.Acquisition;
+import io.idempotent.spi.Transition;
 
 /**
- * Prevents a late run of a periodic job from blocking the next run. The record of a run blocks the job for one period,
- * so the record of a late run would still exist when the timer fires again. Thread-safe.
+ * Decides how long the record of a periodic job's run blocks the job. A <em>tick</em> is one firing of the job's timer.
+ * Thread-safe.
  *
- * <p>To avoid that, the period is counted from the time at which the run was due, and not from its actual start. That
- * correction is made if the timer fires at most once per period. Some timers do not report their interval, so a node
- * sees only at their next firing that the last run was late. This node then expires that run's record early. In this
- * class, a tick is one firing of the timer.
+ * <p>Before a call, {@link #plan} sets the retention of the record that the call may write. If the call finds the record
+ * of an earlier run, {@link #recheck} checks whether that record should still block it. {@link ScheduledRuns} has the
+ * rules for {@code period = "schedule"}, and {@link LateRuns} corrects a fixed period after a late run.
  */
 public final class Ticks {
-    private static final int MAX_KEYS = 1000;
-
-    private final LongSupplier ticker;
-    private final long origin;
-
-    private final Map<Digest, Tick> last = LruMaps.create(MAX_KEYS);
-
-    /**
-     * Describes the last time that the timer called a job with one key on this node. All times are measured from the
-     * start of this node, with the {@link StoreClock}.
-     *
-     * @param due when the call was due, if the timer's interval equals the period
-     * @param next when the timer fires next
-     * @param interval the time between two firings, as the timer declares it or as this node has measured it
-     */
-    private record Tick(Duration due, Optional<Duration> next, Optional<Duration> interval, Optional<Run> run) {}
-
-    /** A run that has succeeded, with the time at which its record expires. */
-    private record Run(Hold hold, Duration expiry) {}
+    private final ScheduledRuns scheduled;
+    private final LateRuns late;
+    private final Map<String, Duration> gaps = new ConcurrentHashMap<>();
 
     Ticks(LongSupplier ticker) {
-        this.ticker = ticker;
-        this.origin = ticker.getAsLong();
+        this.scheduled = new ScheduledRuns(ticker);
+        this.late = new LateRuns(ticker);
     }
 
     /**
-     * Returns the call of a periodic job, with a shorter retention if the timer fired late, so that its record does not
-     * block the next run. This method may wait for the store.
+     * Returns the call of a periodic job with the retention that ends when the next run is due. This method may wait
+     * for the store.
+     *
+     * @throws io.idempotent.IdempotencyException if the job follows its schedule, and no timer has made the call
      */
     public Call plan(Call call) {
-        Period period = call.definition().period().orElseThrow();
-        Duration now = Duration.ofNanos(StoreClock.now(call.operation().store(), ticker) - origin);
-        Schedule schedule = call.schedule();
-        Optional<Tick> before = Optional.ofNullable(last.get(call.digest()));
-        Optional<Duration> next = schedule.untilNext().map(now::plus);
-        Optional<Duration> interval =
-                schedule.interval().or(() -> before.flatMap(tick -> observedInterval(tick, next, period)));
-        if (interval.filter(known -> known.compareTo(period.length()) < 0).isPresent()) {
-            last.put(call.digest(), new Tick(now, next, interval, Optional.empty()));
-            return call;
-        }
-        boolean isTimer = interval.filter(known -> next.isPresent() || known.equals(period.length()))
-                .isPresent();
-        before.ifPresent(tick -> endLatePeriod(call, period, tick, now, isTimer));
-        Duration delay = schedule.untilNext()
-                .map(untilNext -> delay(call, period, untilNext, interval.orElse(period.length())))
-                .orElseGet(() -> before.map(tick -> apparentDelay(period, now.minus(tick.due())))
-                        .orElse(Duration.ZERO));
-        Duration due = now.minus(delay);
-        last.put(call.digest(), new Tick(due, next, interval, Optional.empty()));
-        return next.isPresent() && interval.isPresent()
-                ? call.retainedFor(period.spacing().minus(delay))
-                : call;
+        return fixedPeriod(call).map(period -> late.plan(call, period)).orElseGet(() -> scheduled.plan(call));
     }
 
     /**
-     * Remembers a run of a job whose success is stored, so that its record can be expired if the run proves to be late.
+     * Returns the store's reply to a call, unless the call is a job that has found the record of a run whose period is
+     * over. This method then makes that record expire, and asks the store again. Such a record remains after a change of
+     * the schedule or period, or if this node's clock is ahead.
+     *
+     * @param ask reserves or claims the key
+     * @param claims whether {@code ask} works in the caller's transaction
      */
-    void succeeded(Attempt attempt) {
-        Run run = new Run(attempt.hold(), attempt.call().retention().plusNanos(attempt.acquiredAt() - origin));
-        last.computeIfPresent(
-                attempt.call().digest(),
-                (digest, tick) -> new Tick(tick.due(), tick.next(), tick.interval(), Optional.of(run)));
+    public Acquisition recheck(Call call, Acquisition reply, Supplier<Acquisition> ask, boolean claims) {
+        if (!(reply instanceof Acquisition.Succeeded found)
+                || !call.definition().hasPeriod()
+                || ProvisionalClaim.timeOf(found.outcome()).isPresent()
+                || !mayBeOver(call, found)) {
+            return reply;
+        }
+        Transition expired = jobStore(call)
+                .map(store -> store.expireIf(call.digest(), run -> isOver(call, run), claims))
+                .orElse(Transition.NOT_OWNER);
+        if (expired.isUnavailable()) {
+            return Acquisition.unavailable(expired.cause().orElseThrow());
+        }
+        return expired == Transition.APPLIED ? ask.get() : reply;
     }
 
     /**
-     * Measures the timer's interval. Each call of the job reports when the timer fires next, and the interval is the
-     * difference between two consecutive reports. A difference near zero is ignored, because it comes from a retry of
-     * the same firing. A difference longer than the job's period is ignored, too, because the timer has then skipped a
-     * firing.
+     * Returns whether it is worth reading the record again, together with its exact age. That is not so for most
+     * duplicates, whose record has a {@link RunNote} that fits the call.
      */
-    private static Optional<Duration> observedInterval(Tick before, Optional<Duration> next, Period period) {
-        return before.next()
-                .flatMap(earlier -> next.map(later -> later.minus(earlier)))
-                .filter(step -> step.compareTo(period.tolerance()) > 0)
-                .map(step -> period.fits(step, 1) ? period.length() : step)
-                .filter(step -> step.compareTo(period.length()) <= 0)
-                .or(before::interval);
+    private boolean mayBeOver(Call call, Acquisition.Succeeded found) {
+        return RunNote.in(found.outcome()).isEmpty()
+                || isOver(call, new LastRun(found.outcome(), found.remainingRetention(), Optional.empty()));
     }
 
-    /**
-     * Returns how late this call of a periodic job is. The caller shortens the retention of the job's record by that
-     * delay, so that the record expires when the next run is due.
-     */
-    private static Duration delay(Call call, Period period, Duration untilNext, Duration interval) {
-        // If the timer is about to fire (within the period's tolerance), this call is treated as a slightly early run
-        // for that firing. So this run blocks the job until the timer fires the time after that.
-        Duration overdue = period.tolerance().minus(untilNext);
-        Duration left = overdue.isNegative()
-                ? untilNext
-                : untilNext.plus(interval.multipliedBy(overdue.dividedBy(interval) + 1));
-        Duration delay = period.length().minus(left);
-        if (call.schedule().isCalendar()) {
-            return period.isLongDay(left) ? delay : Definition.longer(delay, Duration.ZERO);
+    private boolean isOver(Call call, LastRun run) {
+        Optional<RunNote> note = RunNote.in(run.outcome());
+        Optional<Duration> age =
+                run.age().or(() -> note.map(known -> known.retention().minus(run.remaining())));
+        Optional<FixedPeriod> period = fixedPeriod(call);
+        if (age.isEmpty()) {
+            warnIfBlocksNextRun(call, period, run.remaining());
+            return false;
         }
-        if (delay.compareTo(period.tolerance().dividedBy(10)) <= 0) {
-            return Duration.ZERO;
-        }
-        // This call is late, so its period is counted from a time in the past. But interval timers fire at different
-        // times on each node, and another node may have run the job last. Go back no further than the expiry of that
-        // run's record, so that the two periods do not overlap.
-        return jobStore(call)
-                .flatMap(store -> store.sinceExpiry(call.digest()))
-                .filter(since -> since.compareTo(delay) < 0)
-                .map(since -> Definition.longer(since, Duration.ZERO))
-                .orElse(delay);
+        return period.map(fixed -> isOfLongerPeriod(fixed, age.get(), run.remaining()))
+                .orElseGet(() -> scheduled.isOver(call, note, age.get(), run.remaining()));
     }
 
-    /**
-     * Estimates how late a job's call is if the timer's schedule is unknown. The timer is assumed to fire once per
-     * period. So the delay is what remains of the time since the previous call was due, after all whole periods are
-     * subtracted.
-     */
-    private static Duration apparentDelay(Period period, Duration sinceLast) {
-        long periods = sinceLast.plus(period.tolerance()).dividedBy(period.length());
-        return periods < 1 || period.fits(sinceLast, periods)
-                ? Duration.ZERO
-                : sinceLast.minus(period.length().multipliedBy(periods));
+    /** Returns whether a record was written under a longer period, and the current period has passed since its run. */
+    private static boolean isOfLongerPeriod(FixedPeriod period, Duration age, Duration remaining) {
+        Duration retention = age.plus(remaining);
+        return age.compareTo(period.spacing()) >= 0
+                && retention.compareTo(period.length()) > 0
+                && !period.isLongDay(retention);
     }
 
-    /**
-     * Expires the record of the job's previous run on this node early if that run started late. The record would
-     * otherwise outlast the period in which the run was due, and block or delay the current call. Logs a warning if the
-     * record cannot be expired and blocks a call that is on time.
-     */
-    private static void endLatePeriod(Call call, Period period, Tick before, Duration now, boolean isTimer) {
-        Duration sinceDue = now.minus(before.due());
-        boolean isNextPeriod = sinceDue.compareTo(period.spacing()) >= 0
-                || (period.isShortDay(sinceDue) && call.schedule().interval().isEmpty());
-        if (before.run().isEmpty() || !isNextPeriod) {
-            return;
-        }
-        Run run = before.run().get();
-        boolean blocks = run.expiry().compareTo(now) > 0;
-        boolean delays = run.expiry().compareTo(before.due().plus(period.length())) > 0;
-        if (isTimer
-                && (blocks || delays)
-                && jobStore(call).filter(store -> store.expire(run.hold())).isPresent()) {
-            return;
-        }
-        if (blocks && (isTimer || period.fits(sinceDue, 1) || period.isShortDay(sinceDue))) {
+    /** Warns of a record that will block the next run, too, but must stay because its age is unknown. */
+    private static void warnIfBlocksNextRun(Call call, Optional<FixedPeriod> period, Duration remaining) {
+        boolean blocks = period.map(fixed -> remaining.compareTo(fixed.length()) > 0 && !fixed.isLongDay(remaining))
+                .or(() -> call.schedule()
+                        .untilNext()
+                        .map(left -> left.compareTo(Duration.ZERO) > 0 && remaining.compareTo(left) > 0))
+                .orElse(false);
+        if (blocks) {
             call.operation()
                     .warnings()
-                    .each(
-                            Message.SKIPPED_AFTER_LATE_RUN,
-                            "a punctual call is skipped, because the last run started late, or the clocks changed."
-                                    + " Put @Idempotent on the method that has @Schedule or @Scheduled, or shorten"
-                                    + " 'period' by the longest delay");
+                    .once(
+                            Message.RECORD_OF_UNKNOWN_AGE,
+                            "the record of an earlier run blocks the job for another " + readable(remaining)
+                                    + ", which is beyond its next run, and the store does not know when that run began."
+                                    + " To apply a changed period or schedule at once, give the operation another name");
         }
     }
 
-    private static Optional<JobStore> jobStore(Call call) {
+    /** Takes note of a run whose success is stored, and warns if its record will block the timer's next tick. */
+    void succeeded(Attempt attempt) {
+        Call call = attempt.call();
+        Optional<Duration> untilNext = call.schedule().untilNext().filter(left -> left.compareTo(Duration.ZERO) > 0);
+        if (call.definition().followsSchedule()) {
+            scheduled.succeeded(call);
+            untilNext.ifPresent(gap -> gaps.put(attempt.operationName(), gap));
+            return;
+        }
+        late.succeeded(attempt);
+        untilNext
+                .filter(left -> call.retention().compareTo(left) > 0)
+                .ifPresent(left -> attempt.warnings()
+                        .once(
+                                Message.SKIPPED_AFTER_LATE_RUN,
+                                "a run blocks the job for " + readable(call.retention()) + " (period = "
+                                        + Durations.format(
+                                                fixedPeriod(call).orElseThrow().length())
+                                        + "), but its timer fires again after " + readable(left)
+                                        + ", so that tick can be skipped. To run once per tick, set period ="
+                                        + " \"schedule\". If the job is meant to skip ticks, suppress this warning"));
+    }
+
+    /** Takes note of a run that has released its key, so that the next call runs. */
+    void failed(Attempt attempt) {
+        late.failed(attempt.call());
+    }
+
+    /**
+     * Returns the time from the last successful run on this node to its timer's next tick, by operation. Only jobs that
+     * follow their schedule are listed.
+     */
+    public Map<String, Duration> gaps() {
+        return Map.copyOf(gaps);
+    }
+
+    /** Formats a measured time, for example as {@code 13d 23h 59m}. A time below ten seconds keeps its milliseconds. */
+    private static String readable(Duration time) {
+        if (time.toSeconds() < 10) {
+            return Durations.format(Duration.ofMillis(time.toMillis()));
+        }
+        Duration rounded = time.plusMillis(500);
+        return Stream.of(
+                        rounded.toDays() + "d",
+                        rounded.toHoursPart() + "h",
+                        rounded.toMinutesPart() + "m",
+                        rounded.toSecondsPart() + "s")
+                .filter(part -> !part.startsWith("0"))
+                .collect(Collectors.joining(" "));
+    }
+
+    private static Optional<FixedPeriod> fixedPeriod(Call call) {
+        return call.definition().period().flatMap(Period::fixed);
+    }
+
+    static Optional<JobStore> jobStore(Call call) {
         try {
             return LayeredStore.innermost(call.operation().store()) instanceof JobStore store
                     ? Optional.of(store)

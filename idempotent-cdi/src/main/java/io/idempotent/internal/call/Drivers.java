@@ -13,6 +13,7 @@ import io.idempotent.internal.attempt.JoinedCalls;
 import io.idempotent.internal.attempt.OutcomeRecorder;
 import io.idempotent.internal.attempt.Renewals;
 import io.idempotent.internal.attempt.RunningCalls;
+import io.idempotent.internal.attempt.Ticks;
 import io.idempotent.internal.attempt.UnreleasedKeys;
 import io.idempotent.internal.operation.Operation;
 import io.idempotent.internal.state.Transaction;
@@ -25,6 +26,7 @@ import io.idempotent.internal.state.Transaction;
 public final class Drivers {
     private final Gate gate;
     private final RunningCalls running;
+    private final Ticks ticks;
     private final SyncDriver sync;
     private final AsyncDriver async;
     private final HttpDriver http;
@@ -64,12 +66,17 @@ public final class Drivers {
         renewals.afterEachRound(unreleased::retry);
         OutcomeRecorder recorder = new OutcomeRecorder(renewals, background, events, unreleased);
         this.running = recorder.running();
+        this.ticks = recorder.ticks();
         renewals.afterEachRound(running::dropAbandoned);
         this.gate = new Gate(transactions, renewals, waiting, new RecordReads(background), ticker, events, recorder);
         this.sync = new SyncDriver(transactions, gate, recorder, events, joinedCalls);
         this.async = new AsyncDriver(transactions, gate, recorder, events, joinedCalls, background);
         this.http = new HttpDriver(transactions, gate, recorder, events, sync, async);
         this.batches = () -> new BatchDriver(transactions, gate, recorder, events, sync);
+    }
+
+    public Ticks ticks() {
+        return ticks;
     }
 
     public RunningCalls running() {

@@ -372,7 +372,8 @@ final class Gate {
         }
     }
 
-    private Decision claimed(Call call, Transaction transaction, Acquisition reply, long askedAt) {
+    private Decision claimed(Call call, Transaction transaction, Acquisition first, long askedAt) {
+        Acquisition reply = recorder.ticks().recheck(call, first, () -> claimAgain(call, Optional.empty()), true);
         if (reply instanceof Acquisition.Acquired acquired) {
             Attempt attempt = new Attempt(call, acquired.hold(), ticker, askedAt);
             attempt.report(AttemptState::claimed);
@@ -395,9 +396,10 @@ final class Gate {
 
     private Acquisition ask(Call call, Entry entry, Optional<Transaction> transaction, Owner owner, long askedAt) {
         recorder.awaitEnd(call);
-        Acquisition first = SkipCheck.appliesTo(call)
+        Supplier<Acquisition> asking = () -> SkipCheck.appliesTo(call)
                 ? SkipCheck.ask(call, recorder.unreleased(), store -> acquire(store, call, owner))
                 : acquire(call.operation().store(), call, owner);
+        Acquisition first = recorder.ticks().recheck(call, asking.get(), asking, false);
         if (transaction.isPresent()) {
             return waitsInTransaction(call, entry, first)
                     ? awaitIn(transaction.get(), call, first, false, released -> askAgain(call, askedAt))

@@ -36,6 +36,7 @@ import io.idempotent.internal.deployment.DefinitionCheck;
 import io.idempotent.internal.deployment.OverrideCheck;
 import io.idempotent.internal.monitoring.ActivityLog;
 import io.idempotent.internal.monitoring.Instrument;
+import io.idempotent.internal.monitoring.JobMetrics;
 import io.idempotent.internal.monitoring.Metrics;
 import io.idempotent.internal.monitoring.MicrometerMetrics;
 import io.idempotent.internal.monitoring.NodeMonitoring;
@@ -224,9 +225,11 @@ record Bootstrap(
                 settings.usesMicrometer() && ServerLookup.hasClass("io.micrometer.core.instrument.MeterRegistry")
                         ? MicrometerMetrics.of(server, telemetry.isPresent())
                         : Optional.empty();
-        Metrics metrics = new Metrics(operations.byName(), CLOCK);
+        IdempotencyRecords records = new DatasourceRecords(datasources, status);
+        JobMetrics jobMetrics = new JobMetrics(operations.byName(), CLOCK, System::nanoTime);
         if (telemetry.isPresent() || micrometer.isPresent()) {
-            monitors.add(metrics);
+            monitors.add(jobMetrics);
+            jobMetrics.startOn(background, records);
         }
         EventPublisher events = server.events(monitors, micrometer);
         Optional<ReconciliationJob> reconciliation = stores.memory()
@@ -246,17 +249,6 @@ record Bootstrap(
                 settings.waiting().maxCalls().orElseGet(() -> RequestThreads.maxWaiting(application.server())),
                 Bootstrap::pause,
                 System::nanoTime);
-        List<Instrument> instruments = new ArrayList<>(metrics.instruments(
-                () -> reconciliation.map(ReconciliationJob::inDoubt).orElseGet(status::inDoubtAtLastRound),
-                waiting,
-                renewals,
-                stores.redis()));
-        instruments.addAll(status.instruments(operations.byName().keySet()));
-        telemetry.ifPresent(present -> resources.addAll(present.observe(instruments)));
-        micrometer.ifPresent(present -> {
-            resources.add(present);
-            present.observe(instruments, background);
-        });
         Optional<HttpBridge> requests = server.bean(HttpBridge.class);
         Drivers drivers = new Drivers(
                 ServerTransactions.of(server),
@@ -266,6 +258,19 @@ record Bootstrap(
                 System::nanoTime,
                 events,
                 () -> requests.flatMap(HttpBridge::joinedCalls));
+        List<Instrument> instruments = new ArrayList<>(new Metrics(CLOCK)
+                .instruments(
+                        () -> reconciliation.map(ReconciliationJob::inDoubt).orElseGet(status::inDoubtAtLastRound),
+                        waiting,
+                        renewals,
+                        stores.redis()));
+        instruments.addAll(status.instruments(operations.byName().keySet()));
+        instruments.addAll(jobMetrics.instruments(drivers.ticks()::gaps));
+        telemetry.ifPresent(present -> resources.addAll(present.observe(instruments)));
+        micrometer.ifPresent(present -> {
+            resources.add(present);
+            present.observe(instruments, background);
+        });
         GracefulShutdown shutdown =
                 new GracefulShutdown(drivers.running(), settings.shutdownTimeout(), settings.shutdownAwaitsAllCalls());
         resources.add(0, shutdown);
@@ -276,7 +281,7 @@ record Bootstrap(
                 new Secrets(stores.secrets(), Bootstrap::pause),
                 stores,
                 databases.map(all -> series -> next(all, series)),
-                new DatasourceRecords(datasources, status),
+                records,
                 report,
                 monitoring,
                 () -> micrometer.ifPresent(present -> present.applicationStarted()),

@@ -177,7 +177,11 @@ final class StartupReport {
                         Arrays.stream(method.getParameters())
                                 .filter(parameter -> parameter.isAnnotationPresent(IdempotencyKey.class))
                                 .map(parameter -> "@IdempotencyKey " + parameter.getName()),
-                        definition.period().stream().map(period -> "once per " + period.length()))
+                        definition.period().stream()
+                                .map(period -> "once per "
+                                        + period.fixed()
+                                                .map(fixed -> fixed.length().toString())
+                                                .orElse("tick")))
                 .flatMap(parts -> parts)
                 .collect(Collectors.joining(", "));
     }

@@ -13,6 +13,7 @@ import io.idempotent.IdempotencyKey;
 import io.idempotent.internal.key.KeyTemplate;
 import io.idempotent.internal.key.SchedulerArguments;
 import io.idempotent.internal.operation.Definition;
+import io.idempotent.internal.platform.Schedulers;
 import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.types.ClassFile;
 
@@ -31,8 +32,17 @@ final class FireTimeCheck {
     private FireTimeCheck() {}
 
     static void check(BeanMethod method, Definition definition, KeyTemplate keys, DefinitionCheck check) {
+        // The deployment descriptor can declare a timer for any method of an EJB.
+        check.rejectIf(
+                definition.followsSchedule() && !method.isEjb() && !Schedulers.reportsTicksTo(method.method()),
+                Message.NO_SCHEDULER,
+                "period = \"schedule\" needs the next tick, but no EJB timer or single Quarkus trigger calls the method."
+                        + " Pass the scheduler's Timer or ScheduledExecution as a parameter, or set 'period' to a duration");
+        boolean hasSeveralSchedules = definition.followsSchedule() && Schedulers.declaresSeveralTimers(method.method());
         check.warnIf(
-                definition.hasPeriod() && definition.key().isEmpty() && mayServeSeveralJobs(method.method()),
+                definition.hasPeriod()
+                        && definition.key().isEmpty()
+                        && (hasSeveralSchedules || mayServeSeveralJobs(method.method())),
                 Message.SEVERAL_TIMERS,
                 "the method may serve several timers, but has no key, so only one of them runs in each period. Add a key that"
                         + " names the job, such as key = \"#{timer.info}\", or a constant one if there is only one job");
@@ -52,7 +62,7 @@ final class FireTimeCheck {
                         differs && !definition.hasPeriod(),
                         Message.FIRE_TIME_KEY,
                         "the key reads a fire time that differs between nodes, as that of an interval trigger does, so every node"
-                                + " runs the job. Replace the key with 'period', such as period = \"PT5M\"");
+                                + " runs the job. Replace the key with 'period', such as period = \"schedule\" or period = \"PT5M\"");
     }
 
     /**

@@ -60,16 +60,16 @@ record Entry(
                 now + reservation.lease().toNanos());
     }
 
-    static Entry done(Optional<Reservation> reservation, Hold hold, Bytes outcome, long endsAt) {
+    static Entry done(Optional<Entry> before, Hold hold, Bytes outcome, long endsAt) {
         return new Entry(
                 hold.digest(),
                 hold.fingerprint(),
                 hold.owner(),
-                reservation,
+                before.flatMap(Entry::reservation),
                 Optional.of(outcome),
                 Optional.empty(),
                 0,
-                0,
+                before.map(Entry::reservedAtNanos).orElse(0L),
                 0,
                 endsAt);
     }
@@ -127,7 +127,7 @@ record Entry(
      */
     Entry foundDone(Bytes found, long now) {
         return done(
-                reservation,
+                Optional.of(this),
                 new Hold(digest, fingerprint, Owner.fresh(), OptionalLong.empty()),
                 found,
                 now + reservation.orElseThrow().retention().toNanos());

@@ -132,11 +132,7 @@ public final class MemoryStore implements IdempotencyStore, InDoubtRecords, Stor
                     hold.digest(),
                     completion
                             .outcome()
-                            .map(outcome -> Entry.done(
-                                    present.flatMap(Entry::reservation),
-                                    hold,
-                                    outcome,
-                                    after(completion.retention()))));
+                            .map(outcome -> Entry.done(present, hold, outcome, after(completion.retention()))));
         }
         return Transition.APPLIED;
     }
@@ -145,8 +141,7 @@ public final class MemoryStore implements IdempotencyStore, InDoubtRecords, Stor
     public synchronized Transition amendApart(Hold hold, Bytes outcome) {
         Optional<Entry> done =
                 present(hold.digest()).filter(entry -> entry.mayComplete(hold.owner()) && !entry.isUnfinished());
-        done.ifPresent(entry ->
-                entries.put(hold.digest(), Entry.done(entry.reservation(), hold, outcome, entry.endsAtNanos())));
+        done.ifPresent(entry -> entries.put(hold.digest(), Entry.done(done, hold, outcome, entry.endsAtNanos())));
         return done.isPresent() ? Transition.APPLIED : Transition.NOT_OWNER;
     }
 
@@ -277,10 +272,13 @@ public final class MemoryStore implements IdempotencyStore, InDoubtRecords, Stor
     }
 
     @Override
-    public synchronized Optional<Duration> sinceExpiry(Digest digest) {
+    public synchronized Optional<LastRun> lastRun(Digest digest) {
         return Optional.ofNullable(entries.get(digest))
-                .filter(entry -> !entry.isUnfinished())
-                .map(entry -> Duration.ofNanos(-entry.dueIn(now())));
+                .flatMap(entry -> entry.outcome()
+                        .map(outcome -> new LastRun(
+                                outcome,
+                                Duration.ofNanos(entry.dueIn(now())),
+                                entry.reservation().map(any -> Duration.ofNanos(now() - entry.reservedAtNanos())))));
     }
 
     @Override
@@ -289,6 +287,16 @@ public final class MemoryStore implements IdempotencyStore, InDoubtRecords, Stor
                 .filter(entry -> entry.owner().equals(hold.owner()) && !entry.isUnfinished())
                 .ifPresent(entry -> entries.remove(hold.digest()));
         return true;
+    }
+
+    @Override
+    public synchronized Transition expireIf(Digest digest, Predicate<LastRun> isOver, boolean inCallersTransaction) {
+        Optional<LastRun> run = lastRun(digest);
+        if (run.filter(isOver.negate()).isPresent()) {
+            return Transition.NOT_OWNER;
+        }
+        run.ifPresent(any -> entries.remove(digest));
+        return Transition.APPLIED;
     }
 
     @Override

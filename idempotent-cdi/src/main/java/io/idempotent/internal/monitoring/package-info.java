@@ -5,7 +5,7 @@
  * Provides metrics, traces, health checks and the activity log for operators. A class that needs an optional library is
  * loaded only if that library is present.
  *
- * <p>{@code Metrics} defines each metric as an {@code Instrument}, and {@code Telemetry} and {@code MicrometerMetrics}
+ * <p>{@code Metrics} and {@code JobMetrics} define each metric as an {@code Instrument}, and {@code Telemetry} and {@code MicrometerMetrics}
  * publish them. {@code NodeMonitoring} implements the public {@code Monitoring} interface from the events of calls and
  * a {@code StoreStatus}. {@code StoresHealth} turns that state into a readiness check, and {@code ActivityLog} logs the
  * startup and each call.

@@ -12,6 +12,7 @@ import java.util.function.UnaryOperator;
 import io.idempotent.WhenSucceeded;
 import io.idempotent.internal.platform.Schedule;
 import io.idempotent.internal.result.OutcomeFormat;
+import io.idempotent.internal.result.RunNote;
 import io.idempotent.internal.store.NoRecords;
 import io.idempotent.internal.store.ProvisionalClaim;
 import io.idempotent.internal.store.TransactionGuard;
@@ -256,6 +257,10 @@ public record Call(
     private Completion completion(Bytes outcome, Optional<String> failure) {
         return definition().whenSucceeded() == WhenSucceeded.RUN_AGAIN
                 ? Completion.FREE
-                : Completion.keep(operation.cipher().encrypt(digest, outcome), retention, failure);
+                : Completion.keep(operation.cipher().encrypt(digest, withNote(outcome)), retention, failure);
+    }
+
+    private Bytes withNote(Bytes outcome) {
+        return definition().hasPeriod() ? new RunNote(retention, RunNote.Tick.of(schedule)).addedTo(outcome) : outcome;
     }
 }

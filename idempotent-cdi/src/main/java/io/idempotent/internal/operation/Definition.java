@@ -165,6 +165,11 @@ public record Definition(
         return period.isPresent();
     }
 
+    /** Returns whether the operation is a job with {@code period = "schedule"}, which runs once per tick of its timer. */
+    public boolean followsSchedule() {
+        return period.filter(Period.OfSchedule.class::isInstance).isPresent();
+    }
+
     /** Returns whether the key comes from an HTTP request instead of the method's arguments. */
     public boolean isForRequests() {
         return !type.isFromArguments();
@@ -194,7 +199,7 @@ public record Definition(
                     lease,
                     TEN_YEARS,
                     LEASE_IS_LEAST);
-            Duration retention = period.map(Period::spacing)
+            Duration retention = period.map(Reader::retention)
                     .orElseGet(() -> duration(
                             "retention", declared.retention(), defaultRetention, lease, TEN_YEARS, LEASE_IS_LEAST));
             Duration retryAfter = duration(
@@ -263,7 +268,18 @@ public record Definition(
                         Message.PERIOD_CONFLICT,
                         "'period' cannot be combined with 'retention', since the record expires when the next run is due; remove 'retention'");
             }
-            return Optional.of(new Period(duration("period", declared.period(), DAY, SECOND, TEN_YEARS, "")));
+            return Optional.of(
+                    override("period").orElse(declared.period()).equalsIgnoreCase(Period.OfSchedule.NAME)
+                            ? new Period.OfSchedule()
+                            : new FixedPeriod(duration("period", declared.period(), DAY, SECOND, TEN_YEARS, "")));
+        }
+
+        /**
+         * Returns how long the record of a job's run is retained. A job that follows its schedule uses this time only
+         * after its timer's last tick; its other records expire just before the next tick.
+         */
+        private static Duration retention(Period period) {
+            return period.fixed().map(FixedPeriod::spacing).orElse(DAY);
         }
 
         /**
@@ -365,7 +381,8 @@ public record Definition(
             } catch (DateTimeParseException wrong) {
                 problem(
                         Message.INVALID_DURATION,
-                        "'" + member + "' must be a duration such as 500ms, 30s, 5m, 12h, 7d or PT30S");
+                        "'" + member + "' must be a duration such as 500ms, 30s, 5m, 12h, 7d or PT30S"
+                                + (member.equals("period") ? ", or \"schedule\"" : ""));
                 return Optional.empty();
             }
         }

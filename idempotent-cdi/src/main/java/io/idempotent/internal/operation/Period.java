@@ -3,6 +3,7 @@
 package io.idempotent.internal.operation;
 
 import java.time.Duration;
+import java.util.Optional;
 
 import io.idempotent.spi.Completion;
 
@@ -10,57 +11,17 @@ import io.idempotent.spi.Completion;
  * The period of a job that may run once per period for each key. The record of a run is retained until the next run is
  * due. A call that is still running holds its key like any other call.
  */
-public record Period(Duration length) {
+public sealed interface Period permits FixedPeriod, Period.OfSchedule {
 
-    private static final int TOLERANCE_SHARE = 10;
-
-    /**
-     * The upper limit of the tolerance, which is the time by which a job's next run may start before the period is
-     * over. The limit leaves enough room for a database that retains the previous run's record slightly longer than
-     * requested.
-     */
-    private static final Duration MAX_TOLERANCE = Duration.ofSeconds(15);
-
-    /** The amount by which a switch of daylight saving time lengthens or shortens a day. */
-    private static final Duration CLOCK_CHANGE = Duration.ofHours(1);
-
-    /**
-     * Returns the minimum time between the starts of two runs that are on time. It is slightly shorter than the period,
-     * so that a timer that fires a little early is not blocked.
-     */
-    public Duration spacing() {
-        return Definition.longer(length.minus(length.dividedBy(TOLERANCE_SHARE)), length.minus(MAX_TOLERANCE));
+    /** The period {@code "schedule"}, which lasts from one tick of the job's timer to the next. */
+    record OfSchedule() implements Period {
+        /** The value of the attribute {@code period} that selects this period. */
+        public static final String NAME = "schedule";
     }
 
-    /** Returns how long before the end of the period the job's next run may start. */
-    public Duration tolerance() {
-        return length.minus(spacing());
-    }
-
-    /** Returns whether a measured time equals the given number of periods, within the tolerance. */
-    public boolean fits(Duration time, long periods) {
-        return time.minus(length.multipliedBy(periods)).abs().compareTo(tolerance()) <= 0;
-    }
-
-    /**
-     * Returns whether the time until a calendar timer fires next is longer than the period only because daylight saving
-     * time ends in between, which adds an hour.
-     */
-    public boolean isLongDay(Duration untilNext) {
-        return isWholeDays()
-                && untilNext.compareTo(length) > 0
-                && untilNext.compareTo(length.plus(CLOCK_CHANGE).plus(tolerance())) <= 0;
-    }
-
-    /**
-     * Returns whether a measured time is one period that the start of daylight saving time has shortened by an hour.
-     */
-    public boolean isShortDay(Duration time) {
-        return isWholeDays() && fits(time.plus(CLOCK_CHANGE), 1);
-    }
-
-    private boolean isWholeDays() {
-        return length.equals(Duration.ofDays(length.toDays()));
+    /** Returns this period if it has a fixed length, and empty if it follows the job's schedule. */
+    default Optional<FixedPeriod> fixed() {
+        return this instanceof FixedPeriod period ? Optional.of(period) : Optional.empty();
     }
 
     /**
@@ -68,7 +29,7 @@ public record Period(Duration length) {
      * the moment of storing, but the job's period counts from the start of the run. The result is in whole milliseconds
      * and at least one, as stores require.
      */
-    public Completion remainder(Completion completion, Duration sinceStart) {
+    default Completion remainder(Completion completion, Duration sinceStart) {
         Duration left = Duration.ofMillis(Math.max(1, completion.retention().toMillis() - sinceStart.toMillis()));
         return completion
                 .outcome()

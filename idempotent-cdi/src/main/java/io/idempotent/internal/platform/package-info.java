@@ -7,7 +7,7 @@
  * <p>The classes are mostly independent, and other packages call them so that only this package has to recognize a
  * product. Optional APIs are used by reflection, or from a class that is loaded only if the API is present.
  * {@code Mutiny} makes that check for {@code Unis}, {@code CallersLoop} for {@code VertxContexts}, and
- * {@code Schedulers} for {@code EjbTimers}.
+ * {@code Schedulers} for {@code EjbTimers} and {@code QuarkusTriggers}.
  *
  * <p>Internal: may change any day.
  */

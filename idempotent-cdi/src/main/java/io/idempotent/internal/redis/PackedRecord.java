@@ -6,12 +6,16 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.OptionalLong;
+import java.util.UUID;
 import java.util.function.Predicate;
 
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Bytes;
+import io.idempotent.spi.Digest;
 import io.idempotent.spi.Fingerprint;
 import io.idempotent.spi.Hold;
+import io.idempotent.spi.Owner;
 import io.idempotent.spi.Transition;
 
 /**
@@ -114,6 +118,19 @@ final class PackedRecord {
                 : new Acquisition.Succeeded(
                         Bytes.of(Arrays.copyOfRange(present, FIXED + OWNER_PREFIX_LENGTH, present.length)),
                         Duration.ofMillis(Math.max(1, remaining)));
+    }
+
+    /**
+     * Returns a hold for the attempt that wrote a succeeded record. The owner id is only correct in its prefix, which
+     * is all that scripts compare in such a record.
+     */
+    static Hold holdOf(Digest digest, byte[] succeeded) {
+        long prefix = (long) ByteBuffer.wrap(succeeded).getInt(FIXED) << Integer.SIZE;
+        return new Hold(
+                digest,
+                new Fingerprint(Bytes.of(Arrays.copyOfRange(succeeded, 2, FIXED))),
+                new Owner(new UUID(prefix, 0)),
+                OptionalLong.empty());
     }
 
     /**

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
@@ -15,6 +16,7 @@ import java.util.function.Predicate;
 
 import io.idempotent.internal.redis.Scripts.Step;
 import io.idempotent.internal.settings.Settings;
+import io.idempotent.internal.store.JobStore;
 import io.idempotent.internal.store.RecordCache;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Bytes;
@@ -37,7 +39,7 @@ import org.redisson.client.RedisClient;
  * <p>This class never shuts its client down. The client may keep retrying after a caller has timed out, so a command
  * can run late, and can run twice.
  */
-public final class RedisStore implements IdempotencyStore, RecordCache, AutoCloseable {
+public final class RedisStore implements IdempotencyStore, RecordCache, JobStore, AutoCloseable {
 
     private final RedisSender sender;
     private final int renewalBatchSize;
@@ -147,6 +149,33 @@ public final class RedisStore implements IdempotencyStore, RecordCache, AutoClos
     @Override
     public Transition release(Hold hold) {
         return transition(scripts.release(hold));
+    }
+
+    /** Returns empty, because Redis deletes a record when it expires. */
+    @Override
+    public Optional<LastRun> lastRun(Digest digest) {
+        return Optional.empty();
+    }
+
+    @Override
+    public boolean expire(Hold hold) {
+        return transition(scripts.expire(hold)) == Transition.APPLIED;
+    }
+
+    @Override
+    public Transition expireIf(Digest digest, Predicate<LastRun> isOver, boolean inCallersTransaction) {
+        return execute(
+                scripts.read(digest),
+                reply -> {
+                    if (!(PackedRecord.inspection(reply, any -> true) instanceof Acquisition.Succeeded done)) {
+                        return Transition.APPLIED;
+                    }
+                    return isOver.test(new LastRun(done.outcome(), done.remainingRetention(), Optional.empty()))
+                            ? transition(scripts.expire(PackedRecord.holdOf(digest, (byte[]) reply.get(0))))
+                            : Transition.NOT_OWNER;
+                },
+                Transition::unavailable,
+                nothingWasWritten -> {});
     }
 
     @Override

@@ -78,6 +78,7 @@ final class Scripts {
                                 "release",
                                 "renew",
                                 "evict",
+                                "expire",
                                 "overwrite",
                                 "save-second",
                                 "find-second")
@@ -300,6 +301,10 @@ final class Scripts {
 
     Step release(Hold hold) {
         return transition("release", hold, List.of(PackedRecord.inProgress(hold), completed(hold, Bytes.empty())));
+    }
+
+    Step expire(Hold hold) {
+        return transition("expire", hold, List.of(PackedRecord.inProgress(hold), completed(hold, Bytes.empty())));
     }
 
     Step evict(Hold hold) {

@@ -21,7 +21,7 @@ import io.idempotent.spi.Bytes;
  * runs again.
  */
 public enum OutcomeKind {
-    /** The result was null. For a void method, the content is one zero byte. */
+    /** The result was null. For a void method, the content is one zero byte, which a {@link RunNote} may follow. */
     NOTHING(0, Outcome.EXECUTED),
     /** A result, as the codec wrote it. */
     RESULT(1, Outcome.EXECUTED),

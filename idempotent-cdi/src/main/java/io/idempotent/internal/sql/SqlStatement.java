@@ -129,8 +129,13 @@ public enum SqlStatement implements Sql {
             UPDATE {reservation} SET state = 'R', result = NULL, {released}
             WHERE {this_row} AND owner = :owner AND state NOT IN ('P', 'C', 'R', 'D')"""),
 
+    /** Reads the row of a periodic job if its last run has succeeded, with the time since that run began. */
+    LAST_RUN(Locks.NONE, """
+            SELECT owner, result, expires_at - {now} AS retention_left, {now} - reserved_at AS run_age
+            FROM {reservation} WHERE digest = :digest AND state NOT IN ('P', 'C', 'R', 'D')"""),
+
     /**
-     * Releases the row of a periodic job after a run that was late. Otherwise the row would outlast the start of the
+     * Releases the row of a periodic job after a late run or a change of its schedule. Otherwise the row would outlast the start of the
      * next run, which would be skipped as a duplicate. The row is found by its digest, because a run that has claimed
      * its key does not know the row's id.
      */

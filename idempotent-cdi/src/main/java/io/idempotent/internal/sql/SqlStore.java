@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.sql;
 
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -318,11 +319,9 @@ public final class SqlStore
     }
 
     @Override
-    public Optional<Duration> sinceExpiry(Digest digest) {
+    public Optional<LastRun> lastRun(Digest digest) {
         try {
-            return database.read(session -> database.dialect().read(session, digest))
-                    .filter(row -> row.state() == State.SUCCEEDED)
-                    .map(row -> Duration.ofMillis(-row.retentionLeft()));
+            return database.read(OwnedRun.of(digest)).map(OwnedRun::run);
         } catch (Exception failure) {
             RedactedSqlError.log(System.Logger.Level.DEBUG, "The last run of a job could not be read", failure);
             return Optional.empty();
@@ -337,6 +336,45 @@ public final class SqlStore
         } catch (Exception failure) {
             RedactedSqlError.log(System.Logger.Level.DEBUG, "The period of a job could not be ended", failure);
             return false;
+        }
+    }
+
+    @Override
+    public Transition expireIf(Digest digest, Predicate<LastRun> isOver, boolean inCallersTransaction) {
+        Session.SqlFunction<Session, Optional<OwnedRun>> read = OwnedRun.of(digest);
+        return orUnavailable(() -> {
+            Optional<OwnedRun> found = inCallersTransaction ? database.inCallersTransaction(read) : database.read(read);
+            if (found.isEmpty()) {
+                return Transition.APPLIED;
+            }
+            if (!isOver.test(found.get().run())) {
+                return Transition.NOT_OWNER;
+            }
+            Session.SqlFunction<Session, Transition> end = session -> {
+                session.update(
+                        SqlStatement.END_PERIOD,
+                        Parameters.of("digest", digest).and("owner", found.get().owner()));
+                return Transition.APPLIED;
+            };
+            return inCallersTransaction ? database.inCallersTransaction(end) : database.inNewTransaction(end);
+        });
+    }
+
+    /** The last run of a job, with the id of the attempt that made it. */
+    private record OwnedRun(Owner owner, LastRun run) {
+        static Session.SqlFunction<Session, Optional<OwnedRun>> of(Digest digest) {
+            return session -> session.first(SqlStatement.LAST_RUN, OwnedRun::read, Parameters.of("digest", digest));
+        }
+
+        private static OwnedRun read(ResultSet row) throws SQLException {
+            return new OwnedRun(
+                    Row.owner(row.getBytes("owner")),
+                    new LastRun(
+                            Optional.ofNullable(row.getBytes("result"))
+                                    .map(Bytes::of)
+                                    .orElseGet(Bytes::empty),
+                            Duration.ofMillis(row.getLong("retention_left")),
+                            Optional.of(Duration.ofMillis(row.getLong("run_age")))));
         }
     }
 

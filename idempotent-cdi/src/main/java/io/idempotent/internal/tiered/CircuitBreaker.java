@@ -18,6 +18,7 @@ import io.idempotent.internal.background.DaemonThreads;
 import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.settings.Warnings;
+import io.idempotent.internal.store.JobStore;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Completion;
@@ -35,7 +36,7 @@ import io.idempotent.spi.Transition;
  * unavailable, until a later probe succeeds. An application's call is never used as a probe. The breaker logs one
  * message when an outage begins, and one when it ends. Thread-safe.
  */
-public final class CircuitBreaker implements IdempotencyStore, AutoCloseable {
+public final class CircuitBreaker implements IdempotencyStore, JobStore, AutoCloseable {
     private static final System.Logger LOG = System.getLogger("io.idempotent");
 
     private final IdempotencyStore store;
@@ -234,6 +235,24 @@ public final class CircuitBreaker implements IdempotencyStore, AutoCloseable {
     @Override
     public Transition release(Hold hold) {
         return recorded(store.release(hold));
+    }
+
+    @Override
+    public Optional<LastRun> lastRun(Digest digest) {
+        return store instanceof JobStore jobs && isClosed() ? jobs.lastRun(digest) : Optional.empty();
+    }
+
+    @Override
+    public boolean expire(Hold hold) {
+        return store instanceof JobStore jobs && isClosed() && jobs.expire(hold);
+    }
+
+    /** Sends the command whatever the breaker's state, because the store has just replied to the same call. */
+    @Override
+    public Transition expireIf(Digest digest, Predicate<LastRun> isOver, boolean inCallersTransaction) {
+        return store instanceof JobStore jobs
+                ? recorded(jobs.expireIf(digest, isOver, inCallersTransaction))
+                : Transition.NOT_OWNER;
     }
 
     private Transition recorded(Transition reply) {

@@ -4,6 +4,7 @@ package io.idempotent.calls.jobs;
 
 import java.lang.reflect.Proxy;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -11,6 +12,7 @@ import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
+import jakarta.ejb.ScheduleExpression;
 import jakarta.ejb.Timer;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -84,6 +86,12 @@ class PeriodInDatabaseTest {
         @Transactional
         @Idempotent(key = "#{job}", period = "PT1H")
         public void timeout(String job, Timer timer) throws Exception {
+            ledger.add(job);
+        }
+
+        @Transactional
+        @Idempotent(key = "#{job}", period = "schedule")
+        public void onSchedule(String job, Timer timer) throws Exception {
             ledger.add(job);
         }
 
@@ -176,6 +184,86 @@ class PeriodInDatabaseTest {
             Thread.sleep(2);
         }
         assertThat(rows(job)).isEqualTo(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void changedSchedule_appliesAtOnce_unlessItFiresWithTheOldOne(boolean claims) throws Exception {
+        String job = UUID.randomUUID().toString();
+        Timer daily = StubTimers.calendar(new ScheduleExpression(), Duration.ofDays(1));
+        Timer hourly = StubTimers.calendar(new ScheduleExpression().hour("*"), Duration.ofHours(1));
+        timer(claims, () -> jobs().onSchedule(job, daily)).take();
+        // The run now begins in the future, so that a slow machine cannot separate the two calls.
+        letPass(job, Duration.ofMinutes(-10));
+        timer(claims, () -> jobs().onSchedule(job, hourly)).take();
+        assertThat(rows(job)).isEqualTo(1);
+
+        letPass(job, Duration.ofHours(1));
+        for (int node = 0; node < 2; node++) {
+            timer(claims, () -> jobs().onSchedule(job, hourly)).take();
+        }
+        assertThat(rows(job)).isEqualTo(2);
+    }
+
+    /** The record is that of release 1.1.0 with a period of two hours. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shortenedPeriod_appliesAtOnce(boolean claims) throws Exception {
+        String job = UUID.randomUUID().toString();
+        jobs().hourly(job);
+        application.execute("UPDATE idempotency_reservation SET expires_at = reserved_at + 7185000, result = "
+                + (database == TestDatabase.POSTGRESQL ? "decode('010000', 'hex')" : "X'010000'")
+                + " WHERE key_text = '" + job + "'");
+        for (int runs : new int[] {1, 2, 2}) {
+            letPass(job, Duration.ofMinutes(35));
+            timer(claims, () -> jobs().hourly(job)).take();
+            assertThat(rows(job)).isEqualTo(runs);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void jobForOfficeHours_isOverdueOnlyAfterTheNight(boolean followsSchedule) throws Exception {
+        String job = UUID.randomUUID().toString();
+        Timer evening = StubTimers.calendar(new ScheduleExpression().hour("8-17"), Duration.ofHours(15));
+        if (followsSchedule) {
+            jobs().onSchedule(job, evening);
+        } else {
+            jobs().timeout(job, evening);
+        }
+
+        letPass(job, Duration.ofHours(14));
+        PeriodicJob atNight = listed(job);
+        assertThat(atNight.state()).isEqualTo(PeriodicJob.State.WAITING);
+        assertThat(atNight.period()).isEqualTo(Duration.ofHours(followsSchedule ? 15 : 1));
+        assertThat(atNight.nextDue()).isEqualTo(atNight.lastRun().map(run -> run.plus(Duration.ofHours(15))));
+        letPass(job, Duration.ofMinutes(62));
+        assertThat(listed(job).state()).isEqualTo(PeriodicJob.State.OVERDUE);
+    }
+
+    @Test
+    void jobWhoseTimerHasEnded_isNeverOverdue() throws Exception {
+        String job = UUID.randomUUID().toString();
+        jobs().onSchedule(job, StubTimers.ended(Optional.of(new ScheduleExpression())));
+        letPass(job, Duration.ofDays(2));
+
+        assertThat(listed(job).state()).isEqualTo(PeriodicJob.State.WAITING);
+        assertThat(listed(job).nextDue()).isEmpty();
+    }
+
+    private void letPass(String job, Duration time) {
+        application.execute(
+                "UPDATE idempotency_reservation SET reserved_at = reserved_at - (%1$d), expires_at = expires_at - (%1$d) WHERE key_text = '%2$s'"
+                        .formatted(time.toMillis(), job));
+    }
+
+    private PeriodicJob listed(String job) {
+        long reservedAt =
+                application.number("SELECT reserved_at FROM idempotency_reservation WHERE key_text = '" + job + "'");
+        return application.bean(IdempotencyRecords.class).jobs(100).stream()
+                .filter(listed -> listed.lastRun().equals(Optional.of(Instant.ofEpochMilli(reservedAt))))
+                .findFirst()
+                .orElseThrow();
     }
 
     @Test

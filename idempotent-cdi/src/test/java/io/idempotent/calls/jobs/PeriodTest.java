@@ -8,8 +8,11 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
@@ -24,6 +27,7 @@ import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
 
 import io.idempotent.Idempotency;
+import io.idempotent.IdempotencyException;
 import io.idempotent.Idempotent;
 import io.idempotent.IdempotentOperation;
 import io.idempotent.calls.OnStore;
@@ -42,6 +46,8 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
+import static io.idempotent.calls.jobs.StubTimers.calendar;
+import static io.idempotent.calls.jobs.StubTimers.interval;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -49,6 +55,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 class PeriodTest {
 
     private static final AtomicInteger RUNS = new AtomicInteger();
+
+    private static final ScheduleExpression DAILY = new ScheduleExpression();
+    private static final ScheduleExpression HOURLY = new ScheduleExpression().hour("*");
 
     public record ScheduledExecution(Instant scheduledFireTime, Instant fireTime) {}
 
@@ -87,6 +96,21 @@ class PeriodTest {
         @Scheduled(every = "${declared.interval:1h}")
         @Idempotent(period = "PT1H")
         public void declared() {
+            RUNS.incrementAndGet();
+        }
+
+        @Idempotent(key = "#{job}", period = "schedule")
+        public void onSchedule(String job, Timer timer) {
+            RUNS.incrementAndGet();
+        }
+
+        @Idempotent(period = "1d")
+        public void overridden(Timer timer) {
+            RUNS.incrementAndGet();
+        }
+
+        @Idempotent(key = "#{job}", period = "14d")
+        public void fortnightly(String job, Timer timer) {
             RUNS.incrementAndGet();
         }
 
@@ -172,8 +196,21 @@ class PeriodTest {
             assertThat(RUNS).hasValue(1);
             Thread.sleep(5);
             jobs.often();
-            assertThat(RUNS).hasValue(2);
+            assertThat(RUNS.getAndSet(0)).isEqualTo(2);
+
+            assertChangedScheduleApplies(jobs);
         }
+    }
+
+    /** A late call of the same schedule also finds a record that outlasts its next tick, but must not run. */
+    private static void assertChangedScheduleApplies(Jobs jobs) throws Exception {
+        Duration soon = Duration.ofMillis(100);
+        jobs.onSchedule("changed", calendar(DAILY, Duration.ofDays(1)));
+        Thread.sleep(soon.toMillis());
+        jobs.onSchedule("changed", calendar(DAILY, soon));
+        assertThat(RUNS).hasValue(1);
+        jobs.onSchedule("changed", calendar(HOURLY, soon));
+        assertThat(RUNS).hasValue(2);
     }
 
     @Nested
@@ -187,7 +224,13 @@ class PeriodTest {
         void start() {
             try (LogBook log = LogBook.open()) {
                 application = Application.start(
-                        Map.of("idempotent.store", "memory", Jobs.class.getName() + "/often/Idempotent/period", "P1D"),
+                        Map.of(
+                                "idempotent.store",
+                                "memory",
+                                Jobs.class.getName() + "/often/Idempotent/period",
+                                "P1D",
+                                Jobs.class.getName() + "/overridden/Idempotent/period",
+                                "schedule"),
                         Jobs.class,
                         Steps.class,
                         FireTimes.class,
@@ -247,6 +290,94 @@ class PeriodTest {
                 assertThat(log.warnings()).singleElement().asString().contains("IDEMPOTENT-540");
             }
             assertThat(RUNS).hasValue(2);
+        }
+
+        @Test
+        void failedRunThatIsRepeatedLate_warnsIfItCostsTheNextTick() throws Exception {
+            IdempotentOperation<Void> job = application
+                    .bean(Idempotency.class)
+                    .operation("repeated")
+                    .period(Duration.ofHours(1))
+                    .build();
+            assertThatThrownBy(() -> job.key("eu").run(() -> {
+                        throw new IllegalStateException("failed");
+                    }))
+                    .hasMessage("failed");
+            TestRecords.letPass(Duration.ofMinutes(20));
+            job.key("eu").run(() -> {});
+            TestRecords.letPass(Duration.ofMinutes(40));
+            try (LogBook log = LogBook.open()) {
+                job.key("eu").run(() -> {});
+                assertThat(log.warnings()).singleElement().asString().contains("IDEMPOTENT-540");
+            }
+        }
+
+        @Test
+        void recordThatOutlastsTheNextTick_warnsOnceWithBothTimes() {
+            ScheduleExpression twiceMonthly = new ScheduleExpression().dayOfMonth("1,15");
+            try (LogBook log = LogBook.open()) {
+                jobs.fortnightly("punctual", calendar(twiceMonthly, Duration.ofDays(14)));
+                assertThat(log.warnings()).isEmpty();
+                jobs.fortnightly(
+                        "late", calendar(twiceMonthly, Duration.ofDays(14).minusMinutes(1)));
+                jobs.fortnightly("faster", interval(Duration.ofSeconds(2)));
+                assertThat(log.warnings())
+                        .singleElement()
+                        .asString()
+                        .contains("IDEMPOTENT-540", "fortnightly", "period = 14d", "13d 23h 59m,", "\"schedule\"");
+            }
+        }
+
+        @Test
+        void configuration_switchesToTheSchedule() {
+            for (int hour = 1; hour <= 2; hour++) {
+                jobs.overridden(calendar(HOURLY, Duration.ofHours(1)));
+                TestRecords.letPass(Duration.ofMinutes(30));
+                jobs.overridden(calendar(HOURLY, Duration.ofMinutes(30)));
+                assertThat(RUNS).hasValue(hour);
+                TestRecords.letPass(Duration.ofMinutes(30));
+            }
+        }
+
+        @Test
+        void lastTickOfACalendar_runsOnce() {
+            jobs.onSchedule("last", calendar(DAILY, Duration.ofSeconds(1)));
+            for (int node = 0; node < 2; node++) {
+                jobs.onSchedule("last", StubTimers.ended(Optional.of(DAILY)));
+                TestRecords.letPass(Duration.ofHours(1));
+            }
+            assertThat(RUNS).hasValue(2);
+        }
+
+        @Test
+        void timerThatFiresAMomentEarly_isAskedAgainForItsNextTick() {
+            Iterator<Long> remaining = List.of(1L, 3_600_000L).iterator();
+            jobs.onSchedule("early", StubTimers.of(Optional.of(HOURLY), remaining::next));
+            TestRecords.letPass(Duration.ofMinutes(1));
+            jobs.onSchedule("early", calendar(HOURLY, Duration.ofMinutes(59)));
+            assertThat(RUNS).hasValue(1);
+        }
+
+        @Test
+        void callByHandOrBySingleActionTimer_isRejected() {
+            for (Timer timer : Arrays.asList(null, StubTimers.ended(Optional.empty()), interval(Duration.ZERO))) {
+                assertThatThrownBy(() -> jobs.onSchedule("once", timer))
+                        .isInstanceOf(IdempotencyException.class)
+                        .hasMessageContaining("IDEMPOTENT-661");
+            }
+            assertThat(RUNS).hasValue(0);
+        }
+
+        @Test
+        void timersThatShareAKey_getAWarning_unlikeOneThatReplacesAnother() {
+            Timer first = interval(Duration.ofHours(1));
+            Timer second = interval(Duration.ofHours(1));
+            try (LogBook log = LogBook.open()) {
+                List.of(first, first, second, second).forEach(timer -> jobs.onSchedule("shared", timer));
+                assertThat(log.warnings()).isEmpty();
+                jobs.onSchedule("shared", first);
+                assertThat(log.warnings()).singleElement().asString().contains("IDEMPOTENT-445");
+            }
         }
 
         @Test

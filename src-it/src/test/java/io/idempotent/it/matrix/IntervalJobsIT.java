@@ -24,6 +24,7 @@ import io.idempotent.it.matrix.shop.HeldConsumer;
 import io.idempotent.it.matrix.shop.HeldObserver;
 import io.idempotent.it.matrix.shop.HeldTimer;
 import io.idempotent.it.matrix.shop.IntervalTimer;
+import io.idempotent.it.matrix.shop.KeyedTimers;
 import io.idempotent.it.matrix.shop.MigratingSingleton;
 import io.idempotent.it.scenarios.Database;
 import io.idempotent.it.scenarios.ShutdownResource;
@@ -120,6 +121,7 @@ class IntervalJobsIT {
                 .with(
                         MigratingSingleton.class,
                         IntervalTimer.class,
+                        KeyedTimers.class,
                         IntervalTimer.Delay.class,
                         IntervalTimer.Delayed.class)
                 .with(HeldTimer.class, ShutdownResource.class, ShutdownResource.Start.class, Database.class);
@@ -144,12 +146,23 @@ class IntervalJobsIT {
                 second.start(environment, List.of(application));
                 awaitTickAfterALateOne("calendar", second);
                 awaitMoreRuns(4, second);
+                await(
+                        "both timers of one method run",
+                        second,
+                        () -> !runs("even").isEmpty() && !runs("odd").isEmpty());
                 assertThat(first.log() + second.log())
-                        .doesNotContain(
-                                "OperationInProgressException",
-                                "TransactionLostException",
-                                "IDEMPOTENT-44",
-                                "IDEMPOTENT-54");
+                        .doesNotContain("OperationInProgressException", "TransactionLostException", "IDEMPOTENT-44")
+                        .doesNotContainPattern("IDEMPOTENT-(54|66[02])(?!0 operation 'throttled')");
+                assertThat(first.log()).contains("IDEMPOTENT-540 operation 'throttled'");
+                if (first instanceof QuarkusServer) {
+                    assertThat(first.log()).doesNotContain("IDEMPOTENT-661");
+                } else {
+                    assertThat(first.log())
+                            .contains("IDEMPOTENT-661 operation 'ending'")
+                            .doesNotContainPattern("IDEMPOTENT-661 operation '(?!ending)");
+                    await("a timer's last tick runs", first, () -> !runs("last").isEmpty());
+                    assertThat(runs("single")).isEmpty();
+                }
                 terminated = stopDuringCalls("first", first, application, () -> {
                     first.terminate();
                     await("the node ends", first, () -> !first.isAlive());
@@ -168,7 +181,8 @@ class IntervalJobsIT {
             }
         }
         assertThat(runs("collect")).extracting(Run::node).startsWith("first").endsWith("second");
-        List.of("collect", "calendar", delayedJob).forEach(job -> assertOncePerPeriod(runs(job)));
+        assertThat(runs("throttled")).hasSize(1);
+        List.of("collect", "calendar", "even", "odd", delayedJob).forEach(job -> assertOncePerPeriod(runs(job)));
     }
 
     /** A run is less than a period late, so any series of runs is at most one period shorter than on time. */

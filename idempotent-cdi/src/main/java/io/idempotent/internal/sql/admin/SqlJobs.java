@@ -3,7 +3,6 @@
 package io.idempotent.internal.sql.admin;
 
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -14,7 +13,9 @@ import java.util.function.Function;
 import io.idempotent.IdempotencyRecord;
 import io.idempotent.PeriodicJob;
 import io.idempotent.PeriodicJob.State;
+import io.idempotent.internal.operation.FixedPeriod;
 import io.idempotent.internal.operation.Operation;
+import io.idempotent.internal.operation.Period;
 import io.idempotent.internal.sql.Parameters;
 import io.idempotent.internal.sql.Row;
 import io.idempotent.internal.sql.Sql;
@@ -29,15 +30,13 @@ public final class SqlJobs {
     public static final Comparator<PeriodicJob> URGENT_FIRST =
             Comparator.comparing(PeriodicJob::state).thenComparing(PeriodicJob::operation);
 
-    private static final Duration GRACE = Duration.ofMinutes(1);
-
     /**
      * Lists the rows of one operation. Unlike the other statements for operators, it is not a constant of
      * {@link AdminStatement}. The startup checks may run every constant of that enum, and this query would slow them
      * down, because it can read the whole table.
      */
     private static final Sql OF_OPERATION = Sql.of(Locks.NONE, """
-            SELECT {record} WHERE r.operation IN (:operation) ORDER BY r.expires_at, r.id {limit}""");
+            SELECT r.result, {record} WHERE r.operation IN (:operation) ORDER BY r.expires_at, r.id {limit}""");
 
     private final SqlDatabase database;
     private final Map<String, Operation> operations;
@@ -56,50 +55,32 @@ public final class SqlJobs {
     List<PeriodicJob> list(int most, Function<RecordRow, IdempotencyRecord> shown) throws Exception {
         List<PeriodicJob> jobs = new ArrayList<>();
         for (Operation operation : periodic()) {
-            Duration period = operation.definition().period().orElseThrow().length();
+            Optional<Duration> period = length(operation.definition().period().orElseThrow());
             Parameters filter = Parameters.of("operation", database.spellings(operation.name()))
                     .and("limit", most);
-            List<RecordRow> rows = database
+            List<JobRow> rows = database
                     .inNewTransaction(session -> session.find(
-                            OF_OPERATION, new SqlInDoubtRecords(database).ifReadable(RecordRow::read), filter))
+                            OF_OPERATION, new SqlInDoubtRecords(database).ifReadable(JobRow::read), filter))
                     .stream()
                     .flatMap(Optional::stream)
                     .toList();
-            rows.forEach(row -> jobs.add(job(row, period, shown.apply(row))));
+            rows.forEach(row -> jobs.add(row.job(period, shown.apply(row.record()))));
             if (rows.isEmpty()) {
                 jobs.add(new PeriodicJob(
-                        operation.name(), period, State.UNKNOWN, Optional.empty(), Optional.empty(), Optional.empty()));
+                        operation.name(),
+                        period.orElse(Duration.ZERO),
+                        State.UNKNOWN,
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty()));
             }
         }
         return jobs.stream().sorted(URGENT_FIRST).toList();
     }
 
-    private static PeriodicJob job(RecordRow row, Duration period, IdempotencyRecord shown) {
-        Instant due = switch (row.state()) {
-            case SUCCEEDED -> row.expiresAt();
-            case IN_PROGRESS -> row.heldUntil();
-            case RELEASED, RELEASED_BY_COMMIT, IN_DOUBT -> row.since();
-        };
-        State state = state(row, period, Duration.between(due, row.expiresAt().minus(row.retentionLeft())));
-        return new PeriodicJob(
-                shown.operation(),
-                period,
-                state,
-                Optional.of(row.attempt().reservedAt()),
-                state == State.RUNNING ? Optional.empty() : Optional.of(due),
-                Optional.of(shown));
-    }
-
-    private static State state(RecordRow row, Duration period, Duration sinceDue) {
-        if (row.state() == Row.State.IN_PROGRESS) {
-            return sinceDue.isNegative() ? State.RUNNING : State.OVERDUE;
-        }
-        // If an operator or the reconciler releases a row, a note with the reason is stored. So a released row without
-        // a note means that the job's run has failed.
-        boolean hasFailed = row.state() == Row.State.RELEASED && row.note().isEmpty();
-        return hasFailed || sinceDue.compareTo(GRACE) > 0 || sinceDue.compareTo(period) > 0
-                ? State.OVERDUE
-                : State.WAITING;
+    /** Returns the length of a period, or empty if the job follows its schedule. */
+    private static Optional<Duration> length(Period period) {
+        return period.fixed().map(FixedPeriod::length);
     }
 
     /**
@@ -126,7 +107,9 @@ public final class SqlJobs {
     private boolean isRetained(String name, Duration sinceExpiry) {
         return Optional.ofNullable(operations.get(name))
                 .flatMap(operation -> operation.definition().period())
-                .filter(period -> sinceExpiry.compareTo(SqlStatement.JOB_RETENTION.plus(period.length())) < 0)
+                .filter(period -> sinceExpiry.compareTo(
+                                SqlStatement.JOB_RETENTION.plus(length(period).orElse(Duration.ZERO)))
+                        < 0)
                 .isPresent();
     }
 }

@@ -196,7 +196,7 @@ function showJob(row, job) {
   more.firstChild.className = job.state;
   write(more.firstChild, job.state === "unknown" ? "no run in the database" : job.state);
   const about = [
-    "every " + length(job.periodMillis).replace(" 0 min", ""),
+    job.periodMillis > 0 && "period " + length(job.periodMillis).replace(" 0 min", ""),
     job.lastRun && "last run " + exactly(job.lastRun),
     job.nextDue && (Date.parse(job.nextDue) > serverNow() ? "next due " : "due since ") + exactly(job.nextDue),
     job.record?.tenant && "tenant " + job.record.tenant,

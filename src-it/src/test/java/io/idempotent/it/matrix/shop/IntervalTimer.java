@@ -50,15 +50,21 @@ public class IntervalTimer {
     }
 
     @Timeout
-    @Idempotent(name = "collect", period = "PT2S")
+    @Idempotent(name = "collect", period = "schedule")
     public void collect(Timer timer) {
         copy("collect");
     }
 
     @Schedule(hour = "*", minute = "*", second = "*/2", persistent = false)
-    @Idempotent(name = "calendar", period = "PT2S")
+    @Idempotent(name = "calendar", period = "schedule")
     public void calendar() {
         copy("calendar");
+    }
+
+    @Schedule(hour = "*", minute = "*", second = "*/2", persistent = false)
+    @Idempotent(name = "throttled", period = "1h")
+    public void throttled() {
+        copy("throttled");
     }
 
     @InterceptorBinding
@@ -78,10 +84,14 @@ public class IntervalTimer {
     }
 
     private void copy(String job) {
+        copy("operation", job);
+    }
+
+    public void copy(String column, String job) {
         try (Connection connection = database.getConnection();
-                PreparedStatement insert = connection.prepareStatement(
-                        "INSERT INTO jobs.run SELECT ?, reserved_at, state, operation FROM idempotency_reservation"
-                                + " WHERE operation = ?")) {
+                PreparedStatement insert =
+                        connection.prepareStatement("INSERT INTO jobs.run SELECT ?, reserved_at, state, " + column
+                                + " FROM idempotency_reservation WHERE " + column + " = ?")) {
             insert.setString(1, System.getenv("NODE"));
             insert.setString(2, job);
             insert.executeUpdate();

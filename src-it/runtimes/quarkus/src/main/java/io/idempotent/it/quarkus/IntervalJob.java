@@ -20,23 +20,30 @@ public class IntervalJob {
 
     @Scheduled(every = "2s")
     @Transactional
-    @Idempotent(name = "collect", period = "PT2S")
+    @Idempotent(name = "collect", period = "schedule")
     public void collect() {
         copy("collect");
     }
 
     @Scheduled(every = "2s", executionMaxDelay = "1500ms")
     @Transactional
-    @Idempotent(name = "delayed", period = "PT2S")
+    @Idempotent(name = "delayed", period = "schedule")
     public void delayed(ScheduledExecution execution) {
         copy("delayed");
     }
 
     @Scheduled(cron = "*/2 * * * * ?", executionMaxDelay = "1500ms")
     @Transactional
-    @Idempotent(name = "calendar", period = "PT2S")
+    @Idempotent(name = "calendar", period = "schedule")
     public void calendar() {
         copy("calendar");
+    }
+
+    @Scheduled(cron = "*/2 * * * * ?")
+    @Transactional
+    @Idempotent(name = "throttled", period = "1h")
+    public void throttled() {
+        copy("throttled");
     }
 
     private void copy(String job) {

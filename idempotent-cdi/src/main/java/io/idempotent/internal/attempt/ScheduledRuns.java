@@ -1,0 +1,201 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.internal.attempt;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+
+import io.idempotent.internal.operation.Call;
+import io.idempotent.internal.operation.FixedPeriod;
+import io.idempotent.internal.platform.Schedule;
+import io.idempotent.internal.result.RunNote;
+import io.idempotent.internal.result.RunNote.Tick;
+import io.idempotent.internal.settings.Message;
+import io.idempotent.internal.settings.Problem;
+import io.idempotent.internal.store.JobStore.LastRun;
+import io.idempotent.internal.store.LruMaps;
+import io.idempotent.internal.store.StoreClock;
+import io.idempotent.spi.Digest;
+
+/**
+ * Runs a job with {@code period = "schedule"} once per tick, which is one firing of its timer. The record of a run
+ * expires just before the next tick that the scheduler reports. Thread-safe.
+ */
+final class ScheduledRuns {
+    private static final int MAX_KEYS = 1000;
+
+    /** Calls that are at most this far apart can belong to one tick, although their clocks or schedules differ. */
+    private static final Duration SIMULTANEOUS = Duration.ofSeconds(15);
+
+    /** The most by which the expiry that a fixed period has set may differ from the next tick, and still match it. */
+    private static final Duration ALIGNED = Duration.ofMinutes(1);
+
+    private final LongSupplier ticker;
+    private final Map<Digest, TimerHistory> histories = LruMaps.create(MAX_KEYS);
+
+    /** The note of each job's last successful run on this node. */
+    private final Map<Digest, RunNote> ownRuns = LruMaps.create(MAX_KEYS);
+
+    ScheduledRuns(LongSupplier ticker) {
+        this.ticker = ticker;
+    }
+
+    /** Returns the call with a retention that ends just before its timer's next tick. */
+    Call plan(Call call) {
+        Schedule schedule = call.schedule();
+        int timer = schedule.source().orElseThrow(() -> withoutTimer(call)).id();
+        if (schedule.untilNext().isEmpty()) {
+            return call;
+        }
+        Duration untilNext = schedule.untilNext().get();
+        long next = StoreClock.now(call.operation().store(), ticker) + untilNext.toNanos();
+        TimerHistory before = histories.getOrDefault(call.digest(), TimerHistory.NONE);
+        histories.put(call.digest(), before.and(timer, next));
+        if (before.alternates(timer)) {
+            call.operation()
+                    .warnings()
+                    .once(
+                            Message.SEVERAL_TIMERS,
+                            "several timers call the method with the same key, so one timer's run can skip or repeat"
+                                    + " another's. Give each timer a key, such as key = \"#{timer.info}\"");
+        }
+        return call.retainedFor(interval(call)
+                .filter(interval -> interval.length().compareTo(untilNext) > 0)
+                .map(interval -> interval.spacing().minus(delay(call, interval, untilNext)))
+                .orElseGet(() -> new FixedPeriod(untilNext).spacing()));
+    }
+
+    /** Returns the rejection of a call without a next tick, and logs it once, because some servers do not log it. */
+    private static RuntimeException withoutTimer(Call call) {
+        String name = call.operation().name();
+        String text = "period = \"schedule\" needs the next tick, but this call comes from no repeating EJB timer or"
+                + " Quarkus trigger. To run the job by hand, call a method without @Idempotent that does its work."
+                + " For a single-action timer or in a test, set 'period' to a duration";
+        call.operation().warnings().once(Message.NO_NEXT_TICK, text);
+        return new Problem(Message.NO_NEXT_TICK, "operation '" + name + "'", text).refusal(name);
+    }
+
+    /** Returns the interval of an interval timer, as it is declared or as this node has measured it. */
+    private Optional<FixedPeriod> interval(Call call) {
+        return call.schedule().isCalendar()
+                ? Optional.empty()
+                : call.schedule()
+                        .interval()
+                        .or(() -> histories
+                                .getOrDefault(call.digest(), TimerHistory.NONE)
+                                .interval())
+                        .map(FixedPeriod::new);
+    }
+
+    /**
+     * Returns how long ago the period of an interval timer's call began. That is usually when the tick was due. But
+     * interval timers fire at different times on each node, so a late call can find that another node's record has
+     * expired since. The period then begins at that expiry, or the nodes together would run the job too often.
+     */
+    private static Duration delay(Call call, FixedPeriod interval, Duration untilNext) {
+        Duration delay = interval.length().minus(untilNext);
+        if (delay.compareTo(interval.tolerance().dividedBy(10)) <= 0) {
+            return delay;
+        }
+        return Ticks.jobStore(call)
+                .flatMap(store -> store.lastRun(call.digest()))
+                .map(ScheduledRuns::sincePeriodEnded)
+                .filter(since -> !since.isNegative() && since.compareTo(delay) < 0)
+                .orElse(delay);
+    }
+
+    /** Returns how long ago the period of a run ended. If the run took longer than that period, its record expired later. */
+    private static Duration sincePeriodEnded(LastRun run) {
+        return RunNote.in(run.outcome())
+                .flatMap(note -> run.age().map(age -> age.minus(note.retention())))
+                .orElse(run.remaining().negated());
+    }
+
+    void succeeded(Call call) {
+        ownRuns.put(call.digest(), new RunNote(call.retention(), Tick.of(call.schedule())));
+    }
+
+    /**
+     * Returns whether the call is for a later tick than the run whose record it has found.
+     *
+     * @param note the record's note; empty if release 1.1.0 wrote the record, or if the record holds a result
+     * @param age the time since the run began
+     * @param remaining the time until the record expires
+     */
+    boolean isOver(Call call, Optional<RunNote> note, Duration age, Duration remaining) {
+        Schedule schedule = call.schedule();
+        Tick mine = Tick.of(schedule).orElseThrow();
+        Optional<Tick> recorded = note.flatMap(RunNote::tick);
+        boolean isChanged = recorded.filter(tick -> tick.declaration() != mine.declaration())
+                .isPresent();
+        if (isChanged && (schedule.isCalendar() || schedule.interval().isEmpty())) {
+            // During a rolling deployment, the old and the new schedule can fire at the same time. That is one tick.
+            return age.compareTo(SIMULTANEOUS) >= 0 || exceedsHalfOfGap(age, mine);
+        }
+        if (schedule.isCalendar()) {
+            return recorded.map(tick -> follows(mine, tick))
+                    .orElseGet(() -> exceedsHalfOfGap(age, mine) && !isAligned(age, remaining, mine));
+        }
+        return hasIntervalPassed(call, age, remaining)
+                || note.filter(known -> isOwnAndExpired(call, known, mine)).isPresent();
+    }
+
+    /**
+     * Returns whether a calendar tick comes after the recorded one. Nodes compute the same tick times however their
+     * clocks differ, so the call must report a later next tick. The recorded next tick must also have come: a node in
+     * another time zone reports other times, but should not run the job again.
+     */
+    private static boolean follows(Tick mine, Tick recorded) {
+        Instant awaited = recorded.next().orElse(recorded.at());
+        return awaited.isBefore(mine.at().plus(SIMULTANEOUS))
+                && mine.next()
+                        .map(next -> next.isAfter(awaited.plus(TimerHistory.JITTER)))
+                        .orElse(recorded.next().isPresent());
+    }
+
+    /**
+     * Returns whether a run is older than half of the time until the call's next tick. If the run was for the same tick
+     * as the call, the call would be late by more than a third of the time between two ticks.
+     */
+    private static boolean exceedsHalfOfGap(Duration age, Tick mine) {
+        return mine.untilNext()
+                .filter(left -> !left.isNegative() && age.compareTo(left.dividedBy(2)) > 0)
+                .isPresent();
+    }
+
+    /** Returns whether a record expires at about the call's next tick, as the record of a run for the same tick does. */
+    private static boolean isAligned(Duration age, Duration remaining, Tick mine) {
+        Duration difference = remaining.minus(mine.untilNext().orElseThrow()).abs();
+        return difference.compareTo(ALIGNED) <= 0
+                && difference.compareTo(age.plus(remaining).dividedBy(4)) <= 0;
+    }
+
+    /**
+     * Returns whether a whole interval has passed since the run, whose timer therefore had a longer interval. A measured
+     * interval can be outdated, so it counts only if the record would block the next tick, too.
+     */
+    private boolean hasIntervalPassed(Call call, Duration age, Duration remaining) {
+        Schedule schedule = call.schedule();
+        return interval(call)
+                        .filter(interval -> age.compareTo(interval.spacing()) >= 0)
+                        .isPresent()
+                && (schedule.interval().isPresent()
+                        || schedule.untilNext()
+                                .filter(left -> remaining.compareTo(left) > 0)
+                                .isPresent());
+    }
+
+    /**
+     * Returns whether this node wrote the record, and its retention is over by this node's clock. The store still has
+     * such a record if it was slow to reserve the key, because it counts the retention from the reservation.
+     */
+    private boolean isOwnAndExpired(Call call, RunNote note, Tick mine) {
+        return note.equals(ownRuns.get(call.digest()))
+                && note.tick()
+                        .filter(tick -> mine.at().isAfter(tick.at().plus(note.retention())))
+                        .isPresent();
+    }
+}

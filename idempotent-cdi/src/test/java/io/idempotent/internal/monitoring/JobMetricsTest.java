@@ -1,0 +1,85 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.internal.monitoring;
+
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+import io.idempotent.Durability;
+import io.idempotent.PeriodicJob;
+import io.idempotent.PeriodicJob.State;
+import io.idempotent.TransactionBoundary;
+import io.idempotent.internal.call.ManualTicker;
+import io.idempotent.internal.call.TestOperations;
+import io.idempotent.internal.memory.MemoryStore;
+import io.idempotent.internal.result.JsonbResultCodec;
+import io.idempotent.internal.result.OutcomeFormat;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** The node has just started, and has not run the job itself. */
+class JobMetricsTest {
+    private final ManualTicker ticker = new ManualTicker();
+    private final JobMetrics metrics = metrics("schedule");
+
+    private JobMetrics metrics(String period) {
+        return new JobMetrics(
+                Map.of(
+                        "job",
+                        TestOperations.of(
+                                "job",
+                                new MemoryStore(ticker),
+                                new OutcomeFormat("job", new JsonbResultCodec(), void.class, 100, List.of()),
+                                TransactionBoundary.CALLERS,
+                                Map.of("period", period, "durability", Durability.DURABLE))),
+                Clock.systemUTC(),
+                ticker);
+    }
+
+    @Test
+    void overdueKeys_areCountedInTheDatabase() {
+        assertThat(overdueAfter(metrics, State.UNKNOWN)).isEqualTo(-1);
+        assertThat(overdueAfter(metrics, State.WAITING, State.RUNNING)).isEqualTo(0);
+        assertThat(overdueAfter(metrics, State.OVERDUE, State.WAITING, State.OVERDUE))
+                .isEqualTo(2);
+    }
+
+    @Test
+    void keysOfAThrottle_areNotCounted() {
+        assertThat(overdueAfter(metrics("1h"), State.OVERDUE)).isEqualTo(1);
+        assertThat(overdueAfter(metrics("1h"), State.OVERDUE, State.WAITING)).isEqualTo(-1);
+    }
+
+    @Test
+    void slowQuery_isRepeatedRarely() {
+        assertThat(metrics.isReadDue()).isTrue();
+        metrics.read(() -> {
+            ticker.advance(Duration.ofSeconds(1));
+            return List.of();
+        });
+
+        ticker.advance(Duration.ofMinutes(8));
+        assertThat(metrics.isReadDue()).isFalse();
+        ticker.advance(Duration.ofMinutes(1));
+        assertThat(metrics.isReadDue()).isTrue();
+    }
+
+    private Number overdueAfter(JobMetrics metrics, State... states) {
+        metrics.read(() -> Stream.of(states)
+                .map(state -> new PeriodicJob(
+                        "job", Duration.ZERO, state, Optional.empty(), Optional.empty(), Optional.empty()))
+                .toList());
+        return metrics.instruments(Map::of).stream()
+                .filter(instrument -> instrument.name().equals("idempotent.job.overdue"))
+                .findFirst()
+                .orElseThrow()
+                .series()
+                .get()
+                .get(Map.of(Metrics.OPERATION, "job"));
+    }
+}
