@@ -103,9 +103,12 @@ public enum Refusal {
      * site (CSRF).
      */
     FOREIGN_PAGE(403, 0, "A token request needs the header X-Requested-With, which protects against CSRF."),
-    /** The store is unavailable. */
+    /**
+     * The store is unavailable, or the database has rolled the call's transaction back. The second case is a
+     * {@link TransactionLostException}, and its event has the outcome {@link Outcome#REFUSED}.
+     */
     UNAVAILABLE(503, 1, Outcome.UNAVAILABLE, "The request could not be completed. Retry with the same key."),
-    /** The method returned, but its transaction did not commit. */
+    /** The method returned, but its transaction did not commit, or it is unknown whether it did. */
     OUTCOME_UNKNOWN(503, 1, "Retry with the same key to learn its outcome."),
     /** The result cannot be stored. */
     RESULT_NOT_STORABLE(

@@ -9,6 +9,10 @@ import org.jspecify.annotations.Nullable;
  * exception was caught, or it had already ended, usually by a timeout. A method that has not started does not run. If
  * the method has returned, its result is withheld, because its changes are lost. Nothing was recorded as done: retry
  * the whole transaction.
+ *
+ * <p>{@link #refusal()} is {@link Refusal#UNAVAILABLE} if the method did not run, or if a database error has rolled it
+ * back. It is {@link Refusal#OUTCOME_UNKNOWN} if the method returned and the application or a timeout prevented the
+ * commit, or if the transaction may have committed. Both have the HTTP status 503.
  */
 public final class TransactionLostException extends IdempotencyException {
     private static final long serialVersionUID = 1L;
@@ -28,13 +32,29 @@ public final class TransactionLostException extends IdempotencyException {
     }
 
     /**
-     * Creates the exception for a call that is rejected because of the state of its caller's transaction.
+     * Creates the exception for a call that may have had an effect, with {@link Refusal#OUTCOME_UNKNOWN}.
      *
      * @param operation the operation's name
      * @param problem what is wrong with the caller's transaction
      * @param cause the underlying failure, or null
      */
     public TransactionLostException(String operation, String problem, @Nullable Throwable cause) {
-        super(Refusal.OUTCOME_UNKNOWN, operation, problem + " Retry the whole transaction.", cause);
+        this(Refusal.OUTCOME_UNKNOWN, operation, problem, cause);
+    }
+
+    private TransactionLostException(Refusal refusal, String operation, String problem, @Nullable Throwable cause) {
+        super(refusal, operation, problem + " Retry the whole transaction.", cause);
+    }
+
+    /**
+     * Creates the exception for a call whose outcome is known: its method did not run, or a database error has rolled it back.
+     *
+     * @param operation the operation's name
+     * @param problem why the transaction cannot commit
+     * @param cause the underlying failure, or null
+     * @return an exception with {@link Refusal#UNAVAILABLE}
+     */
+    public static TransactionLostException rolledBack(String operation, String problem, @Nullable Throwable cause) {
+        return new TransactionLostException(Refusal.UNAVAILABLE, operation, problem, cause);
     }
 }

@@ -167,7 +167,7 @@ public final class CommitPoint {
     }
 
     public static TransactionLostException lost(String operation) {
-        return new TransactionLostException(
+        return TransactionLostException.rolledBack(
                 operation,
                 "the transaction that it is called in has timed out, or is marked for rollback, so that its effect would be"
                         + " lost. The method did not run.",
@@ -321,7 +321,7 @@ public final class CommitPoint {
                     throw rejection;
                 });
         if (reply.isUnavailable() && attempt.state().key() == Ownership.CLAIMED) {
-            throw new TransactionLostException(
+            throw TransactionLostException.rolledBack(
                     attempt.operationName(),
                     "its result could not be recorded in the caller's transaction, which is rolled back.",
                     reply.cause().orElseThrow());

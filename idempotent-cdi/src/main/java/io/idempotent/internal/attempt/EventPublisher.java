@@ -11,6 +11,7 @@ import io.idempotent.IdempotencyEvent;
 import io.idempotent.IdempotencyEvent.Outcome;
 import io.idempotent.IdempotencyException;
 import io.idempotent.Refusal;
+import io.idempotent.TransactionLostException;
 import io.idempotent.internal.operation.Call;
 import io.idempotent.internal.result.OutcomeKind;
 import io.idempotent.spi.Bytes;
@@ -69,13 +70,11 @@ public final class EventPublisher {
     /** Publishes that a call was rejected, so that it neither ran nor got a result. */
     public void rejected(Call call, IdempotencyException rejection, long begin) {
         Optional<String> errorType = Optional.of(rejection.getClass().getName());
-        publish(
-                call,
-                rejection.refusal().outcome(),
-                Optional.of(rejection.refusal()),
-                Optional.empty(),
-                errorType,
-                begin);
+        // Operators are paged for the outcome UNAVAILABLE. A lost transaction is usually a conflict, and no outage.
+        Outcome outcome = rejection instanceof TransactionLostException
+                ? Outcome.REFUSED
+                : rejection.refusal().outcome();
+        publish(call, outcome, Optional.of(rejection.refusal()), Optional.empty(), errorType, begin);
     }
 
     /** Publishes that an attempt has ended. {@code errorType} is the class name of its exception, if it had one. */

@@ -204,7 +204,7 @@ public final class GuardedTransaction {
             transaction.beforeCommit(() -> {
                 if (checked(attempt.call(), () -> mayHaveRestarted(attempt.hold(), id))) {
                     attempt.warnings().each(Message.ROLLED_BACK_BY_DATABASE, LOST);
-                    throw new TransactionLostException(attempt.operationName(), LOST + ".", null);
+                    throw TransactionLostException.rolledBack(attempt.operationName(), LOST + ".", null);
                 }
             });
         }
@@ -244,7 +244,7 @@ public final class GuardedTransaction {
                 transaction,
                 () -> TransactionGuard.of(held.call().operation().store()).ifPresent(guard -> {
                     if (checked(held.call(), () -> guard.find(held.hold())) == Written.ABSENT) {
-                        throw new TransactionLostException(held.operationName(), UNDONE, null);
+                        throw TransactionLostException.rolledBack(held.operationName(), UNDONE, null);
                     }
                 }));
     }
@@ -253,7 +253,7 @@ public final class GuardedTransaction {
         try {
             return check.get();
         } catch (IllegalStateException failure) {
-            throw new TransactionLostException(call.operation().name(), CHECK_FAILED, failure);
+            throw TransactionLostException.rolledBack(call.operation().name(), CHECK_FAILED, failure);
         }
     }
 }

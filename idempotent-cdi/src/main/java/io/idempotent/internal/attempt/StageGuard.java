@@ -97,7 +97,7 @@ final class StageGuard {
         boolean hasAnswered = guard.requireNotAborted();
         preferDriver(attempt);
         if (!hasAnswered) {
-            throw new TransactionLostException(
+            throw TransactionLostException.rolledBack(
                     attempt.operationName(),
                     "an SQL error may have aborted its transaction, which is rolled back. Retry the call.",
                     null);
@@ -114,7 +114,7 @@ final class StageGuard {
         } catch (MisconfiguredStoreException secondDatasource) {
             turnOff(attempt);
             if (!transaction.isActive()) {
-                throw new TransactionLostException(
+                throw TransactionLostException.rolledBack(
                         attempt.operationName(),
                         "the check for caught SQL errors has rolled its transaction back. Retry the call.",
                         null);

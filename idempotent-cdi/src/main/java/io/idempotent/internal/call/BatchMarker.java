@@ -41,7 +41,7 @@ record BatchMarker(String operation, TransactionGuard guard, Hold hold) {
 
     static void requireApplied(String operation, Transition reply) {
         if (reply != Transition.APPLIED) {
-            throw new TransactionLostException(
+            throw TransactionLostException.rolledBack(
                     operation,
                     reply.isUnavailable()
                             ? "the batch could not write in its transaction, which is rolled back."

@@ -384,7 +384,7 @@ final class Gate {
             // The statement that claims the key has failed. After such an error, some databases silently drop the
             // transaction's earlier work and continue, so the transaction must not commit.
             transaction.setRollbackOnly();
-            throw new TransactionLostException(
+            throw TransactionLostException.rolledBack(
                     call.operation().name(),
                     StaleSnapshotException.in(reply).isPresent()
                             ? STALE_SNAPSHOT

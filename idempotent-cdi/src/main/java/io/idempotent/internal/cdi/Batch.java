@@ -89,13 +89,13 @@ final class Batch<E> {
             return List.of();
         }
         requireOneTenant();
-        BatchDriver batch = runtime.drivers().newBatch();
+        BatchTransaction transaction = new BatchTransaction(runtime.drivers());
         try {
             List<E> ran = new ArrayList<>();
-            batch.run(items, boundary, joins, Runnable::run).forEach(index -> ran.add(values.get(index)));
+            transaction.run(items, boundary, joins).forEach(index -> ran.add(values.get(index)));
             return ran;
         } catch (Throwable failure) {
-            batch.failedItem().ifPresent(index -> nameItem(failure, index));
+            transaction.driver().failedItem().ifPresent(index -> nameItem(failure, index));
             throw failure;
         }
     }
@@ -173,20 +173,21 @@ final class Batch<E> {
         if (Thread.interrupted()) {
             throw new InterruptedException("Operation '" + operation.name() + "': the batch was interrupted");
         }
-        BatchDriver batch = runtime.drivers().newBatch();
+        BatchTransaction transaction = new BatchTransaction(runtime.drivers());
         Optional<IdempotencyException> rejection = Optional.ofNullable(
                         timedOut.get(item.call().digest()))
-                .or(() -> hasMetHeldKey ? batch.rejectionIfHeld(item.call()) : Optional.empty());
+                .or(() -> hasMetHeldKey ? transaction.driver().rejectionIfHeld(item.call()) : Optional.empty());
         if (rejection.isPresent()) {
-            batch.reject(item.call(), rejection.get());
+            transaction.driver().reject(item.call(), rejection.get());
             Status status =
                     rejection.get() instanceof OperationInProgressException ? Status.IN_PROGRESS : Status.FAILED;
             report(item.index(), status, Optional.of(rejection.get()));
             return;
         }
         try {
-            reportDone(List.of(item), batch.run(List.of(item), boundary, false, Runnable::run));
+            reportDone(List.of(item), transaction.run(List.of(item), boundary, false));
         } catch (Exception failure) {
+            BatchDriver batch = transaction.driver();
             Status status = recordTimeout(batch, failure) ? Status.FAILED : failures.statusOfOnlyItem(batch, failure);
             hasMetHeldKey |= status == Status.IN_PROGRESS;
             report(item.index(), status, Optional.of(failure));

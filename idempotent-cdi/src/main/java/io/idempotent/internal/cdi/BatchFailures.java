@@ -93,6 +93,7 @@ record BatchFailures(Operation operation) {
         for (Throwable cause : Problem.causes(failure).toList()) {
             if (cause instanceof IdempotencyException rejection
                     && OF_NO_ITEM.contains(rejection.refusal())
+                    && !(rejection instanceof TransactionLostException)
                     && !isLostClaim(rejection)) {
                 throw rejection;
             }

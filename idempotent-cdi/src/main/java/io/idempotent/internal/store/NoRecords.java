@@ -70,7 +70,7 @@ public record NoRecords(IdempotencyStore replaced) implements IdempotencyStore {
         } catch (MisconfiguredStoreException secondDatasource) {
             return Transition.unavailable(secondDatasource);
         } catch (IllegalStateException aborted) {
-            throw new TransactionLostException(operation, "the database has aborted its transaction.", aborted);
+            throw TransactionLostException.rolledBack(operation, "the database has aborted its transaction.", aborted);
         }
     }
 }

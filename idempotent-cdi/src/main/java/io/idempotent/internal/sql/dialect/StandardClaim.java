@@ -12,6 +12,7 @@ import io.idempotent.internal.settings.Warnings;
 import io.idempotent.internal.sql.Claim;
 import io.idempotent.internal.sql.Dialect;
 import io.idempotent.internal.sql.Dialect.Fault;
+import io.idempotent.internal.sql.GapLockException;
 import io.idempotent.internal.sql.Parameters;
 import io.idempotent.internal.sql.Row;
 import io.idempotent.internal.sql.Row.State;
@@ -86,9 +87,7 @@ class StandardClaim {
             if (insert == Insert.LOCKED) {
                 return dialect.isLockedByCall(session, digest)
                         ? claim.foundLocked(session)
-                        : unavailable(
-                                "A transaction that met a duplicate of another key still holds a gap lock on this one, or a lock has just ended. Retry."
-                                        + " At READ COMMITTED this is rare");
+                        : Acquisition.unavailable(new GapLockException());
             }
             claim.onRowFound().run();
             Optional<Row> row = dialect.read(session, digest);
@@ -141,10 +140,6 @@ class StandardClaim {
      */
     boolean countsAsHeld(Row row) {
         return true;
-    }
-
-    private static Acquisition unavailable(String reason) {
-        return Acquisition.unavailable(new SQLException(reason));
     }
 
     /**
