@@ -2,8 +2,14 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.attempt;
 
+import java.util.HexFormat;
+import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 
 import io.idempotent.KeyReusedException;
 import io.idempotent.WhenSucceeded;
@@ -31,16 +37,17 @@ public final class ChildKeys {
     private final Hold hold;
     private final Optional<ChildKeyUse.Store> store;
     private final Optional<ChildKeyUse> earlier;
-    private final boolean hasOtherPayload;
+
     private final AtomicBoolean hasWarned = new AtomicBoolean();
-    private final AtomicBoolean areUsed = new AtomicBoolean();
+
+    /** The first 64 bits of each child key that this attempt has given to its method. */
+    private final Set<Long> used = ConcurrentHashMap.newKeySet();
 
     ChildKeys(Call call, Hold hold) {
         this.call = call;
         this.hold = hold;
         this.store = storeOf(call, hold);
         this.earlier = store.flatMap(found -> found.takeEarlierUse(hold));
-        this.hasOtherPayload = earlier.filter(use -> !matches(use)).isPresent();
     }
 
     /**
@@ -59,20 +66,20 @@ public final class ChildKeys {
                 : Optional.empty();
     }
 
-    private boolean matches(ChildKeyUse use) {
+    private boolean matches(ChildKeyUse.Entry use) {
         return call.reservation(hold.owner()).matches(use.fingerprint(), use.secondFingerprint())
                 || call.earlier().compare(use.fingerprint()) == EarlierFingerprints.Match.SAME;
     }
 
     /**
-     * Returns false if the call must be rejected, because an earlier attempt sent the same derived idempotency keys to
-     * downstream systems with another payload. An attempt that crashed could not record whether it sent any. It is
-     * assumed to have done so if the operation's {@code childKeys} attribute is not empty.
+     * Returns false if the call must be rejected before its method runs, because an earlier attempt with another payload
+     * counts as having used all child keys. An attempt that crashed could not record whether it used any. It is assumed
+     * to have done so if the operation's {@code childKeys} attribute is not empty. In all other cases, {@link #use}
+     * checks each child key when the method asks for it.
      */
     public boolean admit() {
-        boolean wereUsed = earlier.filter(ChildKeyUse::isCertain).isPresent()
-                || !call.definition().childKeys().isEmpty();
-        return !wereUsed || acceptPayload();
+        return accept(earlier.flatMap(ChildKeyUse::ofAllKeys)
+                .filter(use -> use.isCertain() || !call.definition().childKeys().isEmpty()));
     }
 
     String use(String name) {
@@ -85,14 +92,23 @@ public final class ChildKeys {
                                     + " duplicates. Put what identifies the work into the name,"
                                     + " and suppress this warning");
         }
-        areUsed.set(true);
-        if (!acceptPayload()) {
-            throw new KeyReusedException(call.operation().name());
+        String key = DigestEncoder.childKey(hold.digest(), name);
+        if (store.isPresent()) {
+            if (!accept(earlier.flatMap(use -> use.of(shortened(key))))) {
+                throw new KeyReusedException(call.operation().name());
+            }
+            used.add(shortened(key));
         }
-        return DigestEncoder.childKey(hold.digest(), name);
+        return key;
     }
 
-    private boolean acceptPayload() {
+    private static long shortened(String childKey) {
+        return HexFormat.fromHexDigitsToLong(childKey, 0, 2 * Long.BYTES);
+    }
+
+    /** Returns whether this attempt may use a child key, given the first use of that key by an earlier attempt. */
+    private boolean accept(Optional<ChildKeyUse.Entry> firstUse) {
+        boolean hasOtherPayload = firstUse.filter(use -> !matches(use)).isPresent();
         if (hasOtherPayload && call.definition().rejectsReusedChildKeys()) {
             return false;
         }
@@ -114,7 +130,7 @@ public final class ChildKeys {
      * payload.
      */
     boolean mustRecordUse() {
-        return store.isPresent() && (areUsed.get() || earlier.isPresent());
+        return store.isPresent() && (!used.isEmpty() || earlier.isPresent());
     }
 
     /**
@@ -126,11 +142,23 @@ public final class ChildKeys {
         if (reply != Transition.APPLIED || !mustRecordUse()) {
             return reply;
         }
-        ChildKeyUse first = earlier.orElseGet(() -> new ChildKeyUse(
-                true, call.fingerprint(), call.reservation(hold.owner()).secondFingerprint()));
-        ChildKeyUse use =
-                new ChildKeyUse(first.isCertain() || areUsed.get(), first.fingerprint(), first.secondFingerprint());
+        Optional<Fingerprint> second = call.reservation(hold.owner()).secondFingerprint();
+        ChildKeyUse use = ChildKeyUse.appended(
+                        earlier, usedKeys().map(key -> new ChildKeyUse.Entry(key, true, call.fingerprint(), second)))
+                .orElseThrow();
         Transition noted = store.orElseThrow().recordUse(hold, use, call.retention());
         return noted.isUnavailable() ? noted : reply;
+    }
+
+    /**
+     * Returns the child keys to record. If this attempt has used all that the operation declares, one empty value stands
+     * for all child keys, so that a retry with another payload is rejected before its method runs.
+     */
+    private Stream<OptionalLong> usedKeys() {
+        List<String> declared = call.definition().childKeys();
+        boolean hasUsedAll = !declared.isEmpty()
+                && declared.stream()
+                        .allMatch(name -> used.contains(shortened(DigestEncoder.childKey(hold.digest(), name))));
+        return hasUsedAll ? Stream.of(OptionalLong.empty()) : used.stream().map(OptionalLong::of);
     }
 }

@@ -39,6 +39,11 @@ public final class ReachedCode {
         return packageName.replaceFirst("^((?:(?:com|org|net|edu|gov|dev|info|[a-z]{2})\\.)?[^.]+).*", "$1");
     }
 
+    /** Returns whether a class is in the root package or in one of its subpackages. The unnamed package has all classes. */
+    static boolean isBelow(String root, String className) {
+        return root.isEmpty() || className.startsWith(root + '.');
+    }
+
     /**
      * Returns the members that the selected methods use, directly or through other classes of the application. This
      * implements {@link io.idempotent.spi.Attempts#usedBy}.
@@ -89,7 +94,7 @@ public final class ReachedCode {
     /** Returns the code of the selected methods of an application class, including inherited methods. */
     private List<ClassFile.Code> code(String type, Predicate<String> methods) {
         return Optional.of(type)
-                .filter(name -> name.startsWith(application))
+                .filter(name -> isBelow(application, name))
                 .flatMap(name -> ClassFile.of(name, start.getClassLoader()))
                 .stream()
                 .flatMap(file -> Stream.concat(file.code().stream(), code(file.superclass(), methods).stream()))

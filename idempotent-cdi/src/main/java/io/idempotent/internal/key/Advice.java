@@ -5,11 +5,13 @@ package io.idempotent.internal.key;
 import java.lang.reflect.Type;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.idempotent.internal.types.DeclaredTypes;
+import io.idempotent.internal.types.JdkClasses;
 import io.idempotent.internal.types.JsonTree;
 import io.idempotent.internal.types.UnusableValueException;
 
@@ -20,9 +22,13 @@ import io.idempotent.internal.types.UnusableValueException;
  * not differ between two calls with the same key.
  */
 record Advice(Suggestions suggestions) {
+    private static final String OTHER_PARAMETER = "let the method take a string or a number that identifies it";
 
     /** Returns the advice for fixing a wrong key template. */
     String forKey(String text, PartOptions options) {
+        if (namesOpaqueValue(text)) {
+            return OTHER_PARAMETER;
+        }
         List<String> paths = keyPaths(text);
         return paths.isEmpty()
                 ? keyCandidates()
@@ -64,6 +70,20 @@ record Advice(Suggestions suggestions) {
         return candidates.size() == 1 && suggestions.parameters().containsKey(candidates.get(0))
                 ? write(candidates)
                 : "list all the values that must not change, out of " + expressions(candidates, ", ");
+    }
+
+    /**
+     * Returns whether a key template names a parameter that is of an unsupported class of the JDK, such as a stream. The
+     * advice must not offer the other parameters instead, because a key without that value would merge different calls.
+     */
+    private boolean namesOpaqueValue(String text) {
+        return suggestions.parameters().keySet().stream()
+                .filter(name -> text.equals("#{" + name + "}"))
+                .map(name -> DeclaredTypes.raw(suggestions.type(name)))
+                .anyMatch(type -> JdkClasses.contains(type)
+                        && !type.isArray()
+                        && !Iterable.class.isAssignableFrom(type)
+                        && !Map.class.isAssignableFrom(type));
     }
 
     private boolean addsTo(Collection<String> key, String path) {
@@ -108,9 +128,9 @@ record Advice(Suggestions suggestions) {
             }
         }
         List<String> candidates = values().filter(path -> isValid(path, true)).toList();
-        String other = "let the method take a string or a number that identifies it";
+
         if (candidates.isEmpty()) {
-            return other;
+            return OTHER_PARAMETER;
         }
         return "list all the values that together identify a call, out of " + expressions(candidates, ", ")
                 + (candidates.size() < values().count() ? " and those nested in the arguments" : "");

@@ -131,7 +131,7 @@ final class CallKeyReader {
         }
         if (value instanceof Enum<?> constant) {
             risks.add(CollisionRisk.OmittedType.of(part.label(), constant));
-        } else if (CanonicalForms.find(value).isEmpty()) {
+        } else if (CanonicalForms.find(value).or(() -> FileValues.ofKey(value)).isEmpty()) {
             int layout =
                     parts.stream().skip(start).map(CanonicalValue::tag).toList().hashCode();
             risks.add(new CollisionRisk.OmittedType(
@@ -152,7 +152,10 @@ final class CallKeyReader {
         if (part.options().isText() && value.isBinary()) {
             throw part.invalid(operation, CanonicalValue.NO_TEXT);
         }
-        if (value.isBody() && !value.isBinary() && !part.options().isAnyLength()) {
+        if (value.isBody()
+                && !value.isBinary()
+                && value.tag() != FileValues.PATH
+                && !part.options().isAnyLength()) {
             throw part.invalid(
                     operation,
                     "has more than " + CanonicalValue.MAX_LENGTH

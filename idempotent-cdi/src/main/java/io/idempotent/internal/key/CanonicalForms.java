@@ -183,7 +183,19 @@ final class CanonicalForms {
     }
 
     static CanonicalValue single(Object value) {
-        return find(value).orElseThrow(() -> new UnusableValueException(rejectionMessage(value.getClass())));
+        return find(value)
+                .or(() -> FileValues.ofKey(value))
+                .orElseThrow(() -> new UnusableValueException(rejectionMessage(value.getClass())));
+    }
+
+    /**
+     * Returns the form of NaN or of an infinity, and empty for any other value. Only a payload may have such a number.
+     * In a key it identifies nothing, and is usually the result of a failed calculation.
+     */
+    static Optional<CanonicalValue> nonFinite(Object value) {
+        return (value instanceof Double || value instanceof Float) && !Double.isFinite(((Number) value).doubleValue())
+                ? Optional.of(new CanonicalValue('N', value.toString()))
+                : Optional.empty();
     }
 
     static Optional<CanonicalValue> find(Object value) {
@@ -327,6 +339,7 @@ final class CanonicalForms {
         return type.isPrimitive()
                 || JsonTree.of(type).equals(Optional.of(JsonTree.JACKSON_2))
                 || DataFormats.isSingle(type)
+                || FileValues.isSingle(type)
                 || (!ZONED.contains(type.getName())
                         && Stream.concat(TAGS.keySet().stream(), COMPUTED.stream())
                                 .anyMatch(single -> single.isAssignableFrom(type) || type.isAssignableFrom(single)));

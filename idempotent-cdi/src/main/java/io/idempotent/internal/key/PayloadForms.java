@@ -140,7 +140,20 @@ final class PayloadForms {
         if (bare instanceof Enum<?> constant) {
             risks.add(CollisionRisk.OmittedType.of(position.name(), constant));
         }
-        return CanonicalForms.find(bare).orElseGet(() -> structure(bare, position));
+        return single(bare).orElseGet(() -> structure(bare, position));
+    }
+
+    /**
+     * Returns the form of a single value, or empty for a structure. The rules of release 1.0 must go on rejecting the
+     * values that have got a form later. If such a value is in a transient field, the stored fingerprint is the one that
+     * omits the field.
+     */
+    private Optional<CanonicalValue> single(Object value) {
+        return rules == Rules.RELEASE_1_0
+                ? CanonicalForms.find(value)
+                : CanonicalForms.nonFinite(value)
+                        .or(() -> CanonicalForms.find(value))
+                        .or(() -> FileValues.ofPayload(value));
     }
 
     private CanonicalValue structure(Object value, Position position) {

@@ -5,6 +5,7 @@ package io.idempotent.internal.key;
 import java.lang.reflect.Field;
 import java.lang.reflect.Type;
 import java.nio.ByteBuffer;
+import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZonedDateTime;
@@ -48,7 +49,14 @@ public final class Shapes {
                             OptionalDouble.class),
             "boolean", List.of(Boolean.class, boolean.class),
             "bytes", List.of(byte[].class, ByteBuffer.class),
-            "instant", List.of(Instant.class, OffsetDateTime.class, ZonedDateTime.class, Date.class, Calendar.class));
+            "instant",
+                    List.of(
+                            Instant.class,
+                            OffsetDateTime.class,
+                            ZonedDateTime.class,
+                            Date.class,
+                            Calendar.class,
+                            FileTime.class));
 
     /** The classes that are being described, with the outermost first. They are used to detect recursive types. */
     private final List<Class<?>> enclosing = new ArrayList<>();

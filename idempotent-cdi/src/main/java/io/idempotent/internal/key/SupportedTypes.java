@@ -137,7 +137,7 @@ final class SupportedTypes {
     }
 
     /**
-     * Returns whether the type is an interface such as {@code Path} or {@code Blob}, which the platform implements with
+     * Returns whether the type is an interface such as {@code Blob}, which the platform implements with
      * classes whose fields cannot be read.
      */
     private static boolean isPlatformInterface(Class<?> type) {

@@ -7,7 +7,9 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 import io.idempotent.Recovery;
 import io.idempotent.internal.store.ChildKeyUse;
@@ -137,9 +139,10 @@ public record Row(
             return Optional.empty();
         }
         Optional<ChildKeyUse> noted = outcome.flatMap(ChildKeyUse::read);
-        return noted.isEmpty() && state == State.IN_PROGRESS
-                ? Optional.of(new ChildKeyUse(false, fingerprint, secondFingerprint))
-                : noted;
+        // An attempt that is still in progress has crashed, and could not report which child keys it has used.
+        ChildKeyUse.Entry unreported =
+                new ChildKeyUse.Entry(OptionalLong.empty(), false, fingerprint, secondFingerprint);
+        return state == State.IN_PROGRESS ? ChildKeyUse.appended(noted, Stream.of(unreported)) : noted;
     }
 
     Duration remainingLease() {

@@ -64,11 +64,51 @@ class ReusedChildKeysTest {
             for (String order : List.of("failed", "crashed", "not done")) {
                 assertThatThrownBy(() -> desk.charge(order, 500, Ending.DONE)).isInstanceOf(KeyReusedException.class);
                 assertThatThrownBy(() -> desk.charge(order, 10, Ending.INVALID)).hasMessage("INVALID");
-                assertThatThrownBy(() -> desk.charge(order, 500, Ending.INVALID))
-                        .isInstanceOf(KeyReusedException.class);
+                assertThatThrownBy(() -> desk.charge(order, 500, Ending.RESET)).isInstanceOf(KeyReusedException.class);
                 assertThat(desk.charge(order, 10, Ending.DONE)).isEqualTo(10);
                 assertThat(desk.charge(order, 10, Ending.INVALID)).isEqualTo(10);
             }
+        }
+    }
+
+    @Test
+    void eachChildKey_belongsToTheFirstPayloadThatUsedIt() {
+        try (Application application = start("1.1");
+                LogBook log = LogBook.open()) {
+            Desk desk = application.bean(Desk.class);
+            for (String order : List.of("failed", "crashed")) {
+                assertThatThrownBy(() -> desk.ship(order, "dhl", "dhl", Ending.RESET))
+                        .hasMessage("RESET");
+                assertThatThrownBy(() -> desk.ship(order, "ups", "ups", Ending.RESET))
+                        .hasMessage("RESET");
+                for (String taken : List.of("dhl", "ups")) {
+                    assertThatThrownBy(() -> desk.ship(order, "tnt", taken, Ending.DONE))
+                            .isInstanceOf(KeyReusedException.class);
+                }
+            }
+            assertThat(desk.ship("failed", "ups", "ups", Ending.DONE)).isEqualTo("ups");
+
+            // The attempt for tnt has crashed, so it may have used any child key that was still free.
+            application.execute(
+                    "UPDATE idempotency_reservation SET state = 'P', lease_until = 0 WHERE key_text = 'crashed'");
+            assertThatThrownBy(() -> desk.ship("crashed", "dpd", "dpd", Ending.DONE))
+                    .isInstanceOf(KeyReusedException.class);
+            assertThat(desk.ship("crashed", "dhl", "dhl", Ending.DONE)).isEqualTo("dhl");
+            assertThat(log.warnings()).noneMatch(warning -> warning.startsWith("IDEMPOTENT-501"));
+        }
+    }
+
+    /** The note has the format of release 1.1, which that release wrote for any use of a child key. */
+    @Test
+    void afterAllDeclaredChildKeys_anotherPayloadDoesNotStart() {
+        try (Application application = start("1.1")) {
+            Desk desk = application.bean(Desk.class);
+            assertThatThrownBy(() -> desk.refund("A", 10, Ending.RESET)).hasMessage("RESET");
+
+            assertThat(application.number("SELECT MAX(OCTET_LENGTH(result)) FROM idempotency_reservation"))
+                    .isEqualTo(34);
+            assertThatThrownBy(() -> desk.refund("A", 500, Ending.INVALID)).isInstanceOf(KeyReusedException.class);
+            assertThat(desk.refund("A", 10, Ending.DONE)).isEqualTo(10);
         }
     }
 
@@ -85,8 +125,28 @@ class ReusedChildKeysTest {
         IdempotencyContext context;
 
         @Transactional
+        @Idempotent(name = "ship", key = "#{order}", payload = "#{carrier}")
+        String ship(String order, String carrier, String label, Ending ending) {
+            context.childKey("label-" + label);
+            if (ending != Ending.DONE) {
+                throw new IllegalStateException(ending.name());
+            }
+            return carrier;
+        }
+
+        @Transactional
+        @Idempotent(name = "refund", key = "#{order}", payload = "#{amount}", childKeys = "card")
+        int refund(String order, int amount, Ending ending) {
+            return pay(amount, ending);
+        }
+
+        @Transactional
         @Idempotent(name = "charge", key = "#{order}", payload = "#{amount}")
         int charge(String order, int amount, Ending ending) {
+            return pay(amount, ending);
+        }
+
+        private int pay(int amount, Ending ending) {
             if (ending != Ending.INVALID) {
                 context.childKey("card");
             }

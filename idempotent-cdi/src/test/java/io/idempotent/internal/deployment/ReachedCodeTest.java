@@ -13,4 +13,10 @@ class ReachedCodeTest {
     void siblingPackages_belongToTheApplication(String packageName, String root) {
         assertThat(ReachedCode.rootOf(packageName)).isEqualTo(root);
     }
+
+    @ParameterizedTest
+    @CsvSource({"shop, shop.Desk, true", "shop, shop.api.Desk, true", "shop, shopify.Client, false", "'', Desk, true"})
+    void packageThatOnlyStartsLikeTheRoot_isForeign(String root, String className, boolean isOwn) {
+        assertThat(ReachedCode.isBelow(root, className)).isEqualTo(isOwn);
+    }
 }

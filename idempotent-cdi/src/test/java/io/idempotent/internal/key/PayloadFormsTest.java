@@ -2,12 +2,16 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.key;
 
+import java.io.File;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 import com.google.protobuf.Int32Value;
 import com.google.protobuf.Int64Value;
@@ -139,5 +143,41 @@ class PayloadFormsTest {
                 .formatHex(CanonicalValue.ofPayload(value)
                         .writeTo(new DigestEncoder())
                         .toArray());
+    }
+
+    record Reading(double value) {}
+
+    @Test
+    void nanAndInfinities_areValuesOfTheirOwn() {
+        assertThat(Stream.of(Double.NaN, Double.POSITIVE_INFINITY, Double.NEGATIVE_INFINITY, Double.MAX_VALUE, 0.0)
+                        .map(value -> CanonicalValue.ofPayload(new Reading(value))))
+                .doesNotHaveDuplicates();
+        assertThat(CanonicalValue.ofPayload(List.of(Float.NaN, Float.NEGATIVE_INFINITY)))
+                .isEqualTo(CanonicalValue.ofPayload(new double[] {Double.NaN, Double.NEGATIVE_INFINITY}));
+    }
+
+    static final class Sample {
+        final String sensor = "a";
+        private final transient Object cached;
+
+        Sample(Object cached) {
+            this.cached = cached;
+        }
+
+        public Object getCached() {
+            return cached;
+        }
+    }
+
+    /** Release 1.1 accepted these payloads, and stored the fingerprint that omits the field. */
+    @Test
+    void transientFieldWithAValueThatHasGotAForm_staysOutOfTheFingerprint() {
+        CanonicalValue omitted = CanonicalValue.ofPayload(new Sample(1));
+        assertThat(PayloadForms.of(new Sample(1), "", new ArrayList<>()).first())
+                .isNotEqualTo(omitted);
+        for (Object value : List.of(Double.NaN, Path.of("a"), new File("a"), FileTime.fromMillis(1))) {
+            assertThat(PayloadForms.of(new Sample(value), "", new ArrayList<>()).first())
+                    .isEqualTo(omitted);
+        }
     }
 }
