@@ -157,8 +157,9 @@ public @interface Idempotent {
      * get another caller's result or block another caller's key.
      *
      * <p>The caller's name comes from the application's {@code PrincipalResolver} bean, or else from the container's
-     * {@code java.security.Principal}. An anonymous caller is rejected with {@link Refusal#ANONYMOUS}. Keys from an
-     * HTTP header are always separate for each authenticated caller.
+     * {@code java.security.Principal}, or else from the {@code SecurityContext} of the current JAX-RS request. An anonymous
+     * caller is rejected with {@link Refusal#ANONYMOUS}. Keys from an HTTP header are always separate for each
+     * authenticated caller.
      *
      * @return true for separate keys. The default is false: all callers share their keys, which suits the event id of a
      *     webhook

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * The entry point for the HTTP module. The module finds a method's operation, reads the request's key and
@@ -51,6 +52,27 @@ public interface Attempts {
      * @throws io.idempotent.IdempotencyException if the caller is not authenticated
      */
     String sender(String operation, Optional<Principal> authenticated);
+
+    /**
+     * Returns whether a principal may be a user who has no name, and must not be taken for an anonymous caller.
+     *
+     * @param operation the name of the requested operation
+     * @param authenticated the principal of the request's security context
+     * @return false for a principal with a name, and for a known placeholder of unauthenticated callers
+     * @since 1.2.0
+     */
+    default boolean isNameless(String operation, Principal authenticated) {
+        return false;
+    }
+
+    /**
+     * Provides the user of the current request to its idempotent calls with {@code includePrincipal}. This method must be
+     * called in a request filter.
+     *
+     * @param user returns the principal of the request's security context; it is asked only if a call needs it
+     * @since 1.2.0
+     */
+    default void identifyCaller(Supplier<Optional<Principal>> user) {}
 
     /**
      * Returns a secret that all nodes of the application share, and that needs no configuration. The secret is created

@@ -3,9 +3,11 @@
 package io.idempotent.jaxrs;
 
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.spi.CDI;
 import jakarta.ws.rs.container.DynamicFeature;
 import jakarta.ws.rs.container.ResourceInfo;
@@ -33,8 +35,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Registers the library's filters for each idempotent resource method, including the methods of sub-resources. A method
- * that is transactional but not idempotent gets only the {@link RollbackFilters}, which keep it from reporting success
- * after a rollback.
+ * that is transactional but not idempotent gets the {@link RollbackFilters}, which keep it from reporting success
+ * after a rollback. Every method gets the {@link CallerFilter}.
  */
 @Provider
 @ApplicationScoped
@@ -65,7 +67,10 @@ public class IdempotencyFeature implements DynamicFeature {
             TransactionMappers.checkReplaced(context, application);
         }
         Resource resource = Resource.of(info.getResourceMethod(), Resteasy.resourceClass(info.getResourceClass()));
-        RollbackFilters.register(resource, context);
+        visibleAttempts().ifPresent(attempts -> {
+            CallerFilter.register(attempts, context);
+            RollbackFilters.register(resource, attempts, context);
+        });
         EventLoopFilters.register(resource, context);
         RunningRequestFilter.register(resource, context);
         ComparisonCheck check =
@@ -105,5 +110,19 @@ public class IdempotencyFeature implements DynamicFeature {
 
     private static Attempts attempts() {
         return CDI.current().select(Attempts.class).get();
+    }
+
+    /**
+     * Returns empty for a module that has no CDI, and only sees the library because both are in one EAR. Such a module
+     * makes no idempotent calls, so it needs no filters.
+     */
+    private static Optional<Attempts> visibleAttempts() {
+        Instance<Attempts> attempts;
+        try {
+            attempts = CDI.current().select(Attempts.class);
+        } catch (IllegalStateException noContainer) {
+            return Optional.empty();
+        }
+        return attempts.isResolvable() ? Optional.of(attempts.get()) : Optional.empty();
     }
 }

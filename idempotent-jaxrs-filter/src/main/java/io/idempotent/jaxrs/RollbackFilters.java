@@ -3,8 +3,6 @@
 package io.idempotent.jaxrs;
 
 import jakarta.annotation.Priority;
-import jakarta.enterprise.inject.Instance;
-import jakarta.enterprise.inject.spi.CDI;
 import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.container.ContainerRequestFilter;
 import jakarta.ws.rs.container.ContainerResponseContext;
@@ -32,19 +30,10 @@ final class RollbackFilters {
 
     private RollbackFilters() {}
 
-    static void register(Resource resource, FeatureContext context) {
-        Instance<Attempts> attempts;
-        try {
-            attempts = CDI.current().select(Attempts.class);
-        } catch (IllegalStateException noContainer) {
-            // This module has no CDI, and only sees the library because both are in one EAR. It makes no idempotent
-            // calls, so it needs no filters.
-            return;
-        }
-        if (attempts.isResolvable()
-                && attempts.get().isTransactional(resource.method(), resource.type())
+    static void register(Resource resource, Attempts attempts, FeatureContext context) {
+        if (attempts.isTransactional(resource.method(), resource.type())
                 && !context.getConfiguration().isRegistered(BeforeMethod.class)) {
-            context.register(new BeforeMethod(attempts.get()));
+            context.register(new BeforeMethod(attempts));
             context.register(new AfterMethod());
         }
     }

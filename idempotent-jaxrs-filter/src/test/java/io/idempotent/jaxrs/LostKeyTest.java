@@ -96,6 +96,17 @@ class LostKeyTest {
     }
 
     @Test
+    void requestThatHttpDefinesAsIdempotent_isSentWithoutAKey() throws Exception {
+        Invocation.Builder retried = request()
+                .property("org.eclipse.microprofile.rest.client.invokedMethod", Bank.class.getMethod("retriedStage"));
+        OutgoingKey.of("one").during(() -> call("retriedStage"));
+
+        retried.put(Entity.text("x"));
+
+        assertThat(sent).containsExactly("one", "null");
+    }
+
+    @Test
     void methodThatNeverHadAKey_isSentWithOneWarning() throws Exception {
         call("retriedStage");
         call("retriedStage");

@@ -93,6 +93,7 @@ public abstract class OnServer {
                 Readers.Free.class,
                 Readers.Guarded.class,
                 RightsDesk.class,
+                FilterLoginTest.Orders.class,
                 TestTenant.Filter.class,
                 Cuts.class,
                 Cuts.BeforeAnswer.class,

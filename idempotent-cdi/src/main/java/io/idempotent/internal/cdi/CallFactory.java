@@ -2,16 +2,12 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.cdi;
 
-import java.security.Principal;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
-import io.idempotent.AnonymousAccess;
-import io.idempotent.IdempotencyException;
 import io.idempotent.KeyInvalidException;
 import io.idempotent.KeyType;
-import io.idempotent.Refusal;
 import io.idempotent.internal.key.CanonicalValue;
 import io.idempotent.internal.key.CollisionWarnings;
 import io.idempotent.internal.key.DigestEncoder;
@@ -19,15 +15,10 @@ import io.idempotent.internal.key.KeyTemplate.CallKey;
 import io.idempotent.internal.operation.Call;
 import io.idempotent.internal.operation.Definition;
 import io.idempotent.internal.operation.Operation;
-import io.idempotent.internal.platform.ServerNames;
-import io.idempotent.internal.settings.Message;
-import io.idempotent.internal.settings.ServerLookup;
 import io.idempotent.internal.settings.Settings;
-import io.idempotent.internal.settings.Warnings;
 import io.idempotent.internal.store.KeyText;
 import io.idempotent.spi.Digest;
 import io.idempotent.spi.KeyedRequest;
-import io.idempotent.spi.PrincipalResolver;
 import io.idempotent.spi.Reservation;
 import io.idempotent.spi.TenantResolver;
 import org.jspecify.annotations.Nullable;
@@ -38,24 +29,10 @@ import org.jspecify.annotations.Nullable;
 final class CallFactory {
     private static final int LONGEST_TENANT = 100;
 
-    /**
-     * The principal that all unauthenticated requests share if anonymous access is allowed. It cannot collide with an
-     * authenticated caller, whose name is never blank.
-     */
-    private static final String EVERYONE = "";
-
-    /**
-     * The operation name that messages use for a token request. The name in the request is chosen by the client, and
-     * must not appear in a message.
-     */
-    private static final String TOKEN_ENDPOINT = "idempotent/token";
-
-    private final Warnings tokenWarnings = new Warnings(TOKEN_ENDPOINT, List.of());
     private final Optional<TenantResolver> tenants;
-    private final Optional<PrincipalResolver> application;
-    private final ServerLookup server;
+    private final CallerNames callers;
     private final Stores stores;
-    private final boolean allowsAnonymousRequests;
+
     private final boolean storesKeys;
     private final TenantCheck tenantCheck;
     private final CollisionWarnings collisions = new CollisionWarnings();
@@ -63,11 +40,9 @@ final class CallFactory {
     CallFactory(CdiLookup server, Settings settings, Stores stores) {
         this.stores = stores;
         this.tenants = server.bean(TenantResolver.class);
-        this.application = server.bean(PrincipalResolver.class);
-        this.server = server;
-        this.allowsAnonymousRequests = settings.http().allowAnonymous();
+        this.callers = new CallerNames(server, settings);
         this.storesKeys = settings.records().storesKeys();
-        this.tenantCheck = new TenantCheck(tenants, server);
+        this.tenantCheck = new TenantCheck(tenants, server, settings.rejectsMissingIdentity());
     }
 
     TenantCheck tenantCheck() {
@@ -89,7 +64,7 @@ final class CallFactory {
         collisions.check(name, key, operation.warnings()::once);
         Optional<String> tenant = tenant(name);
         Optional<String> principal = operation.definition().includePrincipal() && !key.isMissing()
-                ? Optional.of(principal(name))
+                ? Optional.of(callers.ofCall(operation))
                 : Optional.empty();
         if (key.isMissing()) {
             // A call without a key gets a random digest. Otherwise two such calls would derive the same keys for
@@ -149,65 +124,7 @@ final class CallFactory {
         return tenants.isPresent();
     }
 
-    /** Returns whether the application or the container can identify the caller of a method. */
-    boolean namesCallers() {
-        return application.isPresent() || server.bean(Principal.class).isPresent();
-    }
-
-    /**
-     * Returns the name of a method's caller, from the application's {@link PrincipalResolver} or else from the
-     * container.
-     */
-    private String principal(String operation) {
-        return application()
-                .or(() -> server.bean(Principal.class).flatMap(CallFactory::name))
-                .orElseThrow(() -> anonymous(operation));
-    }
-
-    /**
-     * Returns the name of a request's sender, from the application's {@link PrincipalResolver} or else from the
-     * server's authentication. An anonymous sender is rejected unless anonymous access is allowed.
-     */
-    String sender(Optional<Operation> requested, Optional<Principal> authenticated) {
-        String operation = requested.map(Operation::name).orElse(TOKEN_ENDPOINT);
-        Optional<String> known = application().or(() -> authenticated.flatMap(CallFactory::name));
-        if (known.isEmpty() && authenticated.filter(ServerNames::lacksName).isPresent()) {
-            rejectNameless(requested.map(Operation::warnings).orElse(tokenWarnings), authenticated.get());
-        }
-        AnonymousAccess access =
-                requested.map(found -> found.definition().anonymous()).orElse(AnonymousAccess.DEFAULT);
-        boolean allowsAnonymous =
-                access == AnonymousAccess.DEFAULT ? allowsAnonymousRequests : access == AnonymousAccess.ALLOW;
-        if (known.isEmpty() && !allowsAnonymous) {
-            throw anonymous(operation);
-        }
-        return known.orElse(EVERYONE);
-    }
-
-    private static void rejectNameless(Warnings warnings, Principal principal) {
-        warnings.reject(
-                Message.NAMELESS_PRINCIPAL,
-                "the request gets no keys of its own, because its principal has no name, and users would share them."
-                        + " Return the user's id from getName() of "
-                        + principal.getClass().getName()
-                        + ", or from a PrincipalResolver bean. For a guest, return null from getUserPrincipal()");
-    }
-
-    private static IdempotencyException anonymous(String operation) {
-        return IdempotencyException.of(
-                Refusal.ANONYMOUS,
-                operation,
-                "keys are scoped to the caller, who is not authenticated; the call was rejected before it ran."
-                        + " Authenticate the caller, or identify it with a PrincipalResolver bean."
-                        + " A principal needs a getName() that is not blank.",
-                null);
-    }
-
-    private Optional<String> application() {
-        return application.flatMap(PrincipalResolver::principal).filter(ServerNames::isAuthenticated);
-    }
-
-    private static Optional<String> name(Principal principal) {
-        return Optional.ofNullable(principal.getName()).filter(ServerNames::isAuthenticated);
+    CallerNames callers() {
+        return callers;
     }
 }

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.ContextNotActiveException;
@@ -221,7 +222,22 @@ public class HttpBridge implements Attempts {
     @Override
     public String sender(String operation, Optional<Principal> authenticated) {
         Operation known = runtime.started().operations().byName().get(operation);
-        return runtime.callFactory().sender(Optional.ofNullable(known), authenticated);
+        return runtime.callFactory().callers().sender(Optional.ofNullable(known), authenticated);
+    }
+
+    @Override
+    public boolean isNameless(String operation, Principal authenticated) {
+        Operation known = runtime.started().operations().byName().get(operation);
+        return runtime.callFactory().callers().isNameless(Optional.ofNullable(known), authenticated);
+    }
+
+    @Override
+    public void identifyCaller(Supplier<Optional<Principal>> user) {
+        try {
+            state.identify(user);
+        } catch (ContextNotActiveException noRequestScope) {
+            // The request's calls cannot find the user then, and are rejected if they need one.
+        }
     }
 
     @Override

@@ -301,7 +301,10 @@ final class Operations {
     }
 
     private Optional<Problem> callerProblem(Definition definition, String place) {
-        return definition.includePrincipal() && !callFactory.namesCallers()
+        // With the HTTP module, a JAX-RS filter may identify the caller, which no check can know in advance.
+        return definition.includePrincipal()
+                        && responses.isEmpty()
+                        && !callFactory.callers().hasSource()
                 ? Optional.of(new Problem(
                         Message.NO_PRINCIPAL_SOURCE,
                         place,

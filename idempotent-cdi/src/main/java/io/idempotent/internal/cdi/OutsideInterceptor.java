@@ -219,7 +219,7 @@ public class OutsideInterceptor implements Serializable {
                     warnOfReactiveTransaction(operation);
                     return drivers.of(operation).call(call, caller, attempt -> {
                         if (operation.isAsync()) {
-                            callFactory.tenantCheck().requireStillSet(call);
+                            callFactory.tenantCheck().checkStillSet(call);
                         }
                         return adapted.proceed(attempt);
                     });

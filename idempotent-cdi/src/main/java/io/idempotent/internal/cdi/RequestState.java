@@ -3,8 +3,10 @@
 package io.idempotent.internal.cdi;
 
 import java.lang.reflect.Method;
+import java.security.Principal;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.ContextNotActiveException;
@@ -48,6 +50,9 @@ public class RequestState {
      * transactional, and the HTTP module checks its response.
      */
     private volatile Optional<JoinedCalls> joinedCalls = Optional.empty();
+
+    /** Returns the principal of the request's JAX-RS {@code SecurityContext}. */
+    private volatile Supplier<Optional<Principal>> user = Optional::empty;
 
     /**
      * An HTTP request that a JAX-RS filter has put here, so that the interceptor of the resource method finds it. The
@@ -185,6 +190,14 @@ public class RequestState {
     synchronized void serve(Method method, Optional<RequestAttempt> attempt) {
         requestAttempt = attempt;
         serving = method;
+    }
+
+    void identify(Supplier<Optional<Principal>> ofRequest) {
+        user = ofRequest;
+    }
+
+    Optional<Principal> user() {
+        return user.get();
     }
 
     /** Begins to collect the idempotent calls that join a transaction of this request. */

@@ -10,6 +10,7 @@ import io.idempotent.IdempotentOperation.ItemAction;
 import io.idempotent.internal.operation.Call;
 import io.idempotent.internal.operation.Operation;
 import io.idempotent.internal.settings.Message;
+import io.idempotent.internal.settings.Warnings;
 import io.idempotent.spi.TenantResolver;
 import org.jspecify.annotations.Nullable;
 
@@ -22,8 +23,10 @@ final class TenantCheck {
 
     private final Optional<TenantResolver> resolver;
     private final DefaultTenant defaultTenant;
+    private final boolean rejectsLostTenant;
 
-    TenantCheck(Optional<TenantResolver> resolver, CdiLookup server) {
+    TenantCheck(Optional<TenantResolver> resolver, CdiLookup server, boolean rejectsLostTenant) {
+        this.rejectsLostTenant = rejectsLostTenant;
         this.resolver = resolver;
         this.defaultTenant = new DefaultTenant(() -> server.inRequestContext(this::current));
     }
@@ -81,17 +84,26 @@ final class TenantCheck {
     }
 
     /**
-     * Rejects the call if its key has a tenant but the thread has none. This can happen because the library starts an
-     * asynchronous method later than it was called.
+     * Reports a call whose key has a tenant although the thread has none. This can happen because the library starts an
+     * asynchronous method later than it was called. The method may not need its tenant, so the call is rejected only
+     * under {@code idempotent.reject-missing-identity}.
      */
-    void requireStillSet(Call call) {
-        if (call.origin().tenant().isPresent() && current().isEmpty()) {
-            call.operation()
-                    .warnings()
-                    .reject(
-                            Message.OTHER_TENANT,
-                            "the call is rejected, because it would run without the tenant that its key has. Subscribe to a"
-                                    + " Uni while the tenant is set. On an event loop, hold the tenant in a @RequestScoped bean");
+    void checkStillSet(Call call) {
+        if (call.origin().tenant().isEmpty() || current().isPresent()) {
+            return;
+        }
+        String remedy =
+                " Subscribe to a Uni while the tenant is set. On an event loop, hold the tenant in a @RequestScoped bean";
+        Warnings warnings = call.operation().warnings();
+        if (rejectsLostTenant) {
+            warnings.reject(
+                    Message.OTHER_TENANT,
+                    "the call is rejected, because it would run without the tenant that its key has." + remedy);
+        } else {
+            warnings.once(
+                    Message.OTHER_TENANT,
+                    "a call runs without the tenant that its key has, but its result is stored for that tenant."
+                            + remedy);
         }
     }
 

@@ -29,6 +29,7 @@ import io.idempotent.spi.HttpSettings;
  *     although one of its idempotent calls has rolled back
  * @param rejectsReusedChildKeys whether a retry with another payload is rejected after a failed attempt has used a
  *     child key (a key derived from the call's own, to pass to another service)
+ * @param rejectsMissingIdentity whether a call is rejected if it has lost its tenant, or if its principal has no name
  * @param waiting how duplicates wait for a running call
  * @param redis the settings for Redis
  * @param sqlRetention how long the database retains a record whose operation declares no retention
@@ -62,6 +63,7 @@ public record Settings(
         boolean rollsBackErrorStatus,
         boolean rejectsSuccessAfterRollback,
         boolean rejectsReusedChildKeys,
+        boolean rejectsMissingIdentity,
         Waiting waiting,
         Redis redis,
         Duration sqlRetention,

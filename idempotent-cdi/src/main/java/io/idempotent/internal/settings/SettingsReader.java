@@ -190,6 +190,7 @@ public final class SettingsReader {
                 flag("idempotent.rollback-on-error-status", hasDefaultsOf("1.1")),
                 flag("idempotent.http.reject-success-after-rollback", hasDefaultsOf("1.2")),
                 flag("idempotent.reject-reused-child-keys", hasDefaultsOf("1.1")),
+                flag("idempotent.reject-missing-identity", hasDefaultsOf("1.1")),
                 waiting(deprecated),
                 redis(tablePrefix),
                 duration("idempotent.sql.retention", "P7D", SHORTEST_LEASE, LONGEST),

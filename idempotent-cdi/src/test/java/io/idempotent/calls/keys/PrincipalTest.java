@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.context.control.RequestContextController;
 import jakarta.enterprise.inject.Produces;
 
 import io.idempotent.Idempotency;
@@ -18,6 +19,7 @@ import io.idempotent.Refusal;
 import io.idempotent.spi.Attempts;
 import io.idempotent.spi.PrincipalResolver;
 import io.idempotent.testing.Application;
+import io.idempotent.testing.LogBook;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -146,7 +148,8 @@ class PrincipalTest {
 
     @Test
     void requestWhosePrincipalHasNoName_needsAResolver() {
-        try (Application application = Application.start(IN_MEMORY, Resolver.class)) {
+        try (Application application =
+                Application.start(Map.of("idempotent.store", "memory", "idempotent.defaults", "1.1"), Resolver.class)) {
             Attempts attempts = application.bean(Attempts.class);
             for (String name : new String[] {null, "", " "}) {
                 assertThatThrownBy(() -> attempts.sender("buy", Optional.of(() -> name)))
@@ -156,6 +159,45 @@ class PrincipalTest {
 
             application.bean(Resolver.class).is("li");
             assertThat(attempts.sender("buy", Optional.of(() -> null))).isEqualTo("li");
+        }
+    }
+
+    @Test
+    void principalWithoutAName_isAGuestWithAWarning_withoutTheSaferDefaults() {
+        try (Application application = Application.start(
+                        Map.of("idempotent.store", "memory", "idempotent.http.allow-anonymous", "true"));
+                LogBook log = LogBook.open()) {
+            Attempts attempts = application.bean(Attempts.class);
+
+            assertThat(attempts.sender("buy", Optional.of(() -> null))).isEmpty();
+            assertThat(attempts.isNameless("buy", () -> null)).isTrue();
+            assertThat(log.warnings()).singleElement().asString().startsWith("IDEMPOTENT-520");
+        }
+    }
+
+    /** Release 1.1 asked only the container, and a retry must find the record that it has stored. */
+    @Test
+    void containersPrincipal_comesBeforeThatOfTheRequest() {
+        try (Application application = Application.start(IN_MEMORY, Own.class, Server.class);
+                LogBook log = LogBook.open()) {
+            Own own = application.bean(Own.class);
+            Server server = application.bean(Server.class);
+            server.is("gateway");
+            own.own("1", "gateway's");
+            RequestContextController request = application.bean(RequestContextController.class);
+            request.activate();
+            try {
+                application.bean(Attempts.class).identifyCaller(() -> Optional.of(() -> "li"));
+
+                assertThat(own.own("1", "again")).isEqualTo("gateway's");
+                assertThat(log.warnings()).singleElement().asString().startsWith("IDEMPOTENT-710");
+                server.is("anonymous");
+                assertThat(own.own("1", "li's")).isEqualTo("li's");
+            } finally {
+                request.deactivate();
+            }
+            server.is("li");
+            assertThat(own.own("1", "again")).isEqualTo("li's");
         }
     }
 

@@ -10,10 +10,12 @@ import jakarta.enterprise.context.ApplicationScoped;
 
 import io.idempotent.CallResult;
 import io.idempotent.Idempotency;
+import io.idempotent.Idempotent;
 import io.idempotent.IdempotentOperation;
 import io.idempotent.spi.TenantResolver;
 import io.idempotent.testing.Application;
 import io.idempotent.testing.LogBook;
+import io.smallrye.mutiny.Uni;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -43,6 +45,34 @@ class DefaultTenantTest {
                     .hasMessageContaining("IDEMPOTENT-376");
         } finally {
             TENANT.remove();
+        }
+    }
+
+    @Test
+    void uniThatRunsAfterTheTenantIsCleared_isOnlyWarnedOf_withoutTheSaferDefaults() {
+        try (Application application = Application.start(Map.of("idempotent.store", "memory"), Exports.class);
+                LogBook log = LogBook.open()) {
+            TENANT.set("acme");
+            Uni<String> queued = application.bean(Exports.class).export("e1");
+            TENANT.remove();
+
+            assertThat(queued.await().indefinitely()).isEqualTo("e1");
+            assertThat(log.warnings()).singleElement().asString().startsWith("IDEMPOTENT-376");
+        } finally {
+            TENANT.remove();
+        }
+    }
+
+    @ApplicationScoped
+    static class Exports implements TenantResolver {
+        @Override
+        public Optional<String> tenant() {
+            return Optional.ofNullable(TENANT.get());
+        }
+
+        @Idempotent(key = "#{id}")
+        Uni<String> export(String id) {
+            return Uni.createFrom().item(id);
         }
     }
 

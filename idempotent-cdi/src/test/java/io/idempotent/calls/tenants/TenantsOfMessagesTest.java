@@ -118,7 +118,13 @@ class TenantsOfMessagesTest {
     @BeforeAll
     static void start() {
         application = Application.start(
-                Map.of("idempotent.datasource", "default", "idempotent.suppress-checks", "unchecked:376"),
+                Map.of(
+                        "idempotent.datasource",
+                        "default",
+                        "idempotent.suppress-checks",
+                        "unchecked:376",
+                        "idempotent.reject-missing-identity",
+                        "true"),
                 Invoices.class,
                 Switching.class,
                 SwitchingEarly.class,

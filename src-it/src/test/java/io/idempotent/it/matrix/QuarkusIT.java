@@ -89,6 +89,23 @@ class QuarkusIT extends ServerSuite {
         Dashboards.assertServedBy(http().get("/q/metrics"));
     }
 
+    /** The header {@code X-Stranger} keeps the application's {@code PrincipalResolver} from naming the caller. */
+    @Test
+    @Order(3)
+    @DisplayName("includePrincipal for the user of a filter")
+    void userOfAFilter() {
+        String path = "personal/" + fresh();
+        List<HttpResponse<byte[]>> responses = Stream.of("ann", "ann", "bob")
+                .map(user -> http().call(path, Map.of("X-Stranger", "1", "X-Member", user)))
+                .toList();
+
+        assertThat(responses).extracting(HttpResponse::statusCode).containsOnly(200);
+        assertThat(responses.get(0).body())
+                .isEqualTo(responses.get(1).body())
+                .isNotEqualTo(responses.get(2).body());
+        assertProblem(http().call(path, Map.of("X-Stranger", "1")), 401, "anonymous");
+    }
+
     /** It would make all other requests wait. */
     @Test
     @Order(3)

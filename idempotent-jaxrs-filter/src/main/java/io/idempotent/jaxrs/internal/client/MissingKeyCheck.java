@@ -30,7 +30,7 @@ public final class MissingKeyCheck {
     private static final String RETRY = "org.eclipse.microprofile.faulttolerance.Retry";
 
     /**
-     * The HTTP methods for which a missing key causes a warning. PUT and DELETE need no key, because HTTP defines them
+     * The HTTP methods for which a missing key is reported. PUT and DELETE need no key, because HTTP defines them
      * as idempotent.
      */
     private static final Set<String> NEED_A_KEY = Set.of("POST", "PATCH");
@@ -59,6 +59,9 @@ public final class MissingKeyCheck {
      * @throws IllegalStateException if the request must not be sent
      */
     public void keyMissing(ClientRequestContext request) {
+        if (!NEED_A_KEY.contains(request.getMethod())) {
+            return;
+        }
         Optional<Method> method = invokedMethod(request);
         String place = method.map(known -> known.getDeclaringClass().getName() + "#" + known.getName())
                 .orElse("JAX-RS client");
@@ -69,13 +72,11 @@ public final class MissingKeyCheck {
                     + " has no OutgoingKey and an earlier try may have taken effect; pass the key as a parameter with"
                     + " @HeaderParam(\"" + header + "\")");
         }
-        if (NEED_A_KEY.contains(request.getMethod())) {
-            String message = "a request is sent without the header " + header
-                    + ", because its thread has no OutgoingKey, so a retry can take effect twice; set the header"
-                    + " yourself, for example with @HeaderParam, or give the client an OutgoingKey.executor";
-            if (LOGGED.add(place + message)) {
-                Warnings.log("IDEMPOTENT-176", place, message, null);
-            }
+        String message = "a request is sent without the header " + header
+                + ", because its thread has no OutgoingKey, so a retry can take effect twice; set the header"
+                + " yourself, for example with @HeaderParam, or give the client an OutgoingKey.executor";
+        if (LOGGED.add(place + message)) {
+            Warnings.log("IDEMPOTENT-176", place, message, null);
         }
     }
 

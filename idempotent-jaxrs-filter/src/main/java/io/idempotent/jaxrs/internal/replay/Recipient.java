@@ -3,6 +3,7 @@
 package io.idempotent.jaxrs.internal.replay;
 
 import java.net.URI;
+import java.security.Principal;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -12,7 +13,6 @@ import java.util.regex.Pattern;
 import jakarta.ws.rs.container.ContainerRequestContext;
 
 import io.idempotent.IdempotencyException;
-import io.idempotent.Refusal;
 import io.idempotent.jaxrs.internal.replay.ReplayPolicy.Audience;
 import io.idempotent.spi.Attempts;
 
@@ -72,14 +72,23 @@ record Recipient(String principal, String client, String exact) {
      */
     private static Optional<String> name(ContainerRequestContext request, String operation, Attempts attempts) {
         try {
-            return Optional.of(attempts.sender(
-                    operation, Optional.ofNullable(request.getSecurityContext().getUserPrincipal())));
-        } catch (IdempotencyException rejection) {
-            return rejection.refusal() == Refusal.INVALID_OPERATION ? Optional.empty() : Optional.of("");
+            Optional<Principal> user =
+                    Optional.ofNullable(request.getSecurityContext().getUserPrincipal());
+            String name = nameOrEmpty(user, operation, attempts);
+            boolean isNameless = name.isEmpty() && user.isPresent() && attempts.isNameless(operation, user.get());
+            return isNameless ? Optional.empty() : Optional.of(name);
         } catch (RuntimeException anonymous) {
             // The application's PrincipalResolver may throw for a request without authentication, such as a webhook.
             // Treat that caller as anonymous.
             return Optional.of("");
+        }
+    }
+
+    private static String nameOrEmpty(Optional<Principal> user, String operation, Attempts attempts) {
+        try {
+            return attempts.sender(operation, user);
+        } catch (IdempotencyException withoutName) {
+            return "";
         }
     }
 

@@ -1,0 +1,41 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.jaxrs;
+
+import java.util.Optional;
+
+import jakarta.annotation.Priority;
+import jakarta.ws.rs.container.ContainerRequestContext;
+import jakarta.ws.rs.container.ContainerRequestFilter;
+import jakarta.ws.rs.core.FeatureContext;
+import jakarta.ws.rs.core.SecurityContext;
+
+import io.idempotent.jaxrs.internal.replay.ResponsePipeline;
+import io.idempotent.spi.Attempts;
+
+/**
+ * Passes the request's {@link SecurityContext} to the idempotent calls that have {@code includePrincipal}. Every resource
+ * method gets this filter, because any of them may call such a bean. It runs after the application's filters, and before
+ * the filters that can move a request to another thread.
+ */
+@Priority(ResponsePipeline.INNERMOST - 3)
+final class CallerFilter implements ContainerRequestFilter {
+    private final Attempts attempts;
+
+    private CallerFilter(Attempts attempts) {
+        this.attempts = attempts;
+    }
+
+    static void register(Attempts attempts, FeatureContext context) {
+        if (!context.getConfiguration().isRegistered(CallerFilter.class)) {
+            context.register(new CallerFilter(attempts));
+        }
+    }
+
+    @Override
+    public void filter(ContainerRequestContext request) {
+        // The principal is read only on demand, because a server may authenticate lazily, and block for that.
+        Optional<SecurityContext> security = Optional.ofNullable(request.getSecurityContext());
+        attempts.identifyCaller(() -> security.map(SecurityContext::getUserPrincipal));
+    }
+}
