@@ -72,7 +72,8 @@ public @interface Idempotent {
 
     /**
      * Names the operation. The name is part of every stored key, so two operations can use the same key without
-     * blocking each other. Two methods with the same name fail deployment.
+     * blocking each other. Two methods with the same name fail deployment, unless the bean of one replaces
+     * the bean of the other, for example as an alternative.
      *
      * <p>Always set a name, and never change it. Under a new name the existing records are not found, so retries of
      * earlier calls run again. With the default name, that happens if you rename the class or the method.

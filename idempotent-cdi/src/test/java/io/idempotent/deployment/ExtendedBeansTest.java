@@ -12,6 +12,7 @@ import jakarta.enterprise.inject.Typed;
 import jakarta.inject.Inject;
 
 import io.idempotent.Idempotent;
+import io.idempotent.spi.Attempts;
 import io.idempotent.testing.Application;
 import io.idempotent.testing.LogBook;
 import org.junit.jupiter.api.Test;
@@ -50,6 +51,105 @@ class ExtendedBeansTest {
                     .isEqualTo(application.bean(Mailer.class).confirm("1"));
             assertThat(log.warnings()).anyMatch(warning -> warning.contains("IDEMPOTENT-109"));
         }
+    }
+
+    @Test
+    void alternative_takesOverTheOperationNameOfItsBean() {
+        try (LogBook log = LogBook.open();
+                Application application =
+                        Application.start(Refusal.MEMORY, Sms.class, Push.class, Courier.class, Post.class)) {
+            Sms sms = application.bean(Sms.class);
+            Carrier carrier = application.bean(Carrier.class);
+
+            assertThat(sms.send("1")).startsWith("push").isEqualTo(sms.send("1"));
+            assertThat(carrier.ship("1")).startsWith("courier").isEqualTo(carrier.ship("1"));
+            assertThat(log.warnings()).noneMatch(warning -> warning.contains("IDEMPOTENT-109"));
+            assertThatThrownBy(() -> application.bean(Post.class).ship("1"))
+                    .as("the replaced bean, looked up by its own class")
+                    .hasMessageContaining("IDEMPOTENT-109");
+        }
+    }
+
+    /** JAX-RS reports the replaced class as the resource. */
+    @Test
+    @SuppressWarnings("deprecation")
+    void overriddenMethodOfAReplacedBean_canBeResolved() throws NoSuchMethodException {
+        try (Application application = Application.start(Refusal.MEMORY, Sms.class, Push.class)) {
+            assertThat(application
+                            .bean(Attempts.class)
+                            .find(Sms.class.getDeclaredMethod("send", String.class), Sms.class))
+                    .isEmpty();
+        }
+    }
+
+    @Test
+    void alternativeBesideABeanThatStaysInUse_needsItsOwnName() {
+        for (Class<?>[] beans :
+                new Class<?>[][] {{Post.class, Courier.class, PostOffice.class}, {Sms.class, Pager.class}}) {
+            assertThat(Refusal.of(Refusal.MEMORY, beans))
+                    .singleElement()
+                    .asString()
+                    .contains("IDEMPOTENT-109", "has the operation name");
+        }
+    }
+
+    @ApplicationScoped
+    static class Sms {
+        @Idempotent(name = "notify", key = "#{id}")
+        String send(String id) {
+            return "sms";
+        }
+    }
+
+    @Alternative
+    @Priority(10)
+    static class Push extends Sms {
+        @Override
+        @Idempotent(name = "notify", key = "#{id}")
+        String send(String id) {
+            return "push " + UUID.randomUUID();
+        }
+    }
+
+    @Alternative
+    @Priority(10)
+    @Typed(Pager.class)
+    static class Pager extends Sms {
+        @Override
+        @Idempotent(name = "notify", key = "#{id}")
+        String send(String id) {
+            return "pager";
+        }
+    }
+
+    interface Carrier {
+        String ship(String id);
+    }
+
+    @ApplicationScoped
+    static class Post implements Carrier {
+        @Override
+        @Idempotent(name = "ship", key = "#{id}")
+        public String ship(String id) {
+            return "post";
+        }
+    }
+
+    @Alternative
+    @Priority(10)
+    @ApplicationScoped
+    static class Courier implements Carrier {
+        @Override
+        @Idempotent(name = "ship", key = "#{id}")
+        public String ship(String id) {
+            return "courier " + UUID.randomUUID();
+        }
+    }
+
+    @Dependent
+    static class PostOffice {
+        @Inject
+        Post post;
     }
 
     @ApplicationScoped

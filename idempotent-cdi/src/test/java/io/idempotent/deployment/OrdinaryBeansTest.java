@@ -309,7 +309,7 @@ class OrdinaryBeansTest {
 
     @Test
     void interceptorThatOnlyBeansXmlEnables_couldReturnInPlaceOfTheMethod() {
-        assertThat(Refusal.of(() -> Application.start(
+        assertThat(Refusal.warnings(() -> Application.start(
                         Refusal.MEMORY,
                         weld -> weld.addBeanClasses(ClosedDesk.class, ClosingInterceptor.class)
                                 .addInterceptor(ClosingInterceptor.class))))
@@ -363,8 +363,8 @@ class OrdinaryBeansTest {
     }
 
     @Test
-    void checkOfRights_thatDuplicatesWouldNotPass_isRejected() {
-        assertThat(Refusal.of(Refusal.MEMORY, SecuredDesk.class, LateCheck.class))
+    void checkOfRights_thatDuplicatesWouldNotPass_isWarnedOf() {
+        assertThat(Refusal.warnings(Refusal.MEMORY, SecuredDesk.class, LateCheck.class))
                 .containsExactly("IDEMPOTENT-158 " + PLACE + "SecuredDesk#pay(String): the interceptor " + PLACE
                         + "LateCheck seems to check authorization, but runs for first calls only, so unauthorized"
                         + " callers would get the result of a known key; give it"

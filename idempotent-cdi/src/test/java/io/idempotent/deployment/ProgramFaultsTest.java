@@ -240,7 +240,7 @@ class ProgramFaultsTest {
 
     @Test
     void keyThatIsOneForAllCalls() {
-        assertThat(of(ConstantKey.class))
+        assertThat(Refusal.warnings(Refusal.MEMORY, ConstantKey.class))
                 .containsExactly(problem(
                         160,
                         "ConstantKey#pay(String)",

@@ -74,9 +74,9 @@ class ReconciledProgramsTest {
     }
 
     @Test
-    void acknowledgingWhatIsNeverInDoubt_orByAFailure_isRejected() {
-        assertThat(Refusal.of(DATABASE, Acknowledging.class))
-                .containsExactly(problem(
+    void acknowledgingWhatIsNeverInDoubt_isWarnedOf_andAFailureIsRejected() {
+        assertThat(Refusal.warnings(DATABASE, Acknowledging.class))
+                .contains(problem(
                         123,
                         Acknowledging.class,
                         "'acknowledgeInDoubt' is for recovery = RECONCILE; without it no call is ever in doubt;"

@@ -9,6 +9,7 @@ import java.util.function.Supplier;
 
 import io.agroal.api.AgroalDataSource;
 import io.idempotent.testing.Application;
+import io.idempotent.testing.LogBook;
 import io.idempotent.testing.TestDatabase;
 
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -31,6 +32,20 @@ final class Refusal {
     static List<String> of(AgroalDataSource source, Map<String, String> settings, Class<?>... beans) {
         return problems(catchThrowable(() ->
                 Application.start(TestDatabase.H2, source, settings, beans).close()));
+    }
+
+    /** The warnings of an application that starts, other than the one about its memory store. */
+    static List<String> warnings(Map<String, String> settings, Class<?>... beans) {
+        return warnings(() -> Application.start(settings, beans));
+    }
+
+    static List<String> warnings(Supplier<Application> start) {
+        try (LogBook log = LogBook.open()) {
+            start.get().close();
+            return log.warnings().stream()
+                    .filter(warning -> !warning.startsWith("IDEMPOTENT-371"))
+                    .toList();
+        }
     }
 
     private static List<String> problems(Throwable thrown) {

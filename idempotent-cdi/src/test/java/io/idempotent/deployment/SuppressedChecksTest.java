@@ -69,11 +69,13 @@ class SuppressedChecksTest {
     }
 
     @Test
-    void suppressedError_staysSuppressedAtStartupAndAtTheFirstCall() {
+    void suppressedCheck_staysSuppressedAtStartupAndInCalls() {
         String entry = Once.class.getCanonicalName() + ":IDEMPOTENT-160";
-        try (Application application = Application.start(Refusal.memoryAnd(SETTING, entry), Once.class)) {
+        try (Application application = Application.start(Refusal.memoryAnd(SETTING, entry), Once.class);
+                LogBook log = LogBook.open()) {
             Once once = application.bean(Once.class);
             assertThat(once.migrate("a")).isEqualTo(once.migrate("b")).isOne();
+            assertThat(log.warnings()).isEmpty();
         }
     }
 

@@ -290,7 +290,9 @@ final class WrongPrograms {
     @ApplicationScoped
     static class UnannotatedOverride extends Base {
         @Override
-        public void pay(String order) {}
+        public void pay(String order) {
+            super.pay(order);
+        }
     }
 
     abstract static class Generic<T> {
@@ -301,13 +303,17 @@ final class WrongPrograms {
     @ApplicationScoped
     static class UnannotatedGenericOverride extends Generic<String> {
         @Override
-        public void pay(String order) {}
+        public void pay(String order) {
+            super.pay(order);
+        }
     }
 
     @ApplicationScoped
     static class ManyFaults extends Base {
         @Override
-        public void pay(String order) {}
+        public void pay(String order) {
+            super.pay(order);
+        }
 
         @Idempotent
         private static Future<String> later(String order) {

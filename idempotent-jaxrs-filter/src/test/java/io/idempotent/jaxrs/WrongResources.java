@@ -61,7 +61,9 @@ public final class WrongResources {
     static class Writing {
         @POST
         @Idempotent(type = KeyType.HEADER, recovery = Recovery.RETRY)
-        public void write(@Context HttpServletResponse response) {}
+        public void write(@Context HttpServletResponse response) {
+            response.setStatus(202);
+        }
     }
 
     @Path("writing-by-a-field")

@@ -174,7 +174,8 @@ record Bootstrap(
             problems.addAll(DatasourceCheck.withoutDefault(application));
         }
         Findings findings = new Findings(settings);
-        problems.addAll(application.problems(methods, settings, findings));
+        List<BeanMethod> inUse = application.withoutReplaced(methods, settings);
+        problems.addAll(application.problems(inUse, settings, findings));
         settings.deprecated().warnings().forEach(findings::warn);
         OverrideCheck.unmatched(ConfigProvider.getConfig().getPropertyNames(), methods)
                 .forEach(findings::warn);
@@ -195,7 +196,7 @@ record Bootstrap(
         Supplier<Bytes> trace =
                 telemetry.<Supplier<Bytes>>map(found -> found::trace).orElse(Bytes::empty);
         Operations operations = new Operations(settings, stores, application, trace);
-        problems.addAll(operations.prepare(methods));
+        problems.addAll(operations.prepare(inUse));
         failDeployment(problems);
         Renewals renewals = Renewals.started(System::nanoTime, DaemonThreads.of(server, "renewals"));
         resources.add(0, renewals);

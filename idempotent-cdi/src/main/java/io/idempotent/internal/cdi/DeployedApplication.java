@@ -57,6 +57,11 @@ record DeployedApplication(CdiLookup server, Optional<IdempotentClasses> checked
                 .toList();
     }
 
+    /** Returns the methods without those whose operation name an alternative has taken over from their bean. */
+    List<BeanMethod> withoutReplaced(List<BeanMethod> methods, Settings settings) {
+        return new SharedOperations(components(), server.container(), settings).withoutReplaced(methods);
+    }
+
     /**
      * Returns whether any of the methods belongs to a bean that exists at runtime. There may be none, because Quarkus
      * removes unused beans after the library's build-time checks have found their methods.
@@ -72,8 +77,9 @@ record DeployedApplication(CdiLookup server, Optional<IdempotentClasses> checked
     void checkLate(Class<?> beanClass, Findings findings) {
         discovered
                 .filter(all -> !all.intercepted().contains(beanClass))
-                .ifPresent(all -> new ClassChecks(Set.of(beanClass.getName()), all.interceptors(), false)
-                        .warn(beanClass, findings));
+                .ifPresent(
+                        all -> new ClassChecks(Set.of(beanClass.getName()), all.interceptors(), false, findings::warn)
+                                .warn(beanClass));
     }
 
     /** Returns the beans that inject the given type, as far as the container reports injection points. */
@@ -141,6 +147,7 @@ record DeployedApplication(CdiLookup server, Optional<IdempotentClasses> checked
     List<Problem> problems(List<BeanMethod> methods, Settings settings, Findings findings) {
         Components components = components();
         List<Problem> problems = new ArrayList<>();
+        checked.ifPresent(known -> known.warnings().forEach(findings::warn));
         // This check searches the application's archives, which do not exist on Quarkus.
         if (!Quarkus.isArc(server.container())) {
             problems.addAll(InterceptionCheck.run(components, checkedNames(), findings));

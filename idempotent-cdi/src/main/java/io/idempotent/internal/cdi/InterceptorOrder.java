@@ -83,11 +83,15 @@ final class InterceptorOrder {
         }
         int outside = resolved.indexOf(OutsideInterceptor.class);
         int inside = resolved.indexOf(InsideInterceptor.class);
+        // The application may bind interceptors of its own to @Transactional, with similar names. So it is enough that
+        // one of the candidates is in the right place.
+        int[] candidates = IntStream.range(0, resolved.size())
+                .filter(index -> ServerNames.isTransactionInterceptor(resolved.get(index)))
+                .toArray();
         boolean around = outside < inside
                 && inside < resolved.indexOf(MethodInterceptor.class)
-                && IntStream.range(0, resolved.size())
-                        .filter(index -> ServerNames.isTransactionInterceptor(resolved.get(index)))
-                        .allMatch(index -> outside < index && index < inside);
+                && (candidates.length == 0
+                        || IntStream.of(candidates).anyMatch(index -> outside < index && index < inside));
         return around ? List.of() : List.of(new Problem(Message.INTERCEPTOR_ORDER, PLACE, misplaced(resolved)));
     }
 

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 import io.idempotent.internal.operation.Definition;
@@ -38,24 +39,62 @@ public final class BeanClassCheck {
 
     /**
      * Finds the {@code @Idempotent} annotations that have no effect where they are placed in the class or its
-     * supertypes, for example on an interface or on an overridden method.
+     * supertypes, for example on an interface or on an overridden method. Returns the errors.
      */
-    static List<Problem> misplacedAnnotations(Class<?> beanClass) {
+    static List<Problem> misplacedAnnotations(Class<?> beanClass, Consumer<Problem> warnings) {
         List<Problem> problems = new ArrayList<>();
+        Consumer<Problem> errors = problems::add;
         for (Class<?> related : DeclaredTypes.hierarchy(beanClass)) {
-            if (related.isInterface() && Binding.on(related).isPresent()) {
+            if (related.isInterface()
+                    && Binding.on(related).isPresent()
+                    && !isRepeatedInBean(related, methodsOf(related), beanClass)) {
                 problems.add(onInterface(related, related.getName()));
             }
             for (Method method : DeclaredTypes.methods(related)) {
-                if (isOnInterface(method)) {
+                if (!isOnInterface(method)) {
+                    overriding(method, beanClass)
+                            .ifPresent(other -> hidden(method, other, beanClass)
+                                    .ifPresent(lost ->
+                                            (callsOverridden(other, beanClass) ? errors : warnings).accept(lost)));
+                } else if (!isRepeatedInBean(related, List.of(method), beanClass)) {
                     problems.add(onInterface(related, Problem.place(method)));
-                } else {
-                    overriding(method, beanClass).ifPresent(other -> problems.addAll(hidden(method, other, beanClass)));
                 }
             }
         }
         problems.addAll(withoutRequests(beanClass.getName()));
         return problems;
+    }
+
+    /**
+     * Returns whether the bean implements all these methods of an annotated interface with idempotent methods. The
+     * annotation on the interface then only documents them. The implementation of a repository is generated, and does
+     * not count.
+     */
+    private static boolean isRepeatedInBean(Class<?> type, List<Method> methods, Class<?> beanClass) {
+        return !InterceptionCheck.isRepository(type)
+                && !methods.isEmpty()
+                && methods.stream()
+                        .allMatch(method -> overriding(method, beanClass)
+                                .flatMap(other -> Binding.find(other, beanClass))
+                                .isPresent());
+    }
+
+    private static List<Method> methodsOf(Class<?> type) {
+        return DeclaredTypes.hierarchy(type).stream()
+                .flatMap(each -> DeclaredTypes.methods(each).stream())
+                .filter(method -> Modifier.isPublic(method.getModifiers()) && !Modifier.isStatic(method.getModifiers()))
+                .toList();
+    }
+
+    /**
+     * Returns whether a method calls the method that it overrides, which then certainly runs without its interceptors. An
+     * override with code of its own, such as a mock, may need no idempotency.
+     */
+    private static boolean callsOverridden(Method overriding, Class<?> beanClass) {
+        return new BeanMethod(overriding, beanClass)
+                .code()
+                .flatMap(code -> code.superCalls().stream())
+                .anyMatch(called -> called.name().equals(overriding.getName()));
     }
 
     /**
@@ -153,17 +192,17 @@ public final class BeanClassCheck {
      * Reports an overriding method that has lost the {@code @Idempotent} annotation of the method that it overrides. If
      * the overriding method is idempotent, it is checked separately like any other method.
      */
-    private static List<Problem> hidden(Method method, Method overriding, Class<?> beanClass) {
+    private static Optional<Problem> hidden(Method method, Method overriding, Class<?> beanClass) {
         boolean lost = Binding.on(method).isPresent()
                 && Binding.find(overriding, beanClass).isEmpty();
         return lost
-                ? List.of(new Problem(
+                ? Optional.of(new Problem(
                         Message.UNANNOTATED_OVERRIDE,
                         Problem.place(overriding),
                         "overrides an @Idempotent method of "
                                 + method.getDeclaringClass().getName() + " and would run without idempotency; annotate"
                                 + " it too"))
-                : List.of();
+                : Optional.empty();
     }
 
     private static Optional<Method> overriding(Method method, Class<?> beanClass) {

@@ -63,11 +63,14 @@ public record BeanMethod(Method method, Class<?> beanClass) {
     private static final String RESPONSE = "jakarta.ws.rs.core.Response";
     private static final Set<String> REBUILT_RESPONSES = Set.of(RESPONSE, RestResponses.TYPE);
 
+    /** Matches the methods of {@code HttpServletResponse} that write the response's status or body. */
+    private static final Pattern RESPONDING = Pattern.compile("get(Writer|OutputStream)|send.*|setStatus");
+
     /**
-     * Matches the methods of {@code HttpServletResponse} that write the response. {@code addCookie} is left out,
-     * because cookies are meant only for the first client and are not replayed.
+     * Matches the methods of {@code HttpServletResponse} that set a header. {@code addCookie} is left out, because
+     * cookies are meant only for the first client and are not replayed.
      */
-    private static final Pattern RESPONDING = Pattern.compile("get(Writer|OutputStream)|send.*|set.*|add.*Header");
+    private static final Pattern SETTING_HEADER = Pattern.compile("set.*|add.*Header");
 
     private static final String TRANSACTIONAL = "jakarta.transaction.Transactional";
     private static final String ATTRIBUTE = "jakarta.ejb.TransactionAttribute";
@@ -279,14 +282,19 @@ public record BeanMethod(Method method, Class<?> beanClass) {
                                 .anyMatch(each -> each.getName().equals(ServerNames.CHUNKED_OUTPUT)));
     }
 
-    /**
-     * Returns whether the method bypasses JAX-RS to respond: it takes an {@code HttpServletResponse} as an argument, or
-     * writes to one that it gets elsewhere, for example from a field.
-     */
+    /** Returns whether the method bypasses JAX-RS, and writes a status or a body to the {@code HttpServletResponse}. */
     boolean respondsByServlet() {
-        return takes(SERVLET_RESPONSE)
-                || calls().anyMatch(called -> called.owner().equals(SERVLET_RESPONSE)
-                        && RESPONDING.matcher(called.name()).matches());
+        return callsServletResponse(RESPONDING);
+    }
+
+    /** Returns whether the method takes an {@code HttpServletResponse} as an argument, or sets a header on one. */
+    boolean usesServletResponse() {
+        return takes(SERVLET_RESPONSE) || callsServletResponse(SETTING_HEADER);
+    }
+
+    private boolean callsServletResponse(Pattern names) {
+        return calls().anyMatch(called -> called.owner().equals(SERVLET_RESPONSE)
+                && names.matcher(called.name()).matches());
     }
 
     /** Returns whether the method bypasses JAX-RS and reads the request body from the servlet request. */
@@ -299,6 +307,11 @@ public record BeanMethod(Method method, Class<?> beanClass) {
      * class file.
      */
     Stream<ClassFile.Signature> calls() {
+        return code().flatMap(one -> one.calls().stream());
+    }
+
+    /** Returns the code of this method, and of the methods of its class that it calls directly or indirectly. */
+    Stream<ClassFile.Code> code() {
         Class<?> type = method.getDeclaringClass();
         List<ClassFile.Code> code = ClassFile.of(type.getName(), type.getClassLoader())
                 .map(ClassFile::code)
@@ -312,7 +325,7 @@ public record BeanMethod(Method method, Class<?> beanClass) {
                     .filter(one -> calls.contains(one.method()) && !reached.contains(one))
                     .toList());
         }
-        return reached.stream().flatMap(one -> one.calls().stream());
+        return reached.stream();
     }
 
     private boolean takes(String name) {

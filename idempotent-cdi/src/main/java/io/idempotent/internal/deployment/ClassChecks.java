@@ -6,44 +6,51 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 
-import io.idempotent.internal.settings.Findings;
 import io.idempotent.internal.settings.Problem;
 
 /**
  * Runs all checks that concern a bean class as a whole; {@link MethodCheck} has the checks for a single method.
- * {@link DeploymentChecks} reports the problems as errors. Some servers make a class known to the library only at
- * startup or at its first call. The problems of such a class are only warnings, because release 1.0.0 let that
- * application deploy. This class is not thread-safe.
+ * A check returns an error only if an annotation certainly has no effect, and otherwise reports a warning. Some servers
+ * make a class known to the library only at startup or at its first call. All problems of such a class are warnings,
+ * because release 1.0.0 let that application deploy. This class is not thread-safe.
  */
 public final class ClassChecks {
 
     private final UninterceptedCalls calls;
     private final Collection<EnabledInterceptor> interceptors;
     private final boolean isArc;
+    private final Consumer<Problem> warnings;
 
     /**
      * Creates the checks from the names of all classes with idempotent methods and from all enabled interceptors of the
      * application.
      */
-    public ClassChecks(Set<String> idempotent, Collection<EnabledInterceptor> interceptors, boolean isArc) {
-        this.calls = new UninterceptedCalls(idempotent, isArc);
+    public ClassChecks(
+            Set<String> idempotent,
+            Collection<EnabledInterceptor> interceptors,
+            boolean isArc,
+            Consumer<Problem> warnings) {
+        this.calls = new UninterceptedCalls(idempotent, isArc, warnings);
+        this.warnings = warnings;
         this.interceptors = interceptors;
         this.isArc = isArc;
     }
 
-    public void warn(Class<?> beanClass, Findings findings) {
-        Modules.seeing(beanClass, () -> problems(beanClass)).forEach(findings::warn);
+    /** Reports all problems of the class as warnings. */
+    public void warn(Class<?> beanClass) {
+        Modules.seeing(beanClass, () -> errors(beanClass)).forEach(warnings);
     }
 
-    List<Problem> problems(Class<?> beanClass) {
-        List<Problem> problems = new ArrayList<>(BeanClassCheck.misplacedAnnotations(beanClass));
+    List<Problem> errors(Class<?> beanClass) {
+        List<Problem> problems = new ArrayList<>(BeanClassCheck.misplacedAnnotations(beanClass, warnings));
         problems.addAll(calls.problems(beanClass));
         for (BeanMethod method : BeanClassCheck.idempotentMethods(beanClass)) {
             for (EnabledInterceptor interceptor : interceptors) {
-                interceptor.lateAuthorization(method).ifPresent(problems::add);
+                interceptor.lateAuthorization(method).ifPresent(warnings);
                 if (!isArc) {
-                    interceptor.withoutPriority(method).ifPresent(problems::add);
+                    interceptor.withoutPriority(method).ifPresent(warnings);
                 }
             }
         }

@@ -62,8 +62,15 @@ public final class DefinitionCheck {
         return context.findings().remaining(problems);
     }
 
-    void reject(List<Problem> found) {
-        problems.addAll(found);
+    /** Reports each problem as a warning or an error, according to its message. */
+    void report(List<Problem> found) {
+        for (Problem problem : found) {
+            if (problem.message().severity() == Message.Severity.WARNING) {
+                context.findings().warn(problem);
+            } else {
+                problems.add(problem);
+            }
+        }
     }
 
     /**
@@ -287,7 +294,7 @@ public final class DefinitionCheck {
             reconciler(definition);
         }
         definition.acknowledgeInDoubt().ifPresent(status -> {
-            rejectIf(
+            warnIf(
                     !reconciles,
                     Message.ACKNOWLEDGE_WITHOUT_RECONCILE,
                     "'acknowledgeInDoubt' is for recovery = RECONCILE; without it no call is ever in doubt;"

@@ -3,10 +3,13 @@
 package io.idempotent.internal.deployment;
 
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -85,7 +88,9 @@ public class DeploymentChecks implements BuildCompatibleExtension {
             Reconciler.class);
 
     private final Set<String> specialized = new LinkedHashSet<>();
+    private final Set<String> alternatives = new LinkedHashSet<>();
     private final Set<String> beanClasses = new LinkedHashSet<>();
+    private final Map<Class<?>, List<Problem>> classErrors = new HashMap<>();
     private final Set<EnabledInterceptor> interceptors = new LinkedHashSet<>();
 
     private boolean hasRedisBean;
@@ -104,6 +109,9 @@ public class DeploymentChecks implements BuildCompatibleExtension {
         if (bean.isClassBean() && !bean.declaringClass().hasAnnotation(Interceptor.class)) {
             beanClasses.add(bean.declaringClass().name());
             recordSpecialized(bean.declaringClass());
+            if (bean.isAlternative()) {
+                alternatives.add(bean.declaringClass().name());
+            }
         }
         Set<String> types = bean.types().stream()
                 .filter(type -> type.isClass())
@@ -185,7 +193,8 @@ public class DeploymentChecks implements BuildCompatibleExtension {
 
     /**
      * Adds the bean {@link IdempotentClasses}, which passes the names of the idempotent classes to the running
-     * application. At startup, the classes are checked against the stores that are then available.
+     * application. At startup, the classes are checked against the stores that are then available. {@link ClassChecks}
+     * run here, so that their warnings reach the log of the running application, and not only that of its build.
      *
      * @param components the registry to which the synthetic bean is added
      */
@@ -193,12 +202,16 @@ public class DeploymentChecks implements BuildCompatibleExtension {
     public void addIdempotentClassesBean(SyntheticComponents components) {
         beanClasses.removeAll(specialized);
         beanClasses.removeIf(DeploymentChecks::isOfServer);
-        String[] idempotent = idempotentClasses().toArray(String[]::new);
+        Set<String> idempotent = idempotentClasses();
+        Set<Problem> warnings = new LinkedHashSet<>();
+        ClassChecks checks = new ClassChecks(idempotent, interceptors, Quarkus.isArc(components), warnings::add);
+        loadedClasses().forEach(beanClass -> classErrors.put(beanClass, checks.errors(beanClass)));
         components
                 .addBean(beanClass(components, IdempotentClasses.class))
                 .type(IdempotentClasses.class)
                 .scope(Dependent.class)
-                .withParam(IdempotentClasses.NAMES, idempotent)
+                .withParam(IdempotentClasses.NAMES, idempotent.toArray(String[]::new))
+                .withParam(IdempotentClasses.WARNINGS, IdempotentClasses.flattened(warnings))
                 .withParam(IdempotentClasses.PROVIDED, provided.toArray(String[]::new))
                 .withParam(
                         IdempotentClasses.INJECTS_CONTEXT,
@@ -233,6 +246,12 @@ public class DeploymentChecks implements BuildCompatibleExtension {
 
     private static <T> Class<T> beanClass(SyntheticComponents components, Class<T> type) {
         return GlassFish.syntheticBeanClass(components, type, ContainerTransactions.class);
+    }
+
+    private Stream<Class<?>> loadedClasses() {
+        return beanClasses.stream()
+                .flatMap(name -> BeanClassCheck.load(name).stream())
+                .sorted(SharedOperations.SUPERCLASSES_FIRST);
     }
 
     private Set<String> idempotentClasses() {
@@ -274,22 +293,26 @@ public class DeploymentChecks implements BuildCompatibleExtension {
 
     private Set<Problem> problems(Set<String> idempotent, Messages messages) {
         Settings settings = SettingsReader.read(ConfigProvider.getConfig());
-        BeanClassCheck check = new BeanClassCheck(new DeploymentContext(
+        Supplier<BeanClassCheck> newCheck = () -> new BeanClassCheck(new DeploymentContext(
                         settings,
                         hasRedisBean || settings.redis().isConfigured(),
                         needsJson(idempotent) ? Optional.of(new JsonbResultCodec()) : Optional.empty(),
                         hasHttpModule,
                         this::reconcilers)
                 .withoutWarnings());
-        ClassChecks classChecks = new ClassChecks(idempotent, interceptors, Quarkus.isArc(messages));
+        BeanClassCheck shared = newCheck.get();
         Set<Problem> problems = new LinkedHashSet<>();
-        beanClasses.stream()
-                .flatMap(name -> BeanClassCheck.load(name).stream())
-                .sorted(SharedOperations.SUPERCLASSES_FIRST)
-                .forEach(beanClass -> {
-                    problems.addAll(check.problems(beanClass.getName()));
-                    problems.addAll(classChecks.problems(beanClass));
-                });
+        loadedClasses().forEach(beanClass -> {
+            // Only the running container knows which bean replaces which. So the operation names of such a bean are
+            // compared with those of other beans at startup.
+            boolean mayShareNames = alternatives.contains(beanClass.getName()) || Quarkus.isDefaultBean(beanClass);
+            problems.addAll((mayShareNames ? newCheck.get() : shared).problems(beanClass.getName()));
+            problems.addAll(classErrors.getOrDefault(beanClass, List.of()));
+        });
+        if (Quarkus.isArc(messages)) {
+            // Quarkus removes 'final' from intercepted methods after this check. Startup checks the class as it runs.
+            problems.removeIf(problem -> problem.message() == Message.FINAL_METHOD);
+        }
         return new LinkedHashSet<>(new Findings(settings).remaining(problems));
     }
 

@@ -2,8 +2,10 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.deployment;
 
+import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.ToIntFunction;
 
@@ -33,6 +35,9 @@ public record DeploymentContext(
         ToIntFunction<String> reconcilers,
         Findings findings,
         Map<String, Object> names) {
+
+    private static final Set<String> REPLACING =
+            Set.of("jakarta.enterprise.inject.Alternative", "jakarta.enterprise.inject.Specializes");
 
     /** Creates a context that logs warnings, and in which no operation name is taken yet. */
     public DeploymentContext(
@@ -75,7 +80,7 @@ public record DeploymentContext(
      */
     public Optional<Problem> claimName(String name, Object owner) {
         Object first = names.merge(name, owner, DeploymentContext::holder);
-        return isSame(first, owner)
+        return isSame(first, owner) || isOverriddenBy(first, owner)
                 ? Optional.empty()
                 : Optional.of(new Problem(
                         Message.DUPLICATE_NAME,
@@ -117,6 +122,20 @@ public record DeploymentContext(
                     + "\", ...). A method that already has records keeps the name '" + name + "'";
         }
         return "give each its own 'name'";
+    }
+
+    /**
+     * Returns whether the name's owner overrides the method in a bean that replaces the method's bean. JAX-RS still
+     * reports the replaced class as the resource. Superclasses that are in use are registered first, so they never get
+     * here.
+     */
+    private static boolean isOverriddenBy(Object first, Object second) {
+        return first instanceof BeanMethod one
+                && second instanceof BeanMethod other
+                && one.beanClass() != other.beanClass()
+                && other.beanClass().isAssignableFrom(one.beanClass())
+                && !Collections.disjoint(REPLACING, BeanMethod.annotations(one.beanClass()))
+                && one.declarations().anyMatch(other.method()::equals);
     }
 
     private static boolean isInherited(Object first, Object second) {

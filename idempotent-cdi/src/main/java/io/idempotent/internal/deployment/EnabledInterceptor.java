@@ -27,9 +27,9 @@ public record EnabledInterceptor(String name, @Nullable Integer priority, Set<St
             Pattern.compile(".*\\b\\w*(Secured|Roles|Permitted|Permission|Authori[sz]|Authenticated|Restricted)\\w*");
 
     /**
-     * Returns a problem if this interceptor applies to the method and has no {@code @Priority}. It then runs after all
+     * Returns a warning if this interceptor applies to the method and has no {@code @Priority}. It then runs after all
      * of the library's interceptors. If it returned a result without calling the method, the library would wrongly
-     * record that the method has succeeded.
+     * record that the method has succeeded. No interceptor of the library runs late enough to observe that.
      */
     Optional<Problem> withoutPriority(BeanMethod method) {
         if (priority != null || !intercepts(method) || !isInModuleOf(method.beanClass())) {

@@ -71,10 +71,10 @@ public final class InterceptionCheck {
         Set<String> idempotent =
                 components.idempotentClasses().stream().map(Class::getName).collect(Collectors.toSet());
         if (modules.size() > 1 || !checked.containsAll(idempotent)) {
-            ClassChecks checks = new ClassChecks(idempotent, components.interceptors(), false);
+            ClassChecks checks = new ClassChecks(idempotent, components.interceptors(), false, findings::warn);
             components.intercepted().stream()
                     .filter(type -> Modules.annotationSeenBy(type).equals(Optional.of(Idempotent.class)))
-                    .forEach(type -> checks.warn(type, findings));
+                    .forEach(checks::warn);
         }
     }
 
@@ -193,7 +193,8 @@ public final class InterceptionCheck {
             findings.warn(notABean(type.getName()));
         }
         if (BeanMethod.annotations(type).contains("jakarta.ws.rs.Path") && !type.isAnnotationPresent(Vetoed.class)) {
-            errors.addAll(Modules.seeing(type, () -> new UninterceptedCalls(Set.of(), false).ownCalls(type)));
+            errors.addAll(
+                    Modules.seeing(type, () -> new UninterceptedCalls(Set.of(), false, findings::warn).ownCalls(type)));
             methods.forEach(each -> MethodCheck.ofStatic(each.method()).ifPresent(errors::add));
         }
     }

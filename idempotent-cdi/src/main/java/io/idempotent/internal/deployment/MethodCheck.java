@@ -119,7 +119,7 @@ public final class MethodCheck {
         } else {
             check.all(definition, method.result(), notTransactional());
         }
-        check.reject(context.claimName(definition.name(), method).stream().toList());
+        check.report(context.claimName(definition.name(), method).stream().toList());
         return check.problems();
     }
 
@@ -196,7 +196,7 @@ public final class MethodCheck {
             KeyTemplate keys = keys(compiler, definition);
             CollisionWarnings.checkTypes(keys, (id, text) -> check.warnIf(true, id, text));
             FireTimeCheck.check(method, definition, keys, check);
-            check.reject(compiler.problems());
+            check.report(compiler.problems());
         }
     }
 
@@ -296,11 +296,14 @@ public final class MethodCheck {
     }
 
     private void withoutRequest() {
-        check.rejectIf(
-                definition.keyHeader().isPresent() || definition.anonymous() != AnonymousAccess.DEFAULT,
-                Message.UNUSED_HTTP_ATTRIBUTE,
+        String unused =
                 "'keyHeader' and 'anonymous' have no effect on a key from the arguments, which needs no authentication"
-                        + " unless includePrincipal = true; remove them, or set type = HEADER and remove 'key'");
+                        + " unless includePrincipal = true; remove them, or set type = HEADER and remove 'key'";
+        // An unused attribute is harmless, unless it promises to keep anonymous callers out.
+        boolean admitsAnonymous = definition.anonymous() == AnonymousAccess.REJECT && !definition.includePrincipal();
+        boolean hasUnused = definition.keyHeader().isPresent() || definition.anonymous() != AnonymousAccess.DEFAULT;
+        check.rejectIf(admitsAnonymous, Message.UNUSED_HTTP_ATTRIBUTE, unused)
+                .warnIf(hasUnused && !admitsAnonymous, Message.UNUSED_HTTP_ATTRIBUTE, unused);
         if (replaysResponseByArguments(method, definition)) {
             boolean hasOwnCodec = context.json().isEmpty();
             check.rejectIf(
@@ -373,10 +376,10 @@ public final class MethodCheck {
                 method.sendsEvents(),
                 Message.EVENT_STREAM,
                 "an event stream cannot be replayed; return a single response");
-        check.rejectIf(
-                method.respondsByServlet(),
-                Message.SERVLET_RESPONSE,
-                "what is written to an HttpServletResponse cannot be replayed; return a Response");
+        String bypass = "what is written to an HttpServletResponse cannot be replayed; return a Response";
+        boolean responds = method.respondsByServlet();
+        check.rejectIf(responds, Message.SERVLET_RESPONSE, bypass)
+                .warnIf(!responds && method.usesServletResponse(), Message.SERVLET_RESPONSE, bypass);
         check.rejectIf(
                 method.readsByServlet(),
                 Message.SERVLET_REQUEST_BODY,

@@ -14,9 +14,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
+import jakarta.enterprise.inject.AmbiguousResolutionException;
 import jakarta.enterprise.inject.Specializes;
 import jakarta.enterprise.inject.spi.Bean;
 import jakarta.enterprise.inject.spi.BeanContainer;
@@ -52,6 +55,56 @@ public final class SharedOperations {
         this.components = components;
         this.container = container;
         this.settings = settings;
+    }
+
+    /**
+     * Returns the methods without those that have given up their operation name to another bean. For example, an
+     * alternative may declare the name of the bean that it replaces, so that it finds that bean's records. If the
+     * replaced method is called nevertheless, its first call finds the name taken.
+     */
+    public List<BeanMethod> withoutReplaced(List<BeanMethod> methods) {
+        Map<String, List<BeanMethod>> byName =
+                methods.stream().collect(Collectors.groupingBy(SharedOperations::nameOf));
+        return methods.stream()
+                .filter(method -> byName.getOrDefault(nameOf(method), List.of()).stream()
+                        .filter(other -> other.beanClass() != method.beanClass() && !other.isSame(method))
+                        .noneMatch(other -> isReplacedBy(other, method)))
+                .toList();
+    }
+
+    private static String nameOf(BeanMethod method) {
+        return Definition.nameOf(
+                method.method(),
+                Binding.find(method.method(), method.beanClass()).orElseThrow());
+    }
+
+    private boolean isReplacedBy(BeanMethod other, BeanMethod method) {
+        Optional<Bean<?>> replaced = beanOf(method);
+        if (replaced.isEmpty()) {
+            // Quarkus removes a bean that no injection point resolves to.
+            return Quarkus.isArc(container);
+        }
+        boolean isSameMethod =
+                other.declarations().anyMatch(method.declarations().toList()::contains);
+        return beanOf(other)
+                .filter(chosen -> isSameMethod
+                        && competes(chosen, replaced.get())
+                        && isPreferred(chosen, replaced.get())
+                        && !isInjectedBeside(replaced.get(), chosen))
+                .isPresent();
+    }
+
+    private boolean isPreferred(Bean<?> chosen, Bean<?> other) {
+        try {
+            return isSpecialization(chosen, other) || chosen.equals(container.<Object>resolve(Set.of(chosen, other)));
+        } catch (AmbiguousResolutionException neither) {
+            return false;
+        }
+    }
+
+    /** Returns whether a bean is injected by a type that its alternative lacks, so that both are in use. */
+    private boolean isInjectedBeside(Bean<?> bean, Bean<?> alternative) {
+        return injectedTypes(bean).anyMatch(required -> !hasType(alternative, required));
     }
 
     /**
@@ -150,26 +203,35 @@ public final class SharedOperations {
      */
     private static boolean replaces(Bean<?> later, Bean<?> earlier) {
         boolean isSubclass = earlier.getBeanClass().isAssignableFrom(later.getBeanClass());
-        // Check for @Specializes, because Payara still lists a bean that another bean specializes.
-        if (isSubclass
-                && DeclaredTypes.superclasses(later.getBeanClass()).stream()
-                        .takeWhile(type -> type != earlier.getBeanClass())
-                        .allMatch(type -> type.isAnnotationPresent(Specializes.class))) {
+        if (isSpecialization(later, earlier)) {
             return true;
         }
         boolean isChosen = (later.isAlternative() && (isSubclass || earlier.isAlternative()))
                 || Quarkus.isDefaultBean(earlier.getBeanClass());
+        return isChosen && competes(later, earlier);
+    }
+
+    /** Returns whether {@code later} has a type and all qualifiers of {@code earlier}. */
+    private static boolean competes(Bean<?> later, Bean<?> earlier) {
+        boolean isSubclass = earlier.getBeanClass().isAssignableFrom(later.getBeanClass());
         // Compare the bean types with their type arguments, unless one bean class extends the other. For example, a
         // Handler<Order> and a Handler<Refund> match different injection points, so neither replaces the other.
         Function<Bean<?>, List<Type>> types = bean -> bean.getTypes().stream()
                 .filter(type -> type != Object.class && type != Serializable.class)
                 .<Type>map(type -> isSubclass ? DeclaredTypes.raw(type) : type)
                 .toList();
-        return isChosen
-                && !Collections.disjoint(types.apply(later), types.apply(earlier))
+        return !Collections.disjoint(types.apply(later), types.apply(earlier))
                 && earlier.getQualifiers().stream()
                         .allMatch(each ->
                                 each instanceof Named || later.getQualifiers().contains(each));
+    }
+
+    /** Returns whether one bean specializes the other. Payara still lists a bean that another bean specializes. */
+    private static boolean isSpecialization(Bean<?> later, Bean<?> earlier) {
+        return earlier.getBeanClass().isAssignableFrom(later.getBeanClass())
+                && DeclaredTypes.superclasses(later.getBeanClass()).stream()
+                        .takeWhile(type -> type != earlier.getBeanClass())
+                        .allMatch(type -> type.isAnnotationPresent(Specializes.class));
     }
 
     /**
@@ -193,12 +255,19 @@ public final class SharedOperations {
     }
 
     private boolean isInjected(Bean<?> bean) {
+        return injectedTypes(bean).findAny().isPresent();
+    }
+
+    private Stream<Class<?>> injectedTypes(Bean<?> bean) {
         return components.beans().stream()
                 .flatMap(other -> other.getInjectionPoints().stream())
                 .filter(point -> !point.isDelegate() && bean.getQualifiers().containsAll(point.getQualifiers()))
-                .map(SharedOperations::requiredClass)
-                .anyMatch(required -> required != Object.class
-                        && bean.getTypes().stream().map(DeclaredTypes::raw).anyMatch(required::equals));
+                .<Class<?>>map(SharedOperations::requiredClass)
+                .filter(required -> required != Object.class && hasType(bean, required));
+    }
+
+    private static boolean hasType(Bean<?> bean, Class<?> type) {
+        return bean.getTypes().stream().map(DeclaredTypes::raw).anyMatch(type::equals);
     }
 
     private static Class<?> requiredClass(InjectionPoint point) {

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -34,6 +35,7 @@ import jakarta.decorator.Decorator;
 import jakarta.decorator.Delegate;
 import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.Default;
+import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Named;
 import jakarta.inject.Qualifier;
 import jakarta.inject.Singleton;
@@ -56,6 +58,9 @@ import io.idempotent.spi.Binding;
  *
  * <p>The search for {@code new} starts in the beans and follows their calls, for example into factories and builders.
  * It stays within classes whose package starts with the same two segments as the bean's package.
+ *
+ * <p>No code of the library runs in such a call, so only this check can report it. A call that is certainly there, and
+ * that no idempotent method of the calling class encloses, is an error. Anything else is a warning.
  */
 final class UninterceptedCalls {
     private static final Set<String> FACTORIES =
@@ -68,6 +73,7 @@ final class UninterceptedCalls {
 
     private final Set<String> idempotentBeans;
     private final boolean interceptsOwnCalls;
+    private final Consumer<Problem> warnings;
     private final Map<String, List<Code>> withInherited = new HashMap<>();
     private final Set<Signature> followed = new HashSet<>();
     private final Set<Signature> resolved = new HashSet<>();
@@ -77,8 +83,10 @@ final class UninterceptedCalls {
      *
      * @param idempotentBeans the names of the bean classes that have idempotent methods
      * @param interceptsOwnCalls whether the container intercepts self-invocation
+     * @param warnings receives the findings that a correct program can have
      */
-    UninterceptedCalls(Set<String> idempotentBeans, boolean interceptsOwnCalls) {
+    UninterceptedCalls(Set<String> idempotentBeans, boolean interceptsOwnCalls, Consumer<Problem> warnings) {
+        this.warnings = warnings;
         this.idempotentBeans = idempotentBeans;
         this.interceptsOwnCalls = interceptsOwnCalls;
     }
@@ -99,6 +107,14 @@ final class UninterceptedCalls {
         return problems;
     }
 
+    /** Returns the problem as an error if it is certain, and otherwise reports it as a warning. */
+    private Optional<Problem> errorIf(boolean isCertain, Problem problem) {
+        if (!isCertain) {
+            warnings.accept(problem);
+        }
+        return Optional.of(problem).filter(any -> isCertain);
+    }
+
     private static Optional<ClassFile> file(String name, Class<?> user) {
         return name.startsWith("java.") ? Optional.empty() : ClassFile.of(name, user.getClassLoader());
     }
@@ -114,7 +130,9 @@ final class UninterceptedCalls {
             if (followed.add(code.method())) {
                 code.made().stream().filter(isNear).forEach(made -> {
                     open.addAll(allCode(made, beanClass));
-                    madeWithNew(code, made, beanClass).ifPresent(problems::add);
+                    madeWithNew(code, made, beanClass)
+                            .flatMap(found -> errorIf(isUsedAsBean(code, made, beanClass), found))
+                            .ifPresent(problems::add);
                 });
                 code.calls().stream()
                         .filter(called -> isNear.test(called.owner()) && resolved.add(called))
@@ -172,6 +190,50 @@ final class UninterceptedCalls {
     }
 
     /**
+     * Returns whether an object that was created with {@code new} takes the place of a bean: a producer provides it, or
+     * the searched bean calls one of its idempotent methods. If the object's class is also a bean, such a call may go to
+     * that bean, unless the method that creates the object has no other one.
+     */
+    private boolean isUsedAsBean(Code maker, String made, Class<?> user) {
+        List<BeanMethod> idempotent = BeanClassCheck.idempotentMethods(made);
+        if (maker.method().owner().equals(user.getName())
+                && idempotent.stream().anyMatch(one -> produces(user, one.beanClass()))) {
+            return true;
+        }
+        Stream<Code> callers = idempotentBeans.contains(made)
+                ? Stream.of(maker)
+                        .filter(code ->
+                                !code.others().contains(made) && !code.method().hasParameter(made))
+                : allCode(user.getName(), user).stream();
+        return callers.filter(code -> !isEnclosed(code.method(), user))
+                .flatMap(code -> code.calls().stream())
+                .anyMatch(called ->
+                        called.owner().equals(made) && idempotent.stream().anyMatch(one -> refersTo(called, one)));
+    }
+
+    private static boolean produces(Class<?> beanClass, Class<?> made) {
+        return Stream.<Class<?>>concat(
+                        DeclaredTypes.methods(beanClass).stream()
+                                .filter(method -> method.isAnnotationPresent(Produces.class))
+                                .map(Method::getReturnType),
+                        DeclaredTypes.fields(beanClass).stream()
+                                .filter(field -> field.isAnnotationPresent(Produces.class))
+                                .map(Field::getType))
+                .anyMatch(type -> type.isAssignableFrom(made));
+    }
+
+    /**
+     * Returns whether the caller is an idempotent method of the bean, or is called by one. The key of that method may
+     * then cover the calls that the caller makes.
+     */
+    private static boolean isEnclosed(Signature caller, Class<?> beanClass) {
+        return BeanClassCheck.idempotentMethods(beanClass).stream()
+                .filter(one -> !one.isExemptFromClassAnnotation())
+                .flatMap(BeanMethod::code)
+                .anyMatch(code -> code.method().equals(caller));
+    }
+
+    /**
      * Returns whether the method is a no-argument constructor of a class that also has other constructors. Such a
      * constructor is assumed to exist only for the CDI client proxy. Objects that it creates with {@code new} are
      * harmless, because the proxy never uses them.
@@ -209,11 +271,7 @@ final class UninterceptedCalls {
                 .flatMap(type -> withInnerClasses(type)
                         .flatMap(name -> file(name, beanClass).stream())
                         .flatMap(file -> file.code().stream())
-                        .flatMap(caller -> idempotent.stream()
-                                .filter(one -> (callsOwn(caller, type.getName(), one)
-                                                || callsInherited(caller, type, one.method()))
-                                        && !isWithin(caller.method(), one))
-                                .map(one -> ownCall(caller.method(), type, one.method()))))
+                        .flatMap(caller -> idempotent.stream().flatMap(one -> ownCall(caller, type, one).stream())))
                 .distinct()
                 .toList();
     }
@@ -401,6 +459,23 @@ final class UninterceptedCalls {
         return decorating.getName().equals(idempotent.getName())
                 && own.length == other.length
                 && IntStream.range(0, own.length).allMatch(i -> fits(own[i], other[i]) || fits(other[i], own[i]));
+    }
+
+    /**
+     * Returns the error if the caller invokes the idempotent method on its own bean instance. If the receiver is only
+     * inferred, or the caller runs within an idempotent call, a warning is reported instead.
+     */
+    private Optional<Problem> ownCall(Code caller, Class<?> type, BeanMethod idempotent) {
+        boolean isInherited = callsInherited(caller, type, idempotent.method());
+        if (!(isInherited || callsOwn(caller, type.getName(), idempotent)) || isWithin(caller.method(), idempotent)) {
+            return Optional.empty();
+        }
+        boolean isOnThis = isInherited
+                || idempotent.beanClass().isAnnotationPresent(Singleton.class)
+                || caller.ownCalls().stream().anyMatch(called -> refersTo(called, idempotent));
+        return errorIf(
+                isOnThis && !isEnclosed(caller.method(), idempotent.beanClass()),
+                ownCall(caller.method(), type, idempotent.method()));
     }
 
     private static Problem ownCall(Signature caller, Class<?> type, Method method) {

@@ -42,7 +42,8 @@ final class CallKeyReader {
     private final List<String> variants = new ArrayList<>();
     private final KeyType type;
 
-    CallKeyReader(String operation, KeyType type) {
+    CallKeyReader(String operation, KeyType type, List<CollisionRisk> ofTemplate) {
+        risks.addAll(ofTemplate);
         this.type = type;
         this.operation = operation;
     }

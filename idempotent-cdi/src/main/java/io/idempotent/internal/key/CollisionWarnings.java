@@ -121,6 +121,14 @@ public final class CollisionWarnings {
                 warnings.accept(
                         Message.PLACEHOLDER_KEY,
                         "a key consists only of the default value of a primitive type" + CHECK_MAPPING);
+            } else if (risk instanceof CollisionRisk.ConstantKey) {
+                // A method that runs once at startup has a constant key on purpose, so warn only of a second call.
+                if (remember(List.of(operation, risk), "") != null) {
+                    warnings.accept(
+                            Message.CONSTANT_KEY,
+                            "a further call counts as a duplicate, because the key is the same for every call; add what"
+                                    + " identifies a call to the key, or suppress this warning if the method must run only once");
+                }
             } else if (risk instanceof CollisionRisk.Zero zero) {
                 // A 0 may be the valid first number of a sequence, so warn only if the same key arrives a second time.
                 if (remember(List.of(operation, zero, DigestEncoder.fingerprint(key.parts())), "") != null) {

@@ -52,6 +52,9 @@ public final class KeyCompiler {
     private static final Pattern PLAIN =
             Pattern.compile("(?:[\\p{L}\\p{M}\\p{N} _./|,;=-]|(?<=[\\p{L}\\p{M}\\p{N}}]):|:(?![\\p{L}_]))*");
 
+    /** Matches one punctuation mark or symbol, other than those that placeholders consist of. */
+    private static final Pattern SEPARATOR = Pattern.compile(" ?[\\p{P}\\p{S}&&[^{}?]] ?");
+
     private static final Pattern TIMER = Pattern.compile("jakarta\\.ejb\\.Timeout|.*\\.Schedule[sd]?");
 
     /**
@@ -95,7 +98,7 @@ public final class KeyCompiler {
         advice = new Advice(suggestions);
     }
 
-    /** Returns the errors that compilation has found, each with its location and its remedy. */
+    /** Returns the errors and warnings that compilation has found, each with its location and its remedy. */
     public List<Problem> problems() {
         return List.copyOf(problems);
     }
@@ -107,10 +110,11 @@ public final class KeyCompiler {
      * @param payload the templates of the payload
      * @param mayBeConstant whether all calls may have the same key, for example for a job that must not run twice at
      *     once
-     * @return the compiled template, which must not be used if there are {@link #problems()}
+     * @return the compiled template, which must not be used if there are errors among the {@link #problems()}
      */
     public KeyTemplate compile(List<String> key, List<String> payload, boolean mayBeConstant) {
         List<Argument> marked = marked();
+        List<CollisionRisk> risks = new ArrayList<>();
         List<List<Part>> parts =
                 key.isEmpty() ? marked.stream().map(List::<Part>of).toList() : texts("key", key);
         if (parts.isEmpty()) {
@@ -120,6 +124,7 @@ public final class KeyCompiler {
                     Message.INVALID_EXPRESSION,
                     "two keys: remove either key or " + marked.get(0).label());
         } else if (problems.isEmpty() && !mayBeConstant && hasDistinctCalls() && !readsArguments(parts)) {
+            risks.add(new CollisionRisk.ConstantKey());
             problem(
                     Message.CONSTANT_KEY,
                     "the key is the same for every call, so that only the first one would ever run: "
@@ -133,7 +138,7 @@ public final class KeyCompiler {
             key.forEach(text -> keyPaths.addAll(advice.keyPaths(text)));
         }
         return new KeyTemplate(
-                parts, texts("payload", payload).stream().flatMap(List::stream).toList());
+                parts, texts("payload", payload).stream().flatMap(List::stream).toList(), risks);
     }
 
     /**
@@ -399,7 +404,14 @@ public final class KeyCompiler {
             return Optional.empty();
         }
         boolean isAlone = plain.length() == text.length();
-        if (!PLAIN.matcher(text).region(start, end).useTransparentBounds(true).matches()
+        // Punctuation between two expressions, as in "#{user}@#{host}", is a separator.
+        boolean isSeparator =
+                start > 0 && end < text.length() && SEPARATOR.matcher(plain).matches();
+        if (!(isSeparator
+                        || PLAIN.matcher(text)
+                                .region(start, end)
+                                .useTransparentBounds(true)
+                                .matches())
                 || Suggestions.words(plain).stream().anyMatch(word -> mayMean(word, isAlone, read))
                 || parameters.keySet().stream().anyMatch(name -> isPath(plain, name))
                 || (isAlone && namesAny(plain))) {

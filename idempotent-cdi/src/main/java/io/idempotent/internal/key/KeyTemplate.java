@@ -24,12 +24,16 @@ import org.jspecify.annotations.Nullable;
 public final class KeyTemplate {
     private static final Pattern EXPRESSION = Pattern.compile("[#$]\\{[^{}]+}");
     private static final String OF_PAYLOAD = " of the payload";
-    private static final KeyTemplate NONE = new KeyTemplate(List.of(), List.of());
+    private static final KeyTemplate NONE = new KeyTemplate(List.of(), List.of(), List.of());
 
     private final List<List<Part>> key;
     private final List<Part> payload;
 
-    KeyTemplate(List<List<Part>> key, List<Part> payload) {
+    /** The risks that every call has, whatever its arguments are. */
+    private final List<CollisionRisk> risks;
+
+    KeyTemplate(List<List<Part>> key, List<Part> payload, List<CollisionRisk> risks) {
+        this.risks = risks;
         this.key = key;
         this.payload = payload;
     }
@@ -129,7 +133,7 @@ public final class KeyTemplate {
 
     private CallKey read(
             String operation, KeyType type, @Nullable Object[] keyArguments, @Nullable Object[] payloadArguments) {
-        CallKeyReader reader = new CallKeyReader(operation, type);
+        CallKeyReader reader = new CallKeyReader(operation, type, risks);
         for (List<Part> template : key) {
             reader.add(template, keyArguments);
         }
@@ -166,7 +170,8 @@ public final class KeyTemplate {
         for (int i = 0; i < key.length; i++) {
             values[i] = key[i] instanceof KeyPart part ? part.value() : key[i];
         }
-        return new KeyTemplate(parts, given(operation, payload, false)).read(operation, type, values, payload);
+        return new KeyTemplate(parts, given(operation, payload, false), List.of())
+                .read(operation, type, values, payload);
     }
 
     private static List<Part> given(String operation, @Nullable Object[] values, boolean isKey) {

@@ -45,6 +45,14 @@ class InterceptorOrderTest {
                 .isEmpty();
     }
 
+    static class TransactionLogger {}
+
+    @Test
+    void applicationsInterceptorWithASimilarName_mayRunAnywhere() {
+        assertThat(problems(OutsideInterceptor.class, TRANSACTION, InsideInterceptor.class, TransactionLogger.class))
+                .isEmpty();
+    }
+
     @Test
     void transactionThatIsNotBetween() {
         assertThat(problems(TRANSACTION, OutsideInterceptor.class, InsideInterceptor.class))

@@ -379,6 +379,8 @@ class KeyCompilerTest {
                 "#{'#1 (nightly)'}",
                 "#{\"it's 100%\"}",
                 "order-#{order.number}",
+                "#{order.number}@#{order.amount}",
+                "#{order.number} + #{order.amount}",
                 "#{order.number}-order:#{order.amount}",
                 "#{order['number']}",
                 "#{ order.copies[0].name }",

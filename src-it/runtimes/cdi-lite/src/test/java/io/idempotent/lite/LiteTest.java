@@ -162,17 +162,17 @@ class LiteTest {
     }
 
     @Test
-    void oneKeyForAllCalls_andObjectsMadeWithNew_areNotBuilt() {
+    void objectsMadeWithNew_areNotBuilt_unlikeAConstantKey() {
         assertThat(problems(catchThrowable(() -> LiteBuild.into(
                         folder,
                         MEMORY,
                         WrongPrograms.Constant.class,
                         WrongPrograms.Making.class,
                         Program.WholeDesk.class))))
-                .hasSize(2)
-                .anyMatch(problem ->
-                        problem.startsWith("IDEMPOTENT-160 " + WrongPrograms.class.getName() + "$Constant#pay(String)"))
-                .anyMatch(problem -> problem.startsWith("IDEMPOTENT-150 ") && problem.contains("WholeDesk"));
+                .singleElement()
+                .asString()
+                .startsWith("IDEMPOTENT-150 ")
+                .contains("WholeDesk");
     }
 
     /** But for those that no duplicate gets, whatever they are. */

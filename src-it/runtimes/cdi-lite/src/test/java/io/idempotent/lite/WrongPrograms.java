@@ -71,7 +71,9 @@ final class WrongPrograms {
     @ApplicationScoped
     static class Overriding extends Base {
         @Override
-        public void pay(String order) {}
+        public void pay(String order) {
+            super.pay(order);
+        }
     }
 
     @ApplicationScoped
