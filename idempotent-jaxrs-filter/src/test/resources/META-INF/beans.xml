@@ -9,6 +9,7 @@
     <exclude name="io.idempotent.jaxrs.WrongResources$Sending"/>
     <exclude name="io.idempotent.jaxrs.WrongResources$Suspending"/>
     <exclude name="io.idempotent.jaxrs.WrongResources$Writing"/>
+    <exclude name="io.idempotent.jaxrs.WrongResources$AddingACookie"/>
     <exclude name="io.idempotent.jaxrs.WrongResources$WritingByAField"/>
     <exclude name="io.idempotent.jaxrs.WrongResources$ReadingByServlet"/>
     <exclude name="io.idempotent.jaxrs.WrongResources$Many"/>

@@ -4,6 +4,7 @@ package io.idempotent.jaxrs;
 
 import java.io.IOException;
 
+import jakarta.servlet.http.Cookie;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import jakarta.ws.rs.POST;
@@ -63,6 +64,16 @@ public final class WrongResources {
         @Idempotent(type = KeyType.HEADER, recovery = Recovery.RETRY)
         public void write(@Context HttpServletResponse response) {
             response.setStatus(202);
+        }
+    }
+
+    /** Is correct, because a cookie is meant only for the first client. */
+    @Path("adding-a-cookie")
+    static class AddingACookie {
+        @POST
+        @Idempotent(type = KeyType.HEADER, recovery = Recovery.RETRY)
+        public void write(@Context HttpServletResponse response) {
+            response.addCookie(new Cookie("seen", "true"));
         }
     }
 

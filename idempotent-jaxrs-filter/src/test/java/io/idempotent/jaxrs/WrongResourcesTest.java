@@ -80,7 +80,7 @@ class WrongResourcesTest {
 
     @Test
     void responsePastTheRuntime() {
-        assertThat(problems(WrongResources.Writing.class))
+        assertThat(problems(WrongResources.Writing.class, WrongResources.AddingACookie.class))
                 .containsExactly(problem(
                         164,
                         "Writing#write(HttpServletResponse)",
