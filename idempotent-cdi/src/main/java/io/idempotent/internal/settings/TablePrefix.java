@@ -23,8 +23,8 @@ public record TablePrefix(String text) {
     private static final int MAX_LENGTH = 40;
 
     /** Describes a valid prefix, as the end of an error message. */
-    public static final String RULE = "must begin with a letter from a to z, and have at most " + MAX_LENGTH
-            + " such letters, digits or underscores";
+    public static final String RULE =
+            "must begin with a letter, and have at most " + MAX_LENGTH + " ASCII letters, digits or underscores";
 
     private static final Pattern VALID = Pattern.compile("(?:[A-Za-z][A-Za-z0-9_]{0," + (MAX_LENGTH - 1) + "})?");
 

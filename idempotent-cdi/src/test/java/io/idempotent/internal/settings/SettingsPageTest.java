@@ -131,7 +131,7 @@ class SettingsPageTest {
                 .collect(Collectors.toMap(
                         Map.Entry::getKey,
                         setting -> setting.getValue().byDefault().replaceAll(",.*", "")));
-        assertThat(documented).hasSize(SETTINGS.size() - 10);
+        assertThat(documented).hasSize(SETTINGS.size() - 11);
         documented.forEach(
                 (name, value) -> assertThat(read(Map.of(name, value))).as(name).isEqualTo(defaults));
     }
