@@ -26,7 +26,7 @@ final class BatchTransaction {
     private static final int TRIES = 4;
 
     private final Drivers drivers;
-    private BatchDriver driver;
+    private volatile BatchDriver driver;
 
     BatchTransaction(Drivers drivers) {
         this.drivers = drivers;
@@ -75,7 +75,7 @@ final class BatchTransaction {
 
         private final BatchDriver driver;
         private final List<Runnable> held = new ArrayList<>();
-        private Mode mode = Mode.HOLDING;
+        private volatile Mode mode = Mode.HOLDING;
 
         HeldEvents(BatchDriver driver) {
             this.driver = driver;
