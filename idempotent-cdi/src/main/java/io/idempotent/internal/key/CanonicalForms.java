@@ -59,6 +59,10 @@ final class CanonicalForms {
     private static final int MAX_BITS = (int) (MAX_DIGITS * 3.33);
     private static final int DOUBLE_DIGITS = 17;
 
+    // A decimal with at most this many digits comes back unchanged from a normal double or float (IEEE 754).
+    private static final int EXACT_DOUBLE_DIGITS = 15;
+    private static final int EXACT_FLOAT_DIGITS = 6;
+
     /**
      * Maps each type whose {@code toString()} can be hashed as it is to the character that identifies its kind of
      * value, for example 'N' for a number.
@@ -260,10 +264,12 @@ final class CanonicalForms {
             return Optional.of(text(integer));
         }
         if (number instanceof Double value) {
-            return Optional.of(text(shortest(value, candidate -> Double.parseDouble(candidate) == value)));
+            int fewest = Math.abs(value) >= Double.MIN_NORMAL ? EXACT_DOUBLE_DIGITS : 1;
+            return Optional.of(text(shortest(value, fewest, candidate -> Double.parseDouble(candidate) == value)));
         }
         if (number instanceof Float value) {
-            return Optional.of(text(shortest(value, candidate -> Float.parseFloat(candidate) == value)));
+            int fewest = Math.abs(value) >= Float.MIN_NORMAL ? EXACT_FLOAT_DIGITS : 1;
+            return Optional.of(text(shortest(value, fewest, candidate -> Float.parseFloat(candidate) == value)));
         }
         return Optional.empty();
     }
@@ -291,13 +297,16 @@ final class CanonicalForms {
      * Returns the decimal with the fewest digits that parses back to the same floating-point number.
      * {@code Double.toString} is not used, because its output changed in JDK 19, and a number must give the same key on
      * all nodes during a JDK upgrade.
+     *
+     * @param fewest the number of digits at which the search begins. A shorter decimal that parses back must be what
+     *     rounding to this many digits gives, apart from trailing zeros
      */
-    private static BigDecimal shortest(double value, Predicate<String> readsBack) {
+    private static BigDecimal shortest(double value, int fewest, Predicate<String> readsBack) {
         if (Double.isNaN(value) || Double.isInfinite(value)) {
             throw new UnusableValueException("is not a finite number");
         }
         BigDecimal exact = new BigDecimal(value);
-        for (int digits = 1; digits < DOUBLE_DIGITS; digits++) {
+        for (int digits = fewest; digits < DOUBLE_DIGITS; digits++) {
             BigDecimal rounded = exact.round(new MathContext(digits));
             if (readsBack.test(rounded.toString())) {
                 return rounded;

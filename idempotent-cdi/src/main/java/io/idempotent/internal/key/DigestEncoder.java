@@ -32,11 +32,21 @@ public final class DigestEncoder {
     /** An idle MessageDigest for reuse: creating one costs more than using it. */
     private static final AtomicReference<MessageDigest> SPARE = new AtomicReference<>();
 
-    private byte[] content = new byte[160];
+    /** The room that an encoder starts with, and that it adds behind a long value for the short ones that follow. */
+    private static final int ROOM = 160;
+
+    private byte[] content;
     private int length;
 
     /** Creates an empty encoder. */
-    DigestEncoder() {}
+    DigestEncoder() {
+        this(ROOM);
+    }
+
+    /** Creates an empty encoder that takes the given number of bytes before it has to grow. */
+    DigestEncoder(int capacity) {
+        this.content = new byte[capacity];
+    }
 
     /**
      * Computes the digest that identifies the record of a call.
@@ -107,9 +117,29 @@ public final class DigestEncoder {
     }
 
     DigestEncoder raw(byte[] bytes) {
-        ensureCapacity(bytes.length);
-        System.arraycopy(bytes, 0, content, length, bytes.length);
-        length += bytes.length;
+        return raw(bytes, 0, bytes.length);
+    }
+
+    DigestEncoder raw(byte[] bytes, int from, int to) {
+        ensureCapacity(to - from);
+        System.arraycopy(bytes, from, content, length, to - from);
+        length += to - from;
+        return this;
+    }
+
+    /** Begins a frame whose length is not known yet, and returns the position that {@link #endFrame} needs. */
+    int beginFrame() {
+        int start = length;
+        number(0);
+        return start;
+    }
+
+    /** Writes the length of everything that was appended since {@link #beginFrame} returned {@code start}. */
+    DigestEncoder endFrame(int start) {
+        int end = length;
+        length = start;
+        number(end - start - Integer.BYTES);
+        length = end;
         return this;
     }
 
@@ -119,8 +149,7 @@ public final class DigestEncoder {
 
     /** Appends a string in UTF-8, preceded by its length in bytes. */
     DigestEncoder text(String text) {
-        int start = length;
-        number(0);
+        int start = beginFrame();
         int index = ascii(text);
         while (index < text.length()) {
             int point = text.codePointAt(index);
@@ -131,11 +160,7 @@ public final class DigestEncoder {
                 multiByte(point);
             }
         }
-        int end = length;
-        length = start;
-        number(end - start - 4);
-        length = end;
-        return this;
+        return endFrame(start);
     }
 
     /**
@@ -184,7 +209,7 @@ public final class DigestEncoder {
     private void ensureCapacity(int more) {
         int needed = Math.addExact(length, more);
         if (needed > content.length) {
-            content = Arrays.copyOf(content, Math.max(needed, 2 * content.length));
+            content = Arrays.copyOf(content, Math.max(Math.addExact(needed, ROOM), 2 * content.length));
         }
     }
 

@@ -8,8 +8,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
 import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Fingerprint;
@@ -25,7 +23,13 @@ import io.idempotent.spi.Fingerprint;
 final class FingerprintByName {
     private static final byte[] VERSION = "idempotent/by-name/1".getBytes(StandardCharsets.US_ASCII);
 
-    private FingerprintByName() {}
+    private final byte[] form;
+    private final ByteBuffer numbers;
+
+    private FingerprintByName(byte[] form) {
+        this.form = form;
+        this.numbers = ByteBuffer.wrap(form);
+    }
 
     /**
      * Computes a payload's second fingerprint. It does not depend on the order of a Java record's components, and it
@@ -47,69 +51,85 @@ final class FingerprintByName {
     static DigestEncoder encoded(Map<String, CanonicalValue> parts) {
         DigestEncoder components = new DigestEncoder().number(parts.size());
         parts.forEach((name, value) -> value.writeTo(components.text(name)));
-        return new DigestEncoder().raw(VERSION).raw(components(ByteBuffer.wrap(components.toArray())));
+        byte[] form = components.toArray();
+        DigestEncoder out = new DigestEncoder(VERSION.length + form.length).raw(VERSION);
+        new FingerprintByName(form).components(0, out);
+        return out;
     }
 
-    /**
-     * Reads one encoded value from the buffer and encodes it again, with the components of all nested records sorted by
-     * name and their nulls omitted.
-     */
-    private static byte[] value(ByteBuffer form) {
-        byte tag = form.get();
-        byte[] content = frame(form);
-        byte[] normalized = switch (tag) {
-            case 'O' -> components(ByteBuffer.wrap(content));
-            case 'S' -> elements(ByteBuffer.wrap(content));
-            case 's', 'k' -> unordered(ByteBuffer.wrap(content));
-            case 'K' -> entries(ByteBuffer.wrap(content));
-            default -> content;
-        };
-        return new DigestEncoder().octet(tag).frame(normalized).toArray();
+    // The following methods copy the part of the canonical form that begins at the index "at" to "out", with the
+    // components of all nested records sorted by name and their nulls omitted.
+
+    /** Copies a value, which is a tag and a frame. */
+    private void value(int at, DigestEncoder out) {
+        int content = at + 1 + Integer.BYTES;
+        int frame = out.octet(form[at]).beginFrame();
+        switch (form[at]) {
+            case 'O' -> components(content, out);
+            case 'S' -> elements(content, out);
+            case 's', 'k' -> unordered(content, out);
+            case 'K' -> entries(content, out);
+            default -> out.raw(form, content, endOfValue(at));
+        }
+        out.endFrame(frame);
     }
 
-    private static byte[] components(ByteBuffer form) {
-        SortedMap<byte[], byte[]> present = new TreeMap<>(Arrays::compareUnsigned);
-        for (int left = form.getInt(); left > 0; left--) {
-            byte[] name = frame(form);
-            byte[] value = value(form);
-            if (value[0] != '0') {
-                present.put(name, value);
+    private void components(int at, DigestEncoder out) {
+        List<Integer> present = new ArrayList<>();
+        int name = at + Integer.BYTES;
+        for (int left = numbers.getInt(at); left > 0; left--) {
+            int value = endOfFrame(name);
+            if (form[value] != CanonicalValue.ABSENT.tag()) {
+                present.add(name);
             }
+            name = endOfValue(value);
         }
-        DigestEncoder encoder = new DigestEncoder().number(present.size());
-        present.forEach((name, value) -> encoder.frame(name).raw(value));
-        return encoder.toArray();
+        present.sort(this::compareFrames);
+        out.number(present.size());
+        present.forEach(component -> entry(component, out));
     }
 
-    private static byte[] elements(ByteBuffer form) {
-        int count = form.getInt();
-        DigestEncoder encoder = new DigestEncoder().number(count);
-        for (int i = 0; i < count; i++) {
-            encoder.raw(value(form));
+    private void elements(int at, DigestEncoder out) {
+        int count = numbers.getInt(at);
+        out.number(count);
+        for (int next = at + Integer.BYTES; count > 0; count--, next = endOfValue(next)) {
+            value(next, out);
         }
-        return encoder.toArray();
     }
 
-    private static byte[] unordered(ByteBuffer form) {
+    private void unordered(int at, DigestEncoder out) {
         List<byte[]> elements = new ArrayList<>();
-        for (int left = form.getInt(); left > 0; left--) {
-            elements.add(value(form));
+        for (int next = at + Integer.BYTES; elements.size() < numbers.getInt(at); next = endOfValue(next)) {
+            DigestEncoder element = new DigestEncoder(endOfValue(next) - next);
+            value(next, element);
+            elements.add(element.toArray());
         }
-        return PayloadForms.sorted(elements);
+        out.raw(PayloadForms.sorted(elements));
     }
 
-    private static byte[] entries(ByteBuffer form) {
-        int count = form.getInt();
-        DigestEncoder encoder = new DigestEncoder().number(count);
-        for (int i = 0; i < count; i++) {
-            encoder.frame(frame(form)).raw(value(form));
+    private void entries(int at, DigestEncoder out) {
+        int count = numbers.getInt(at);
+        out.number(count);
+        for (int next = at + Integer.BYTES; count > 0; count--, next = endOfValue(endOfFrame(next))) {
+            entry(next, out);
         }
-        return encoder.toArray();
     }
 
-    private static byte[] frame(ByteBuffer form) {
-        byte[] content = new byte[form.getInt()];
-        form.get(content);
-        return content;
+    /** Copies a name, which is a frame, and the value after it. */
+    private void entry(int at, DigestEncoder out) {
+        value(endOfFrame(at), out.raw(form, at, endOfFrame(at)));
+    }
+
+    private int compareFrames(int one, int other) {
+        return Arrays.compareUnsigned(
+                form, one + Integer.BYTES, endOfFrame(one), form, other + Integer.BYTES, endOfFrame(other));
+    }
+
+    private int endOfFrame(int at) {
+        return at + Integer.BYTES + numbers.getInt(at);
+    }
+
+    private int endOfValue(int at) {
+        return endOfFrame(at + 1);
     }
 }

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -38,7 +39,9 @@ final class PayloadForms {
     private static final String TYPE = "";
 
     private final Rules rules;
-    private final List<CollisionRisk> risks;
+
+    /** The risks that were found. A set, because each element of a long list has the same ones. */
+    private final Set<CollisionRisk> risks = new LinkedHashSet<>();
 
     /** The objects that contain the value being encoded, with the outermost first. They are used to detect cycles. */
     private final List<Object> enclosing = new ArrayList<>();
@@ -47,9 +50,8 @@ final class PayloadForms {
     private boolean isGraph;
     private int objects;
 
-    private PayloadForms(Rules rules, List<CollisionRisk> risks) {
+    private PayloadForms(Rules rules) {
         this.rules = rules;
-        this.risks = risks;
     }
 
     private enum Rules {
@@ -104,13 +106,14 @@ final class PayloadForms {
      */
     static Forms of(@Nullable Object value, String part, List<CollisionRisk> risks) {
         Position root = new Position(part, 0, false);
-        PayloadForms current = new PayloadForms(Rules.CURRENT, risks);
+        PayloadForms current = new PayloadForms(Rules.CURRENT);
         CanonicalValue form = current.of(value, root);
+        risks.addAll(current.risks);
         if (!current.dependsOnRules || current.isGraph) {
             return new Forms(form, form);
         }
         try {
-            return new Forms(new PayloadForms(Rules.RELEASE_1_0, new ArrayList<>()).of(value, root), form);
+            return new Forms(new PayloadForms(Rules.RELEASE_1_0).of(value, root), form);
         } catch (RuntimeException neverStored) {
             return new Forms(form, form);
         }

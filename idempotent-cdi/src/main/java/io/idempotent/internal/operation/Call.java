@@ -251,7 +251,9 @@ public record Call(
 
     /** Decrypts a stored outcome of this call, applies the change, and encrypts the result. */
     public Bytes amended(Bytes stored, UnaryOperator<Bytes> change) {
-        return operation.cipher().encrypt(digest, change.apply(decrypted(stored)));
+        Bytes plain = decrypted(stored);
+        Bytes changed = change.apply(plain);
+        return changed.equals(plain) ? stored : operation.cipher().encrypt(digest, changed);
     }
 
     private Completion completion(Bytes outcome, Optional<String> failure) {

@@ -11,7 +11,6 @@ import java.util.Arrays;
 import java.util.Calendar;
 import java.util.Collection;
 import java.util.Date;
-import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.Iterator;
 import java.util.List;
@@ -24,6 +23,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TimeZone;
+import java.util.function.UnaryOperator;
 
 import io.idempotent.internal.platform.Weaving;
 import io.idempotent.internal.types.DeclaredTypes;
@@ -273,36 +273,28 @@ final class Comparison {
             return " would come back with other elements";
         }
         boolean isOrdered = !(first instanceof Set) || (first instanceof SortedSet && again instanceof SortedSet);
-        Map<Object, Object> partners = isOrdered ? Map.of() : indexed(again);
         Iterator<?> next = again.iterator();
-        String difference = null;
+        UnaryOperator<@Nullable Object> partner = isOrdered ? any -> next.next() : new SetPartners(again)::take;
         for (Object element : first) {
-            Object partner = isOrdered ? next.next() : partner(element, partners);
-            difference = difference == null ? at("an element", different(element, partner)) : difference;
+            String difference = different(element, partner.apply(element));
+            if (difference != null) {
+                return at("an element", difference);
+            }
         }
-        return difference == null ? ownFields(first, again) : difference;
+        return ownFields(first, again);
     }
 
-    private static Map<Object, Object> indexed(Collection<?> elements) {
-        Map<Object, Object> all = new HashMap<>();
-        elements.forEach(element -> all.put(element, element));
-        return all;
+    /** Returns whether an object is compared by its {@link #state}, and not by {@code equals} or by its elements. */
+    static boolean isComparedByFields(Object object) {
+        return !isValue(object)
+                && !JdkClasses.contains(object.getClass())
+                && !HAS_VALUE_EQUALITY.get(object.getClass())
+                && !EXTENDS_FOREIGN_STATE.get(object.getClass());
     }
 
-    /**
-     * Finds the element of a deserialized set that corresponds to an element of the original set, and removes it from
-     * the unmatched elements in {@code left}. It looks for an equal element first, and then for one with equal fields.
-     * If there is neither, it takes any element, so that the comparison reports a difference.
-     */
-    private static @Nullable Object partner(@Nullable Object element, Map<Object, Object> left) {
-        Object found = left.containsKey(element)
-                ? element
-                : left.keySet().stream()
-                        .filter(other -> new Comparison().different(element, other) == null)
-                        .findFirst()
-                        .or(() -> left.keySet().stream().findFirst())
-                        .orElse(null);
-        return left.remove(found);
+    /** Returns whether a value that was deserialized may stand for the original. */
+    static boolean matches(@Nullable Object first, @Nullable Object again) {
+        return new Comparison().different(first, again) == null;
     }
 
     private @Nullable String entries(Map<?, ?> first, Map<?, ?> again) {

@@ -26,6 +26,7 @@ import javax.xml.datatype.XMLGregorianCalendar;
 import jakarta.json.JsonArray;
 import jakarta.json.JsonNumber;
 import jakarta.json.JsonObject;
+import jakarta.json.JsonStructure;
 import jakarta.json.JsonValue;
 import jakarta.json.bind.Jsonb;
 import jakarta.json.bind.JsonbBuilder;
@@ -325,7 +326,8 @@ public final class JsonbResultCodec implements ResultCodec {
             if (value != JsonValue.NULL) {
                 present.add(path);
             }
-            if (BOOLEAN.matcher(value.toString()).matches()) {
+            if (!(value instanceof JsonStructure)
+                    && BOOLEAN.matcher(value.toString()).matches()) {
                 booleans.add(path);
             }
             if (value instanceof JsonObject object) {

@@ -22,6 +22,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.stream.BaseStream;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -50,23 +51,31 @@ public final class EntityGraph {
         Set<Class<?>> found = new HashSet<>();
         Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
         Deque<Object> open = new ArrayDeque<>(List.of(entity));
+        Consumer<@Nullable Object> visit = part -> {
+            if (part != null) {
+                open.add(part);
+            }
+        };
         while (!open.isEmpty()) {
             Object value = open.remove();
             Class<?> type = value.getClass();
-            Stream<@Nullable Object> parts = Stream.empty();
             if (type.isArray() || isOfJdk(type)) {
-                parts = parts(value).filter(any -> seen.add(value)).orElse(List.of()).stream();
+                List<@Nullable Object> parts = parts(value).orElse(List.of());
+                if (!parts.isEmpty() && seen.add(value)) {
+                    parts.forEach(visit);
+                }
             } else if (isOfApplication.computeIfAbsent(type, any -> !Runtimes.isOfPlatform(type.getName()))
                     && seen.add(value)) {
-                parts = fields(type)
-                        .filter(field -> !Modifier.isTransient(field.getModifiers()))
-                        .map(field -> read(field, value));
+                for (Field field : fieldList(type)) {
+                    if (!Modifier.isTransient(field.getModifiers())) {
+                        visit.accept(read(field, value));
+                    }
+                }
                 found.add(type);
             } else if ((value instanceof Collection<?> || value instanceof Map<?, ?>)
                     && !(value instanceof JsonValue)) {
                 found.add(type);
             }
-            parts.filter(Objects::nonNull).forEach(open::add);
         }
         return found;
     }
@@ -95,14 +104,21 @@ public final class EntityGraph {
     }
 
     private static boolean hasStream(@Nullable Object value, Set<Object> seen) {
-        return value instanceof BaseStream<?, ?>
+        if (value instanceof BaseStream<?, ?>
                 || value instanceof Iterator<?>
                 || value instanceof InputStream
-                || value instanceof Reader
-                || (value != null
-                        && parts(value).filter(all -> seen.add(value)).stream()
-                                .flatMap(List::stream)
-                                .anyMatch(part -> hasStream(part, seen)));
+                || value instanceof Reader) {
+            return true;
+        }
+        List<@Nullable Object> parts = value == null ? List.of() : parts(value).orElse(List.of());
+        if (!parts.isEmpty() && seen.add(value)) {
+            for (Object part : parts) {
+                if (hasStream(part, seen)) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     /** Returns whether two entities have the same classes and field values, so that a filter cannot tell them apart. */
@@ -188,7 +204,7 @@ public final class EntityGraph {
                 || value instanceof Map<?, ?>) {
             return Optional.empty();
         } else {
-            fields(type).forEach(field -> parts.add(read(field, value)));
+            fieldList(type).forEach(field -> parts.add(read(field, value)));
         }
         return Optional.of(parts);
     }
@@ -198,7 +214,11 @@ public final class EntityGraph {
      * added.
      */
     public static Stream<Field> fields(Class<?> start) {
-        return FIELDS.computeIfAbsent(start, type -> declaredFields(type).toList()).stream();
+        return fieldList(start).stream();
+    }
+
+    private static List<Field> fieldList(Class<?> start) {
+        return FIELDS.computeIfAbsent(start, type -> declaredFields(type).toList());
     }
 
     private static Stream<Field> declaredFields(Class<?> start) {
