@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 
 import io.idempotent.StoreUnavailableException;
 import io.idempotent.internal.operation.Call;
+import io.idempotent.internal.operation.Definition;
 import io.idempotent.internal.operation.FixedPeriod;
 import io.idempotent.internal.operation.Period;
 import io.idempotent.internal.result.RunNote;
@@ -128,7 +129,11 @@ public final class Ticks {
     /** Takes note of a run whose success is stored, and warns if its record will block the timer's next tick. */
     void succeeded(Attempt attempt) {
         Call call = attempt.call();
-        Optional<Duration> untilNext = call.schedule().untilNext().filter(left -> left.compareTo(Duration.ZERO) > 0);
+        // Zero comes from a single-action timer. A negative time means that the next tick is already due.
+        Optional<Duration> untilNext = call.schedule()
+                .untilNext()
+                .filter(left -> !left.isZero())
+                .map(left -> Definition.longer(left, Duration.ZERO));
         if (call.definition().followsSchedule()) {
             scheduled.succeeded(call);
             untilNext.ifPresent(gap -> gaps.put(attempt.operationName(), gap));
