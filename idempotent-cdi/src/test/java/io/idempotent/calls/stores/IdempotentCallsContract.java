@@ -9,12 +9,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 
 import jakarta.transaction.Status;
 import jakarta.transaction.Synchronization;
@@ -203,6 +205,34 @@ abstract class IdempotentCallsContract {
             assertThat(answer.get(240, TimeUnit.SECONDS)).isEqualTo(first);
         }
         assertThat(inside).hasValue(1);
+        assertThat(rows(order)).isEqualTo(1);
+    }
+
+    @Test
+    void duplicateInsideATransaction_waitsForTheResult() throws Exception {
+        String order = anyOrder();
+        UserTransaction transaction = application.bean(Nesting.class).transaction();
+        CompletableFuture<Thread> waiter = new CompletableFuture<>();
+        try (Held held = hold(order, () -> desk.bookWaiting(order, AMOUNT))) {
+            Future<Receipt> duplicate = threads.submit(() -> {
+                waiter.complete(Thread.currentThread());
+                transaction.begin();
+                try {
+                    return desk.bookWaiting(order, AMOUNT);
+                } finally {
+                    transaction.commit();
+                }
+            });
+            Thread thread = waiter.get();
+            Eventually.holds(
+                    Duration.ofMinutes(1),
+                    () -> duplicate.isDone()
+                            || Stream.of(thread.getStackTrace())
+                                    .anyMatch(frame -> frame.getClassName().endsWith(".Waiters")));
+            held.finish();
+
+            assertThat(duplicate.get(240, TimeUnit.SECONDS)).isEqualTo(desk.bookWaiting(order, AMOUNT));
+        }
         assertThat(rows(order)).isEqualTo(1);
     }
 
