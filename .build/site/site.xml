@@ -58,6 +58,7 @@
       <item name="Scheduled jobs" href="docs/how-to/scheduled-jobs.html"/>
       <item name="JMS and Kafka" href="docs/how-to/message-consumer.html"/>
       <item name="Migrating an endpoint" href="docs/how-to/existing-endpoint.html"/>
+      <item name="Several datasources" href="docs/how-to/several-datasources.html"/>
     </menu>
     <menu name="Reference">
       <item name="@Idempotent" href="docs/annotation.html"/>
