@@ -104,11 +104,13 @@ public final class ProblemDocument {
 
     private static String detail(IdempotencyException rejected) {
         String detail = rejected.refusal().detail();
+        if (!(rejected instanceof KeyInvalidException key) || !KeyHeader.isPart(key.part())) {
+            return detail;
+        }
         return rejected.refusal() == Refusal.KEY_MISSING
-                        && rejected instanceof KeyInvalidException missing
-                        && KeyHeader.isPart(missing.part())
-                ? detail + " Send a key " + missing.part() + "."
-                : detail;
+                ? detail + " Send a key " + key.part() + "."
+                : "The key is too long or malformed. Nothing was done. Send one key " + key.part() + ": up to "
+                        + KeyHeader.LONGEST_KEY + " printable ASCII characters, in quotes.";
     }
 
     private static long seconds(Duration delay) {

@@ -19,7 +19,9 @@ public final class KeyHeader {
     /** The default name of the header, which the application can change in its configuration. */
     public static final String NAME = "Idempotency-Key";
 
-    private static final int LONGEST_KEY = 255;
+    /** The largest number of characters in a key. */
+    public static final int LONGEST_KEY = 255;
+
     private static final int LONGEST_VALUE = 1024;
     private static final String QUOTED = "\"((?:[ -~&&[^\"\\\\]]|\\\\[\"\\\\])*+)\"";
     private static final String PARAMETER =

@@ -7,11 +7,13 @@ import java.util.List;
 import io.idempotent.IdempotencyException;
 import io.idempotent.KeyInvalidException;
 import io.idempotent.Refusal;
+import io.idempotent.jaxrs.internal.problem.ProblemDocument;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 class KeyHeaderTest {
@@ -86,6 +88,16 @@ class KeyHeaderTest {
         assertThatThrownBy(() -> HEADER.key(null)).hasFieldOrPropertyWithValue("refusal", Refusal.KEY_MISSING);
         assertThatThrownBy(() -> HEADER.key(List.of())).hasFieldOrPropertyWithValue("refusal", Refusal.KEY_MISSING);
         assertThatThrownBy(() -> HEADER.key(List.of("a", "a"))).isInstanceOf(IdempotencyException.class);
+    }
+
+    @Test
+    void responseToAnInvalidKey_namesTheHeaderAndItsForm() {
+        assertThatExceptionOfType(KeyInvalidException.class)
+                .isThrownBy(() -> HEADER.key(List.of("a,b")))
+                .extracting(rejected -> ProblemDocument.of(rejected, "/").getEntity())
+                .asString()
+                .contains("in the header Idempotency-Key", "255 printable ASCII characters, in quotes")
+                .doesNotContain("payload", "a,b");
     }
 
     @Test
