@@ -164,6 +164,23 @@ class UserProjectTest {
         assertThat(summary.getTestsAbortedCount()).isOne();
     }
 
+    @Test
+    void persistenceXmlThatIsNewerThanHibernate_isNamedWithItsCure() throws Exception {
+        Files.writeString(Files.createDirectory(folder.resolve("META-INF")).resolve("persistence.xml"), """
+                <persistence xmlns="https://jakarta.ee/xml/ns/persistence" version="3.2">
+                  <persistence-unit name="newer"/>
+                </persistence>
+                """);
+        Page.compile(folder, List.of(source("Newer", """
+                @io.idempotent.junit.IdempotentTest class Newer { @org.junit.jupiter.api.Test void run() {} }
+                """)));
+
+        assertThat(launch("Newer").getFailures())
+                .extracting(Failure::getException)
+                .singleElement()
+                .satisfies(failure -> assertThat(failure).hasMessageContaining("hibernate-core 7"));
+    }
+
     private Path source(String name, String text) throws IOException {
         return Files.writeString(folder.resolve(name + ".java"), text);
     }

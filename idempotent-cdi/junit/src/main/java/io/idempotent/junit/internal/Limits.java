@@ -57,6 +57,7 @@ final class Limits {
         List<Class<?>> tests = testClasses(context);
         List<String> limits = new ArrayList<>(MissingBeans.explain(causes, tests));
         brokenService(causes).ifPresent(limits::add);
+        unknownJpaVersion(causes).ifPresent(limits::add);
         if (isTransactional(context)) {
             limits.add(TRANSACTIONAL);
         }
@@ -93,6 +94,18 @@ final class Limits {
                 .map(any -> "@IdempotentTest loads the services and CDI extensions of all jars on the test's class"
                         + " path, and one of them does not load. Add the missing dependency in test scope, or exclude"
                         + " that jar.");
+    }
+
+    /** Hibernate looks up the XML schema for the version of a JPA descriptor, and throws if it has none. */
+    private static Optional<String> unknownJpaVersion(List<Throwable> causes) {
+        return passes(
+                        causes,
+                        frame -> frame.getClassName().startsWith("org.hibernate.boot.xsd.")
+                                && frame.getMethodName().equals("jpaXsd"))
+                ? Optional.of("@IdempotentTest runs JPA on a Hibernate that does not know the version of your"
+                        + " persistence.xml or orm.xml. For version 3.2, which belongs to Jakarta EE 11, add"
+                        + " org.hibernate.orm:hibernate-core 7 in test scope.")
+                : Optional.empty();
     }
 
     private static boolean passes(List<Throwable> causes, Predicate<StackTraceElement> frame) {
