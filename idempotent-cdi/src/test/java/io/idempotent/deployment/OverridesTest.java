@@ -53,6 +53,16 @@ class OverridesTest {
     }
 
     @Test
+    void overrideOfAnInactiveProfile_isNotLogged() {
+        try (LogBook log = LogBook.open()) {
+            assertThat(secondResult(Map.of(
+                            "%staging." + Sub.class.getName() + "/pay", RUN_AGAIN, "%staging.shop.StandIn/pay", RUN_AGAIN)))
+                    .isOne();
+            assertThat(log.warnings()).noneMatch(warning -> warning.contains("IDEMPOTENT-180"));
+        }
+    }
+
+    @Test
     void annotatedClass_takesPrecedence() {
         assertThat(secondResult(
                         Map.of(Base.class.getName() + "/pay", RUN_AGAIN, Sub.class.getName() + "/pay", "REPLAY")))

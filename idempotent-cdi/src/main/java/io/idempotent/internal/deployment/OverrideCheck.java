@@ -5,6 +5,7 @@ package io.idempotent.internal.deployment;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -14,6 +15,7 @@ import io.idempotent.internal.settings.Overrides;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.types.DeclaredTypes;
 import io.idempotent.spi.Binding;
+import org.eclipse.microprofile.config.Config;
 
 /**
  * Finds configuration properties that override an attribute of {@code @Idempotent} but match no method, for example
@@ -25,14 +27,13 @@ public final class OverrideCheck {
     /**
      * Returns a warning for each configured override that matches no idempotent method.
      *
-     * @param configured the names of all configured properties
+     * @param config the application's configuration
      * @param methods the idempotent methods of all beans
      */
-    public static List<Problem> unmatched(Iterable<String> configured, List<BeanMethod> methods) {
+    public static List<Problem> unmatched(Config config, List<BeanMethod> methods) {
         Set<String> read = prefixes(methods);
         List<Problem> warnings = new ArrayList<>();
-        for (String listed : configured) {
-            String name = ByteOrderMarks.without(listed);
+        for (String name : namesInEffect(config)) {
             String className = name.split("/", -1)[0];
             // Before warning that an override matches no method, also search the class that the property's name begins
             // with. Some servers do not report JAX-RS resource classes at deployment, so the list "methods" may lack
@@ -50,6 +51,23 @@ public final class OverrideCheck {
                                     + " that declares the method, or remove it")));
         }
         return warnings;
+    }
+
+    /**
+     * Returns the names of the configured overrides, without a profile such as {@code %test}. The overrides of an
+     * inactive profile are left out, because their beans may exist only in that profile.
+     */
+    private static Set<String> namesInEffect(Config config) {
+        Set<String> names = new TreeSet<>();
+        for (String listed : config.getPropertyNames()) {
+            String written = ByteOrderMarks.without(listed);
+            String name = written.replaceFirst("^%[^.]*\\.", "");
+            if (Overrides.prefix(name).isPresent()
+                    && (name.equals(written) || ByteOrderMarks.value(config, name).isPresent())) {
+                names.add(name);
+            }
+        }
+        return names;
     }
 
     /** A datasource can be configured for a class, even if only its methods have {@code @Idempotent}. */

@@ -36,7 +36,7 @@ public final class ByteOrderMarks {
     private ByteOrderMarks() {}
 
     /** Returns the value that the setting would have if no file began with a byte order mark. */
-    static Optional<String> value(Config config, String name) {
+    public static Optional<String> value(Config config, String name) {
         return config.getOptionalValue(nameInEffect(config, name), String.class);
     }
 
