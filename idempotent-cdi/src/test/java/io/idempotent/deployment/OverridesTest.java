@@ -56,7 +56,10 @@ class OverridesTest {
     void overrideOfAnInactiveProfile_isNotLogged() {
         try (LogBook log = LogBook.open()) {
             assertThat(secondResult(Map.of(
-                            "%staging." + Sub.class.getName() + "/pay", RUN_AGAIN, "%staging.shop.StandIn/pay", RUN_AGAIN)))
+                            "%staging." + Sub.class.getName() + "/pay",
+                            RUN_AGAIN,
+                            "%staging.shop.StandIn/pay",
+                            RUN_AGAIN)))
                     .isOne();
             assertThat(log.warnings()).noneMatch(warning -> warning.contains("IDEMPOTENT-180"));
         }

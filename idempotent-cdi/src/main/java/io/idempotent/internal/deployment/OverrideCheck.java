@@ -63,7 +63,8 @@ public final class OverrideCheck {
             String written = ByteOrderMarks.without(listed);
             String name = written.replaceFirst("^%[^.]*\\.", "");
             if (Overrides.prefix(name).isPresent()
-                    && (name.equals(written) || ByteOrderMarks.value(config, name).isPresent())) {
+                    && (name.equals(written)
+                            || ByteOrderMarks.value(config, name).isPresent())) {
                 names.add(name);
             }
         }
