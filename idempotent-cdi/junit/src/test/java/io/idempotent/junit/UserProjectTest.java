@@ -181,6 +181,43 @@ class UserProjectTest {
                 .satisfies(failure -> assertThat(failure).hasMessageContaining("hibernate-core 7"));
     }
 
+    /** The observer is the first to use the persistence unit, so Hibernate creates the tables during its transaction. */
+    @Test
+    void transactionalStartupObserver_findsTheTables() throws Exception {
+        Files.writeString(Files.createDirectory(folder.resolve("META-INF")).resolve("persistence.xml"), """
+                <persistence xmlns="https://jakarta.ee/xml/ns/persistence" version="3.0">
+                  <persistence-unit name="samples">
+                    <properties>
+                      <property name="jakarta.persistence.schema-generation.database.action" value="drop-and-create"/>
+                    </properties>
+                  </persistence-unit>
+                </persistence>
+                """);
+        Page.compile(folder, List.of(source("Seeded", """
+                package samples;
+
+                import jakarta.enterprise.event.*;
+                import jakarta.persistence.*;
+                import org.junit.jupiter.api.*;
+
+                @Entity class Sample { @Id @GeneratedValue long id; }
+                @jakarta.enterprise.context.ApplicationScoped class Samples {
+                    @jakarta.inject.Inject EntityManager entities;
+                    @jakarta.transaction.Transactional void fill(@Observes Startup event) { entities.persist(new Sample()); }
+                }
+                @io.idempotent.junit.IdempotentTest class Seeded {
+                    @Test void run(EntityManager entities) {
+                        Assertions.assertEquals(1, entities.createQuery("from Sample", Sample.class).getResultList().size());
+                    }
+                }
+                """)));
+
+        TestExecutionSummary summary = launch("samples.Seeded");
+
+        assertThat(summary.getFailures()).extracting(Failure::getException).isEmpty();
+        assertThat(summary.getTestsSucceededCount()).isOne();
+    }
+
     private Path source(String name, String text) throws IOException {
         return Files.writeString(folder.resolve(name + ".java"), text);
     }

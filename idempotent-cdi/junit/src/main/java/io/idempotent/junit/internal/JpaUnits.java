@@ -46,7 +46,9 @@ final class JpaUnits {
             throw new IllegalStateException("There is no persistence unit '" + name + "'; add it to"
                     + " META-INF/persistence.xml, or set 'unitName' to one of " + units.keySet());
         }
-        return factories.computeIfAbsent(unit.name(), any -> open(unit));
+        // A startup observer may open the unit in its transaction. Hibernate's DDL would wait for that transaction's
+        // locks.
+        return factories.computeIfAbsent(unit.name(), any -> Transactions.whileSuspended(() -> open(unit)));
     }
 
     private EntityManagerFactory open(UnitDescriptor unit) {

@@ -2,12 +2,15 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.junit.internal;
 
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
+import jakarta.transaction.InvalidTransactionException;
 import jakarta.transaction.RollbackException;
 import jakarta.transaction.Status;
 import jakarta.transaction.Synchronization;
 import jakarta.transaction.SystemException;
+import jakarta.transaction.Transaction;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import jakarta.transaction.UserTransaction;
 
@@ -51,6 +54,22 @@ final class Transactions implements TransactionServices {
             NARAYANA.getTransactionManager().rollback();
             return true;
         } catch (SystemException failure) {
+            throw new IllegalStateException(failure);
+        }
+    }
+
+    /** Runs the work outside the thread's transaction, if there is one. */
+    static <T> T whileSuspended(Supplier<T> work) {
+        try {
+            Transaction suspended = NARAYANA.getTransactionManager().suspend();
+            try {
+                return work.get();
+            } finally {
+                if (suspended != null) {
+                    NARAYANA.getTransactionManager().resume(suspended);
+                }
+            }
+        } catch (InvalidTransactionException | SystemException failure) {
             throw new IllegalStateException(failure);
         }
     }
