@@ -715,6 +715,7 @@
         <module>src-it/support/redisson3</module>
         <module>src-it/runtimes/quarkus</module>
         <module>src-it/runtimes/quarkus-jackson</module>
+        <module>src-it/runtimes/quarkus-datasources</module>
         <module>src-it/runtimes/helidon</module>
         <module>src-it/support/kafka</module>
       </modules>

@@ -22,6 +22,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 import io.idempotent.it.Patience;
+import io.idempotent.it.matrix.lending.Cashier;
 import io.idempotent.it.matrix.lending.Fines;
 import io.idempotent.it.matrix.lending.Lending;
 import io.idempotent.testing.Crowd;
@@ -46,6 +47,7 @@ class SeveralDatasourcesIT {
               <resource-ref>
                 <res-ref-name>java:app/jdbc/fines</res-ref-name>
                 <res-type>javax.sql.DataSource</res-type>
+                <res-auth>Container</res-auth>
                 <lookup-name>%s</lookup-name>
               </resource-ref>
             </web-app>
@@ -100,7 +102,7 @@ class SeveralDatasourcesIT {
         Map<String, byte[]> files = new HashMap<>(Ear.libraries("WEB-INF/lib/"));
         files.keySet().removeIf(jar -> !jar.contains("/idempotent-"));
         files.putAll(Ear.classes("WEB-INF/classes/", Lending.class.getNestMembers()));
-        files.putAll(Ear.classes("WEB-INF/classes/", Fines.class.getNestMembers()));
+        files.putAll(Ear.classes("WEB-INF/classes/", Fines.class, Cashier.class));
         files.put("WEB-INF/web.xml", WEB_XML.formatted(prefix + "loans").getBytes(StandardCharsets.UTF_8));
         files.put("WEB-INF/classes/META-INF/microprofile-config.properties", settings.getBytes(StandardCharsets.UTF_8));
         Path war = Files.write(Installed.newDirectory("wars").resolve("lending.war"), Ear.zip(files));
