@@ -16,6 +16,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
+import javassist.bytecode.ClassFile;
+import javassist.bytecode.ConstPool;
 
 import io.idempotent.Idempotent;
 import io.idempotent.Refusal;
@@ -24,8 +26,6 @@ import io.idempotent.internal.settings.Settings;
 import io.idempotent.internal.settings.SettingsReader;
 import io.idempotent.spi.Binding;
 import io.idempotent.testing.Release;
-import javassist.bytecode.ClassFile;
-import javassist.bytecode.ConstPool;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
