@@ -17,10 +17,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 import com.arjuna.ats.internal.jta.transaction.arjunacore.TransactionSynchronizationRegistryImple;
 import io.agroal.api.AgroalDataSource;
+import io.agroal.api.configuration.supplier.AgroalConnectionFactoryConfigurationSupplier;
 import io.agroal.api.configuration.supplier.AgroalDataSourceConfigurationSupplier;
 import io.agroal.narayana.NarayanaTransactionIntegration;
 
@@ -58,6 +60,9 @@ abstract sealed class DatabaseUnderTest implements AutoCloseable permits Postgre
         for (String table : inboxSql().tables()) {
             execute(database, table);
         }
+        for (String statement : Workload.tables()) {
+            execute(database, statement);
+        }
         return database;
     }
 
@@ -87,6 +92,11 @@ abstract sealed class DatabaseUnderTest implements AutoCloseable permits Postgre
 
     /** A pool that Narayana controls. */
     final AgroalDataSource pool(int port, String database) throws SQLException {
+        return pool(factory -> factory.jdbcUrl(url(port, database)));
+    }
+
+    static AgroalDataSource pool(UnaryOperator<AgroalConnectionFactoryConfigurationSupplier> factory)
+            throws SQLException {
         NarayanaTransactionIntegration narayana = new NarayanaTransactionIntegration(
                 com.arjuna.ats.jta.TransactionManager.transactionManager(),
                 new TransactionSynchronizationRegistryImple());
@@ -94,7 +104,7 @@ abstract sealed class DatabaseUnderTest implements AutoCloseable permits Postgre
                 .connectionPoolConfiguration(pool -> pool.initialSize(CONNECTIONS)
                         .maxSize(CONNECTIONS)
                         .transactionIntegration(narayana)
-                        .connectionFactoryConfiguration(factory -> factory.jdbcUrl(url(port, database)))));
+                        .connectionFactoryConfiguration(factory)));
     }
 
     final void execute(String database, String sql) throws SQLException {

@@ -33,7 +33,13 @@ final class DurableApplication implements AutoCloseable {
 
     DurableApplication(DatabaseUnderTest server, int port, String database, Map<String, String> options)
             throws IOException, SQLException {
-        pool = server.pool(port, database);
+        this(server, server.pool(port, database), options, Workload.ONE_INSERT);
+    }
+
+    /** Closing the application also closes the pool. */
+    DurableApplication(
+            DatabaseUnderTest server, AgroalDataSource pool, Map<String, String> options, Workload workload) {
+        this.pool = pool;
         Map<String, String> settings = new HashMap<>(SETTINGS);
         settings.putAll(options);
         settings.forEach(System::setProperty);
@@ -46,7 +52,7 @@ final class DurableApplication implements AutoCloseable {
                             IdempotentLedger.class,
                             CompleteInbox.class,
                             ComparingLedger.class)
-                    .addExtension(new DatabaseBeans(pool, server.inboxSql()))
+                    .addExtension(new DatabaseBeans(pool, server.inboxSql(), workload))
                     .addExtension(new WithoutScenarios())
                     .initialize();
         } finally {
@@ -54,12 +60,14 @@ final class DurableApplication implements AutoCloseable {
         }
     }
 
-    /** Makes the pool and the statements injectable. */
+    /** Makes the pool, the statements and the workload injectable. */
     static final class DatabaseBeans implements Extension {
         private final DataSource pool;
         private final Inbox.Sql sql;
+        private final Workload workload;
 
-        DatabaseBeans(DataSource pool, Inbox.Sql sql) {
+        DatabaseBeans(DataSource pool, Inbox.Sql sql, Workload workload) {
+            this.workload = workload;
             this.pool = pool;
             this.sql = sql;
         }
@@ -70,6 +78,7 @@ final class DurableApplication implements AutoCloseable {
                     .scope(ApplicationScoped.class)
                     .produceWith(any -> pool);
             event.addBean().types(Inbox.Sql.class).produceWith(any -> sql);
+            event.addBean().types(Workload.class).produceWith(any -> workload);
         }
     }
 

@@ -45,21 +45,22 @@ final class InboxPart implements Part {
 
     private void measure(Setting setting, DatabaseUnderTest server, int port, List<String> rows) throws Exception {
         String database = server.createDatabase();
-        try (DurableApplication application = new DurableApplication(server, port, database);
-                DurableApplication other = new DurableApplication(server, port, database, InboxRows.OTHER_SETTINGS);
-                InboxRows all = new InboxRows(application);
-                InboxRows ofOther = new InboxRows(other)) {
-            Ledger ledger = application.bean(Ledger.class);
-            if (rows.contains("reserved")) {
+        if (rows.contains("reserved")) {
+            try (DurableApplication application = new DurableApplication(server, port, database)) {
                 measureSize(
                         server,
                         database,
-                        ledger,
+                        application.bean(Ledger.class),
                         Way.first("reserved", application.bean(IdempotentLedger.class)::reservedWithResult));
             }
+        }
+        try (InboxApplications applications = new InboxApplications(server, port, database)) {
             List<InboxRows.Pair> pairs = new ArrayList<>();
             for (String row : rows) {
-                pairs.addAll((InboxRows.WITH_OTHER_SETTINGS.contains(row) ? ofOther : all).pairs(row));
+                pairs.addAll(applications.pairs(row));
+            }
+            if (pairs.isEmpty()) {
+                return;
             }
             Way.warmUp(pairs.stream()
                     .flatMap(pair -> Stream.of(pair.library(), pair.rival()))

@@ -5,12 +5,12 @@ package io.idempotent.it.bench;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
+import java.util.stream.Stream;
 
 /** What {@link InboxPart} compares. The library compares a payload wherever its rival does. */
 final class InboxRows implements AutoCloseable {
     static final List<String> NAMES = List.of(
+            "order",
             "claimed",
             "joined",
             "result",
@@ -19,15 +19,11 @@ final class InboxRows implements AutoCloseable {
             "batch",
             "itemwise",
             "duplicate",
+            "xa-joined",
+            "xa-batch",
             "reserved-duplicate",
             "unguarded",
             "dbos");
-
-    /** These rows are measured in an application with {@link #OTHER_SETTINGS}. */
-    static final Set<String> WITH_OTHER_SETTINGS = Set.of("auto-commit", "itemwise");
-
-    static final Map<String, String> OTHER_SETTINGS = Map.of(
-            "idempotent.sql.auto-commit-reservation", "true", "idempotent.sql.deferred-batch-completion", "false");
 
     private static final String BATCH = "batch of " + Way.BATCH;
     private static final String BARE = "a bare inbox";
@@ -48,6 +44,7 @@ final class InboxRows implements AutoCloseable {
         Way of(String name, Way.Call call) throws Exception;
     }
 
+    /** Closing the rows also closes the application. */
     InboxRows(DurableApplication application) {
         this.application = application;
         library = application.bean(IdempotentLedger.class);
@@ -64,7 +61,10 @@ final class InboxRows implements AutoCloseable {
                                 Way.first("claimed", key -> comparing.claimed(key, PAYLOAD)),
                                 Way.first(COMPLETE, key -> complete.receive(key, PAYLOAD))),
                         pair(Way.first("claimed", library::claimed), Way.first(BARE, bare::receive)));
-            case "joined" -> joined();
+            case "order" -> orders();
+            case "joined" -> joined("in the caller's transaction");
+            case "xa-joined" -> joined("in the caller's transaction, on an XA pool");
+            case "xa-batch" -> List.of(batch(BATCH + ", on an XA pool"));
             case "result" -> withResult("claimed, with a result", Way::first);
             case "duplicate" -> withResult("duplicate, claimed", Way::duplicate);
             case "reserved" -> reserved("reserved in `REQUIRES_NEW`, with a result", Way::first);
@@ -79,10 +79,27 @@ final class InboxRows implements AutoCloseable {
         };
     }
 
-    private List<Pair> joined() {
+    /** Compares both the library and the complete inbox with the transaction alone. */
+    private List<Pair> orders() {
+        TransactionalCaller caller = application.bean(TransactionalCaller.class);
+        Way alone = Way.first("five reads and three writes alone", key -> bare.withoutDeduplication());
+        return Stream.of(
+                        Way.first("the library, reserved", key -> comparing.reservedWithResult(key, PAYLOAD)),
+                        Way.first("a complete inbox, reserved", this::completePlaceholder),
+                        Way.first(
+                                "the library, in the caller's transaction",
+                                key -> caller.run(() -> comparing.joined(key, PAYLOAD))),
+                        Way.first(
+                                "a complete inbox, in the caller's transaction",
+                                key -> caller.run(() -> complete.receive(key, PAYLOAD))))
+                .map(way -> pair(way, alone))
+                .toList();
+    }
+
+    private List<Pair> joined(String name) {
         TransactionalCaller caller = application.bean(TransactionalCaller.class);
         return List.of(pair(
-                Way.first("in the caller's transaction", key -> caller.run(() -> comparing.joined(key, PAYLOAD))),
+                Way.first(name, key -> caller.run(() -> comparing.joined(key, PAYLOAD))),
                 Way.first(COMPLETE, key -> caller.run(() -> complete.receive(key, PAYLOAD)))));
     }
 
@@ -127,5 +144,6 @@ final class InboxRows implements AutoCloseable {
     @Override
     public void close() {
         started.forEach(DbosLedger::close);
+        application.close();
     }
 }

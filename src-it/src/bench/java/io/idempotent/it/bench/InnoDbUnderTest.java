@@ -5,10 +5,19 @@ package io.idempotent.it.bench;
 import java.sql.SQLException;
 import java.util.List;
 
+import io.agroal.api.AgroalDataSource;
+
 /** MariaDB or MySQL without a binary log, and with a buffer pool that holds all the data. */
 abstract sealed class InnoDbUnderTest extends DatabaseUnderTest permits MariaDbUnderTest, MySqlUnderTest {
     static final List<String> OPTIONS =
             List.of("--bind-address=127.0.0.1", "--innodb-buffer-pool-size=1G", "--innodb-flush-log-at-trx-commit=1");
+
+    abstract String xaDataSource();
+
+    /** A pool whose transactions are XA branches. Each has one resource, so it commits in one phase. */
+    final AgroalDataSource xaPool(int port, String database) throws SQLException {
+        return pool(factory -> factory.jdbcUrl(url(port, database)).connectionProviderClassName(xaDataSource()));
+    }
 
     @Override
     final Inbox.Sql inboxSql() {
@@ -24,7 +33,7 @@ abstract sealed class InnoDbUnderTest extends DatabaseUnderTest permits MariaDbU
 
     @Override
     final void analyze(String database) throws SQLException {
-        execute(database, "ANALYZE TABLE inbox, complete_inbox, idempotency_reservation");
+        execute(database, "ANALYZE TABLE inbox, complete_inbox, article, idempotency_reservation");
     }
 
     /** The pages in use. The table's own size grows a megabyte at a time. */

@@ -11,7 +11,7 @@ import javax.sql.DataSource;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 
-/** The work that every contender on a database does once per key: it inserts one row. */
+/** The work that every contender on a database does once per key: it runs its {@link Workload}, and inserts one row. */
 @ApplicationScoped
 public class Ledger {
     private static final Shop.Receipt RECEIPT = new Shop.Receipt("x".repeat(65), "SO-0000000001");
@@ -24,6 +24,9 @@ public class Ledger {
     @Inject
     Inbox.Sql sql;
 
+    @Inject
+    Workload workload;
+
     public Shop.Receipt book() throws SQLException {
         try (Connection connection = source.getConnection()) {
             return book(connection);
@@ -31,6 +34,7 @@ public class Ledger {
     }
 
     public Shop.Receipt book(Connection connection) throws SQLException {
+        workload.run(connection);
         try (PreparedStatement insert = connection.prepareStatement(sql.book())) {
             insert.executeUpdate();
         }

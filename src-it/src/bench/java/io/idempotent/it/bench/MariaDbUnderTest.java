@@ -46,6 +46,11 @@ final class MariaDbUnderTest extends InnoDbUnderTest {
     }
 
     @Override
+    String xaDataSource() {
+        return "org.mariadb.jdbc.MariaDbDataSource";
+    }
+
+    @Override
     ProcessHandle process() {
         return process;
     }

@@ -42,6 +42,11 @@ final class MySqlUnderTest extends InnoDbUnderTest {
     }
 
     @Override
+    String xaDataSource() {
+        return "com.mysql.cj.jdbc.MysqlXADataSource";
+    }
+
+    @Override
     ProcessHandle process() {
         return process;
     }

@@ -21,7 +21,10 @@ final class Selection {
     }
 
     static List<String> rows(List<String> known) {
-        return names("bench.row", "claimed,joined,result,reserved,auto-commit,batch,itemwise,duplicate", known);
+        return names(
+                "bench.row",
+                "order,claimed,joined,result,reserved,auto-commit,batch,itemwise,duplicate,xa-joined,xa-batch",
+                known);
     }
 
     static List<String> databases() {
