@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -56,6 +57,8 @@ public final class GuardedTransaction {
     private final Transaction transaction;
     private final TransactionGuard guard;
     private final Queue<Attempt> claims = new ConcurrentLinkedQueue<>();
+    private final AtomicBoolean checksBeforeCommit = new AtomicBoolean();
+    private final AtomicReference<@Nullable Attempt> firstCompleted = new AtomicReference<>();
     private final AtomicReference<@Nullable Hold> lastCompleted = new AtomicReference<>();
     private final Queue<Hold> unchecked = new ConcurrentLinkedQueue<>();
     private final Set<Attempt> deferred = ConcurrentHashMap.newKeySet();
@@ -195,11 +198,25 @@ public final class GuardedTransaction {
      *
      * <p>The check reads the records of the first and the last registered call. A rollback normally erases the first
      * record. If a DDL statement has committed that record, it survives, and only a later record can show the rollback.
+     *
+     * <p>The check is left out if all registered calls have claimed their keys in an XA branch.
      */
     public void completed(Attempt attempt) {
         unchecked.add(attempt.hold());
-        if (lastCompleted.getAndSet(attempt.hold()) == null
-                && !attempt.warnings().isSuppressed(Message.ROLLED_BACK_BY_DATABASE)) {
+        firstCompleted.compareAndSet(null, attempt);
+        lastCompleted.set(attempt.hold());
+        if (!isInXaBranch(attempt) && !checksBeforeCommit.getAndSet(true)) {
+            checkBeforeCommit(Objects.requireNonNull(firstCompleted.get()));
+        }
+    }
+
+    /** Returns true only if the attempt has claimed its key in an XA branch, which cannot roll back unnoticed. */
+    public boolean isInXaBranch(Attempt attempt) {
+        return guard.isInXaBranch(attempt.hold());
+    }
+
+    private void checkBeforeCommit(Attempt attempt) {
+        if (!attempt.warnings().isSuppressed(Message.ROLLED_BACK_BY_DATABASE)) {
             Optional<String> id = checked(attempt.call(), guard::transactionId);
             transaction.beforeCommit(() -> {
                 if (checked(attempt.call(), () -> mayHaveRestarted(attempt.hold(), id))) {

@@ -48,13 +48,17 @@ sealed interface BatchCompletion {
 
     /**
      * Chooses whether the outcomes of a batch's items are written one by one or together at the end. Returns empty if
-     * each item can write its own record, and the batch needs no check for an unnoticed rollback.
+     * each item can write its own record, and the batch needs no check for an unnoticed rollback. An XA branch needs
+     * none, because it cannot commit after a rollback.
+     *
+     * @param claimed the attempts whose keys the batch has acquired before its first item
      */
-    static Optional<BatchCompletion> begin(Transaction transaction, Call call, int newItems) {
+    static Optional<BatchCompletion> begin(Transaction transaction, Call call, int newItems, List<Attempt> claimed) {
         if (newItems < 2 || !(LayeredStore.innermost(call.configuredStore()) instanceof BatchStore store)) {
             return Optional.empty();
         }
         return GuardedTransaction.of(transaction, store)
+                .filter(guarded -> claimed.isEmpty() || !claimed.stream().allMatch(guarded::isInXaBranch))
                 .flatMap(guarded -> GuardedTransaction.checked(call, () -> choose(guarded, store, call, newItems)));
     }
 

@@ -235,9 +235,14 @@ public final class BatchDriver {
     private Optional<BatchCompletion> beginCompletion(List<Item> items) {
         current.set(OptionalInt.empty());
         int newItems = items.size() - Collections.frequency(waiting.values(), Optional.empty());
+        List<Attempt> claimed = waiting.values().stream()
+                .flatMap(Optional::stream)
+                .filter(Gate.Decision.Run.class::isInstance)
+                .map(decision -> ((Gate.Decision.Run) decision).attempt())
+                .toList();
         return transactions
                 .get()
-                .flatMap(found -> BatchCompletion.begin(found, items.get(0).call(), newItems));
+                .flatMap(found -> BatchCompletion.begin(found, items.get(0).call(), newItems, claimed));
     }
 
     private void takeKeys(List<Item> items) throws Exception {

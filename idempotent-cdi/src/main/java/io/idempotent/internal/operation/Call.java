@@ -223,6 +223,8 @@ public record Call(
     public boolean claimsProvisionally() {
         return TransactionGuard.of(operation.store())
                 .filter(TransactionGuard::mayRestart)
+                .filter(guard ->
+                        !(guard.expectsXaBranches() && operation.outcomes().returnsNothing()))
                 .isPresent();
     }
 

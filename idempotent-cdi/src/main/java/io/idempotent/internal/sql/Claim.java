@@ -23,6 +23,7 @@ import io.idempotent.spi.Reservation;
  * @param released an attempt that is known to have released the key, although the transaction's snapshot may still show
  *     it as running
  * @param onRowFound runs if the key turns out to have a row
+ * @param isInXaBranch whether the connection that inserts the row was found to be in an XA branch; see {@link XaClaims}
  */
 public record Claim(
         Reservation reservation,
@@ -30,11 +31,20 @@ public record Claim(
         boolean readsFirst,
         boolean recurs,
         Optional<Owner> released,
-        Runnable onRowFound) {
+        Runnable onRowFound,
+        boolean isInXaBranch) {
 
     /** Creates a claim for a key that does not belong to a periodic job. */
     public Claim(Reservation reservation, Completion presumed, boolean readsFirst, Runnable onRowFound) {
-        this(reservation, presumed, readsFirst, false, Optional.empty(), onRowFound);
+        this(reservation, presumed, readsFirst, false, Optional.empty(), onRowFound, false);
+    }
+
+    Claim inXaBranch() {
+        return new Claim(reservation, presumed, readsFirst, recurs, released, onRowFound, true);
+    }
+
+    Claim presuming(Completion other) {
+        return new Claim(reservation, other, readsFirst, recurs, released, onRowFound, isInXaBranch);
     }
 
     /**
@@ -48,6 +58,20 @@ public record Claim(
             session.lockedKeys().foundLocked(reservation);
         }
         return new Acquisition.InProgress(Duration.ofSeconds(1));
+    }
+
+    /**
+     * Returns whether the row, as this claim has inserted it, has the outcome of the completed call, and expires late
+     * enough thanks to the {@link RetentionMargin}.
+     *
+     * @param sentAt {@link System#nanoTime} before the insert was sent
+     */
+    boolean covers(Completion completion, long sentAt) {
+        return completion.outcome().isPresent()
+                && completion.equals(presumed)
+                && completion.retention().equals(reservation.retention())
+                && System.nanoTime() - sentAt
+                        < RetentionMargin.of(completion.retention()).toNanos();
     }
 
     /** Returns the parameters of {@link SqlStatement#CLAIM}. */

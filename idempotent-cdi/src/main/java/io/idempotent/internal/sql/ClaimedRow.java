@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.idempotent.internal.sql.Row.State;
+import io.idempotent.spi.Completion;
 
 /**
  * Remembers the id of the row that a claim has inserted with {@link #parameters}, so that the call's outcome can later
@@ -45,6 +46,18 @@ public final class ClaimedRow {
 
     public long id() {
         return id;
+    }
+
+    boolean isInXaBranch() {
+        return claim.isInXaBranch();
+    }
+
+    /**
+     * Returns whether the row already has the outcome and the retention of the completed call, so that no update is
+     * needed. If it returns true, neither this method nor {@link #lacksOnlyResult} does so again.
+     */
+    boolean covers(Completion completion) {
+        return claim.covers(completion, sentAt) && isUnchanged.getAndSet(false);
     }
 
     /**

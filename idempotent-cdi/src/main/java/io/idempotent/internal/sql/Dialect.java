@@ -141,9 +141,18 @@ public interface Dialect {
 
     // Algorithms
 
-    /** Reads the row of a key together with its renewed lease. Returns empty if the key has no row. */
+    /**
+     * Reads the row of a key. Returns empty if the key has no row.
+     *
+     * <p>Most duplicates find a call that has ended, whose lease no longer matters. So the first query omits the join
+     * with the lease table. Only a row that is in progress is read again, together with its lease.
+     */
     default Optional<Row> read(Session session, Digest digest) throws SQLException {
-        return session.first(SqlStatement.READ, Row::read, Parameters.of("digest", digest));
+        Parameters key = Parameters.of("digest", digest);
+        Optional<Row> row = session.first(SqlStatement.READ_WITHOUT_LEASE, Row::readWithoutLease, key);
+        return row.isPresent() && row.get().state() == Row.State.IN_PROGRESS
+                ? session.first(SqlStatement.READ, Row::read, key)
+                : row;
     }
 
     /**
@@ -286,6 +295,14 @@ public interface Dialect {
      * and is valid until the transaction ends. Returns empty if errors do not abort transactions on this database.
      */
     Optional<BooleanSupplier> watchForAbort(Connection connection) throws SQLException;
+
+    /**
+     * Returns true only if the connection is in an XA branch right now, and this database commits such a branch as a
+     * whole or not at all: the branch rejects DDL, and cannot commit after a deadlock. The check changes nothing.
+     */
+    default boolean isInXaBranch(Connection connection) throws SQLException {
+        return false;
+    }
 
     /**
      * Returns an identifier for each aborted transaction in any session of this database user. Throws if the server

@@ -66,11 +66,6 @@ public final class FreshClaim {
      * is needed. Only the first invocation of this method can return true, because the row may be changed afterwards.
      */
     boolean covers(Completion completion) {
-        return isUnchanged.getAndSet(false)
-                && completion.outcome().isPresent()
-                && completion.equals(claim.presumed())
-                && completion.retention().equals(claim.reservation().retention())
-                && System.nanoTime() - sentAt
-                        < RetentionMargin.of(completion.retention()).toNanos();
+        return isUnchanged.getAndSet(false) && claim.covers(completion, sentAt);
     }
 }

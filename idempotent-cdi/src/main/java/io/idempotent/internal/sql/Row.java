@@ -67,6 +67,15 @@ public record Row(
         long reserved = row.getLong("lease_left");
         long renewed = row.getLong("renewed_left");
         boolean isRenewed = !row.wasNull();
+        return read(row, isRenewed ? Math.max(reserved, renewed) : reserved, isRenewed);
+    }
+
+    /** Reads a row without its lease. The result is complete unless the row is in progress. */
+    static Row readWithoutLease(ResultSet row) throws SQLException {
+        return read(row, 0, false);
+    }
+
+    private static Row read(ResultSet row, long leaseLeft, boolean isRenewed) throws SQLException {
         return new Row(
                 FencingToken.read(row),
                 owner(row.getBytes("owner")),
@@ -77,7 +86,7 @@ public record Row(
                         .map(Fingerprint::new),
                 reconciles(row.getString("recovery")),
                 State.of(row.getString("state")),
-                isRenewed ? Math.max(reserved, renewed) : reserved,
+                leaseLeft,
                 isRenewed,
                 row.getLong("retention_left"),
                 Optional.ofNullable(row.getBytes("result")).map(Bytes::of));

@@ -72,6 +72,7 @@ public final class SqlDatabase {
     private volatile Set<String> methods = Set.of();
     private volatile boolean rejectsAutoCommit;
     private volatile boolean detectsAborts;
+    private volatile boolean expectsXaBranches;
     private volatile boolean mayReadTransactionIds;
     private volatile TextEncoding encoding = TextEncoding.UNICODE;
     private volatile TextEncoding encodingOfTables = TextEncoding.UNICODE;
@@ -457,6 +458,26 @@ public final class SqlDatabase {
                                     + " SQLException."),
                     RedactedSqlError.redact(other));
         }
+    }
+
+    /**
+     * Tests at startup whether the pool's transactions are XA branches ({@link Dialect#isInXaBranch}). The result is
+     * only a hint, which saves other pools the check: each claim that relies on a branch checks its own connection.
+     *
+     * <p>The hint stays off at READ UNCOMMITTED, where a duplicate would see the success that such a claim inserts.
+     */
+    public void findXaBranches() {
+        try {
+            expectsXaBranches = callInNewTransaction(() -> inCallersTransaction(session -> dialect.isInXaBranch(
+                            session.connection())
+                    && session.connection().getTransactionIsolation() != Connection.TRANSACTION_READ_UNCOMMITTED));
+        } catch (Exception failure) {
+            RedactedSqlError.log(System.Logger.Level.DEBUG, "The database does not show XA branches", failure);
+        }
+    }
+
+    boolean expectsXaBranches() {
+        return expectsXaBranches;
     }
 
     /**

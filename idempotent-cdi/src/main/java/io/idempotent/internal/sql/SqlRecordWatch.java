@@ -38,7 +38,7 @@ record SqlRecordWatch(SqlStore store) implements RecordWatch {
 
     @Override
     public Acquisition claimAfter(Owner released, Reservation reservation, Completion presumed) {
-        return store.claim(new Claim(reservation, presumed, true, false, Optional.of(released), () -> {}));
+        return store.claim(new Claim(reservation, presumed, true, false, Optional.of(released), () -> {}, false));
     }
 
     @Override

@@ -53,6 +53,12 @@ public enum SqlStatement implements Sql {
     DELETE_MARKER(Locks.SEVERAL, """
             DELETE FROM {reservation} WHERE digest = :digest AND owner = :owner"""),
 
+    /** Reads what {@link Row#readWithoutLease} needs. */
+    READ_WITHOUT_LEASE(Locks.NONE, """
+            SELECT r.id, r.attempt, r.state, r.owner, r.fingerprint, r.recovery, r.result,
+              <<2:r.fingerprint_by_name|{no_fingerprint}>> AS second_fingerprint, r.expires_at - {now} AS retention_left
+            FROM {reservation} r WHERE r.digest = :digest"""),
+
     READ(Locks.NONE, """
             SELECT {row_columns}, l.lease_until - {now} AS renewed_left
             FROM {reservation} r

@@ -127,8 +127,10 @@ public final class SqlStore
 
     Acquisition claim(Claim claim) {
         try {
-            return counted(
-                    database.inCallersTransaction(session -> database.dialect().claim(session, claim)));
+            return counted(database.inCallersTransaction(session -> database.dialect()
+                    .claim(
+                            session,
+                            XaClaims.checked(database, session, List.of(claim)).get(0))));
         } catch (SQLException | RuntimeException failure) {
             return failedClaim(failure);
         }
@@ -151,7 +153,8 @@ public final class SqlStore
                 readsFirst,
                 hint == KeyHint.RECURRING,
                 Optional.empty(),
-                () -> recentKeys.rowFound(digest));
+                () -> recentKeys.rowFound(digest),
+                false);
     }
 
     @Override
@@ -161,7 +164,10 @@ public final class SqlStore
             for (Reservation reservation : reservations) {
                 claims.add(newClaim(reservation, presumed, KeyHint.UNKNOWN));
             }
-            return database.inCallersTransaction(session -> database.dialect().claimAll(session, claims)).stream()
+            return database
+                    .inCallersTransaction(session ->
+                            database.dialect().claimAll(session, XaClaims.checked(database, session, claims)))
+                    .stream()
                     .map(this::counted)
                     .toList();
         } catch (Exception failure) {
@@ -243,6 +249,9 @@ public final class SqlStore
     }
 
     private boolean isRecorded(Hold hold, Completion completion) throws SQLException {
+        if (XaClaims.rowOf(database, hold).filter(row -> row.covers(completion)).isPresent()) {
+            return true;
+        }
         Optional<FreshClaim> fresh = FreshClaim.of(hold, database.registry());
         if (fresh.isPresent()) {
             fresh.get().watch().preventSilentRollback();

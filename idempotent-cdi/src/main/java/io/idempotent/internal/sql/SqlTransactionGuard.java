@@ -44,6 +44,16 @@ record SqlTransactionGuard(SqlDatabase database) implements TransactionGuard {
     }
 
     @Override
+    public boolean expectsXaBranches() {
+        return database.expectsXaBranches();
+    }
+
+    @Override
+    public boolean isInXaBranch(Hold hold) {
+        return XaClaims.rowOf(database, hold).isPresent();
+    }
+
+    @Override
     public void preventSilentRollback() {
         ask(database::inCallersTransaction, Session::watchForAbort)
                 .flatMap(watch -> watch)

@@ -30,6 +30,19 @@ public interface TransactionGuard {
     boolean mayRestart();
 
     /**
+     * Returns whether transactions are probably XA branches, which the database neither commits early nor restarts. A
+     * {@code void} call may then claim its key with a success. If the transaction turns out to be no such branch, the
+     * store inserts a {@link ProvisionalClaim} instead.
+     */
+    boolean expectsXaBranches();
+
+    /**
+     * Returns true only if the calling thread's transaction has claimed this record on a connection that was found to
+     * be in an XA branch. Such a record needs no check for a silent rollback. This method sends no statement.
+     */
+    boolean isInXaBranch(Hold hold);
+
+    /**
      * Makes the commit of the calling thread's transaction fail if an SQL error aborts that transaction. Otherwise the
      * commit would roll back without an exception. Use this method for databases for which {@link #mayRestart} is
      * false.

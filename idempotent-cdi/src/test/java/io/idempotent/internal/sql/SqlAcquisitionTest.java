@@ -283,7 +283,8 @@ class SqlAcquisitionTest extends OnDatabase {
     /** A rejected insert whose row is never found looks like another unique constraint, and is no call in progress. */
     @Test
     void aRowThatIsPurgedAllTheTime_endsInAResult() {
-        SqlStore blind = fixture.broken(SqlStatement.READ, SqlStatement.READ.template() + " AND 1 = 0");
+        SqlStore blind = fixture.broken(
+                SqlStatement.READ_WITHOUT_LEASE, SqlStatement.READ_WITHOUT_LEASE.template() + " AND 1 = 0");
         Hold hold = acquired(anyDigest());
 
         Acquisition reply = blind.acquire(reservation(hold.digest()), KeyHint.NEW);

@@ -30,6 +30,7 @@ import io.idempotent.testing.FaultProxy;
 import io.idempotent.testing.JtaServer;
 import io.idempotent.testing.TestDatabase;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -72,15 +73,16 @@ class TripsTest extends Samples {
                 // On MySQL an UPDATE sets its digest.
                 "claim",
                 (database.isMySql() ? 2 : 1) + bounds));
+        // These duplicates find a call in progress, so they read its row again with the lease.
         expected.putAll(Map.of(
                 "alone: first call",
                 insert,
                 "alone: duplicate of this node's key",
-                1,
+                2,
                 "alone: duplicate of another node's key",
-                insert + 1,
+                insert + 2,
                 "alone: the next such duplicate",
-                1));
+                2));
         try (SqlFixture fixture = SqlFixture.start(database);
                 TripCounter proxy = new TripCounter(fixture.server().url());
                 AgroalDataSource pool = JtaServer.isolatedPool(proxy.url(), 1, TransactionIsolation.UNDEFINED)) {
@@ -163,6 +165,34 @@ class TripsTest extends Samples {
                             - empty)
                     .as("one read for all duplicates, before which the driver asks for the isolation level")
                     .isEqualTo(2 + bounds + chunk + completions.applyAsInt(25));
+        }
+    }
+
+    @Test
+    void voidCallInAnXaBranch_sendsNothingAfterItsClaim() throws Exception {
+        boolean isMySql = TestDatabase.MARIADB.isMySql();
+        // MariaDB is asked whether the transaction is an XA branch. MySQL's driver knows that.
+        int overhead = isMySql ? 2 : 1;
+        String provider = isMySql ? "com.mysql.cj.jdbc.MysqlXADataSource" : "org.mariadb.jdbc.MariaDbDataSource";
+        try (TripCounter proxy = new TripCounter(TestDatabase.MARIADB.newUrl());
+                Application application = Application.start(
+                        TestDatabase.MARIADB,
+                        JtaServer.xaPool(proxy.url(), 5, provider),
+                        Map.of("idempotent.datasource", "default"))) {
+            ContainerTransactions caller = application.bean(ContainerTransactions.class);
+            IdempotentOperation<Void> book =
+                    application.bean(Idempotency.class).operation("book").build();
+            KeyedCall.Action work = () -> application.execute("DO 1");
+            int plain = proxy.fewest(() -> joined(caller, work));
+
+            assertThat(proxy.fewest(() -> joined(
+                                    caller, () -> book.key(UUID.randomUUID()).run(work)))
+                            - plain)
+                    .as("the claim")
+                    .isEqualTo(overhead + (isMySql ? 2 : 1));
+            assertThat(proxy.fewest(() -> book.runBatch(keys(50), book::key, item -> {})) - (plain - 1))
+                    .as("one chunk")
+                    .isEqualTo(overhead + (isMySql ? 5 : 2));
         }
     }
 

@@ -9,6 +9,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -70,21 +71,25 @@ final class GuaranteeRun {
      */
     void addRoutes(Pool pool, boolean inAutoCommit, int most, Mappers mappers) throws IOException {
         if (POOL.test(pool.name())) {
-            Deployment war = new GuaranteeWar(server, pool)
-                    .withCallers(mappers)
+            Optional<XaBranches> branches = most == ALL ? XaBranches.on(pool) : Optional.empty();
+            GuaranteeWar builder = new GuaranteeWar(server, pool);
+            branches.ifPresent(found -> builder.withSecondPool(server, found.second()));
+            Deployment war = builder.withCallers(mappers)
                     .with(Map.of("idempotent.sql.auto-commit-reservation", String.valueOf(inAutoCommit)))
                     .with(Map.of("idempotent.defaults", pool.isXa() ? "1.1" : "1.0"))
                     .write(pool.name(), READY);
             int rollbacks = pool.isXa() && !checksDefaults ? most : FEW;
             Check routes = both(
-                    http -> routes(http, pool.isXa(), most), http -> rollbacks(http, pool.isXa(), mappers, rollbacks));
+                    http -> routes(http, pool.isXa(), branches, most),
+                    http -> rollbacks(http, pool.isXa(), mappers, rollbacks));
             checks.put(war, pool.isXa() ? withSaferDefaults(routes) : routes);
         }
     }
 
     /** Adds the routes of a program that was built with its runtime and its pool. It must have the defaults of 1.1. */
     void addRoutes(int most) {
-        Check routes = both(http -> routes(http, false, most), http -> rollbacks(http, true, Mappers.NONE, FEW));
+        Check routes = both(
+                http -> routes(http, false, Optional.empty(), most), http -> rollbacks(http, true, Mappers.NONE, FEW));
         checks.put(Applications.program().scenarios(), withSaferDefaults(routes));
     }
 
@@ -145,7 +150,7 @@ final class GuaranteeRun {
         return new Histories(http, mappers).breaches(sample);
     }
 
-    private List<String> routes(Http http, boolean isXa, int most) throws Exception {
+    private List<String> routes(Http http, boolean isXa, Optional<XaBranches> branches, int most) throws Exception {
         // The first request creates the business table.
         http.get("callers/rows/none");
         List<Route> routes = new ArrayList<>(Route.all());
@@ -157,7 +162,8 @@ final class GuaranteeRun {
             Map<Route, Future<List<String>>> results = new LinkedHashMap<>();
             routes.stream()
                     .limit(most)
-                    .forEach(route -> results.put(route, senders.submit(new RoutedEvent(http, route, random)::check)));
+                    .forEach(route ->
+                            results.put(route, senders.submit(new RoutedEvent(http, route, branches, random)::check)));
             cases += results.size();
             List<String> breaches = new ArrayList<>();
             for (Route route : results.keySet()) {
@@ -166,6 +172,9 @@ final class GuaranteeRun {
                 if (!found.isEmpty()) {
                     breaches.add(route + " " + found);
                 }
+            }
+            if (routes.stream().anyMatch(route -> route.isJoinedVoidCall() && route.has(Route.Call.CLAIMED))) {
+                branches.ifPresent(found -> breaches.addAll(found.breaches()));
             }
             return breaches;
         } finally {

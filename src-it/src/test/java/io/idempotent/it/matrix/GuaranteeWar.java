@@ -27,8 +27,11 @@ import org.opentest4j.AssertionFailedError;
 final class GuaranteeWar {
     private static final String CLASSES = "WEB-INF/classes/";
     private static final String LIBRARIES = "WEB-INF/lib/";
-    private static final String DATA_SOURCE = """
+    private static final String WEB_APP = """
             <web-app xmlns="https://jakarta.ee/xml/ns/jakartaee" version="6.0">
+            %s</web-app>
+            """;
+    private static final String DATA_SOURCE = """
               <data-source>
                 <name>%s</name>
                 <class-name>%s</class-name>
@@ -37,7 +40,6 @@ final class GuaranteeWar {
                 <password>test</password>
                 <min-pool-size>0</min-pool-size>
               </data-source>
-            </web-app>
             """;
     private static final String UNIT = """
             <persistence xmlns="https://jakarta.ee/xml/ns/persistence" version="3.0">
@@ -65,6 +67,7 @@ final class GuaranteeWar {
 
     private final Map<String, byte[]> files = new LinkedHashMap<>();
     private final Map<String, String> settings = new LinkedHashMap<>();
+    private final StringBuilder definitions = new StringBuilder();
     private final String datasource;
 
     /** Hibernate cannot read MariaDB's metadata through MySQL's driver. */
@@ -81,10 +84,21 @@ final class GuaranteeWar {
                         + pool.driver().getFileName() + "\n");
         text("WEB-INF/beans.xml", "");
         if (!pool.isOfServer()) {
-            text(
-                    "WEB-INF/web.xml",
-                    DATA_SOURCE.formatted(datasource, pool.dataSource().getName(), pool.urlInXml(), pool.user()));
+            define(datasource, pool);
         }
+    }
+
+    private void define(String name, Pool pool) {
+        definitions.append(DATA_SOURCE.formatted(name, pool.dataSource().getName(), pool.urlInXml(), pool.user()));
+        text("WEB-INF/web.xml", WEB_APP.formatted(definitions));
+    }
+
+    /** Defines another pool in the application, which callers enlist to get a two-phase commit. */
+    void withSecondPool(ServerProcess server, Pool pool) {
+        String name = "java:app/jdbc/second";
+        server.provide(pool);
+        define(name, pool);
+        settings.put("callers.second-datasource", name);
     }
 
     /** Adds the application of the {@link Route}s. */

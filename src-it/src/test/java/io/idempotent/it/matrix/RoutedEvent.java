@@ -3,6 +3,7 @@
 package io.idempotent.it.matrix;
 
 import java.net.http.HttpResponse;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -11,19 +12,24 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Random;
 import java.util.UUID;
 
 import io.idempotent.it.scenarios.callers.Route;
 import io.idempotent.it.scenarios.callers.Route.Caller;
 import io.idempotent.it.scenarios.callers.Route.Fault;
+import io.idempotent.testing.Eventually;
 import io.idempotent.testing.guarantee.Oracle;
 import io.idempotent.testing.guarantee.Oracle.Reply;
 
 /** An event on one {@link Route}. Its first deliveries have one fault each, and the later ones have none. */
 final class RoutedEvent implements Oracle.Subject {
+    private static final Duration MOST_BUSY = Duration.ofSeconds(30);
+
     private final Http http;
     private final Route route;
+    private final Optional<XaBranches> branches;
     private final String id = UUID.randomUUID().toString();
     private final Deque<Fault> faults = new ArrayDeque<>();
     private final Map<String, Integer> callersRows = new LinkedHashMap<>();
@@ -31,7 +37,8 @@ final class RoutedEvent implements Oracle.Subject {
     private int deliveries;
     private String lastReport = "";
 
-    RoutedEvent(Http http, Route route, Random random) {
+    RoutedEvent(Http http, Route route, Optional<XaBranches> branches, Random random) {
+        this.branches = branches;
         this.http = http;
         this.route = route;
         // The number of a delivery decides whether caller and call flush their entities.
@@ -47,6 +54,9 @@ final class RoutedEvent implements Oracle.Subject {
 
     /** Applies the oracle, and checks that the writes of each caller have ended with its transaction. */
     List<String> check() {
+        if (branches.isPresent()) {
+            XaBranches.faultsOf(route).forEach(this::stage);
+        }
         Oracle.check(this).ifPresent(breach -> breaches.add(breach + " after " + lastReport));
         if (!faults.isEmpty()) {
             breaches.add("never staged " + faults);
@@ -61,10 +71,21 @@ final class RoutedEvent implements Oracle.Subject {
         return breaches.stream().distinct().toList();
     }
 
+    /** Delivers a fault before the oracle begins, because the oracle gives up after a few failures. */
+    private void stage(Fault fault) {
+        faults.addFirst(fault);
+        Eventually.holds(MOST_BUSY, () -> deliver() != Reply.BUSY);
+        if (faults.remove(fault)) {
+            breaches.add("never staged " + fault + " after " + lastReport);
+        }
+    }
+
     @Override
     public Reply deliver() {
         Fault fault = Objects.requireNonNullElse(faults.peek(), Fault.NONE);
-        List<String> report = send(route + "/" + fault + "/" + id + "/" + ++deliveries);
+        String order = route + "/" + fault + "/" + id + "/" + ++deliveries;
+        boolean hasRival = fault == Fault.CAUGHT_DEADLOCK || fault == Fault.CALLER_CATCHES_DEADLOCK;
+        List<String> report = hasRival ? branches.orElseThrow().withRival(id, () -> send(order)) : send(order);
         boolean hasCommitted = report.contains("committed");
         lines(report, "wrote ").forEach(item -> callersRows.put(item, hasCommitted ? 1 : 0));
         lines(report, "booked ").forEach(item -> callersRows.put(item, 1));
@@ -78,6 +99,12 @@ final class RoutedEvent implements Oracle.Subject {
         }
         if (report.contains("staged")) {
             faults.remove();
+            if (hasRival && (!report.contains("deadlock") || hasCommitted || failures.isEmpty())) {
+                breaches.add("no deadlock, or an unnoticed one: " + report);
+            }
+            if (fault == Fault.SAVEPOINT && !hasCommitted) {
+                breaches.add("the caller could not commit after " + lastReport);
+            }
             if (fault == Fault.CALLER_ROLLS_BACK && hasFailed(report, "call:")) {
                 breaches.add("failed without a fault: " + failures);
             }

@@ -3,6 +3,7 @@
 package io.idempotent.internal.sql.dialect;
 
 import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,16 @@ import io.idempotent.internal.sql.Undo;
 
 /** The dialect for MariaDB 10.6 and later, which can set timeouts for a single statement. */
 final class MariaDbDialect extends InnoDbDialect {
+    /**
+     * Tries to end an XA branch that does not exist. That always fails and changes nothing, but the error shows the
+     * session's state: "unknown XID" (1397) in an active branch, and "wrong state" (1399) anywhere else. The server
+     * handles the error itself, because the driver would log it as a warning.
+     */
+    private static final String IS_IN_XA_BRANCH = """
+            BEGIN NOT ATOMIC DECLARE EXIT HANDLER FOR 1397 SELECT 1; DECLARE EXIT HANDLER FOR 1399 SELECT 0; \
+            XA END 'idempotent'; END""";
+
+    private static final int SYNTAX_ERROR = 1064;
 
     MariaDbDialect() {
         super("idle_transaction_timeout", "LOCK IN SHARE MODE NOWAIT");
@@ -64,6 +75,20 @@ final class MariaDbDialect extends InnoDbDialect {
     private static String waiting(String seconds, String template) {
         return "SET STATEMENT innodb_lock_wait_timeout = " + seconds + ", max_statement_time = {statement_seconds} FOR "
                 + template;
+    }
+
+    /** Asks the server, because MariaDB's driver does not track XA branches. The statement touches no table. */
+    @Override
+    public boolean isInXaBranch(Connection connection) throws SQLException {
+        try {
+            return query(connection, IS_IN_XA_BRANCH).equals("1");
+        } catch (SQLException failure) {
+            // A session with sql_mode=ORACLE has another syntax for blocks.
+            if (failure.getErrorCode() == SYNTAX_ERROR) {
+                return false;
+            }
+            throw failure;
+        }
     }
 
     @Override

@@ -23,6 +23,7 @@ import io.idempotent.spi.Digest;
  * closing a connection rolls its transaction back.
  */
 final class MySqlDialect extends InnoDbDialect {
+    private final MySqlXaState xaState = new MySqlXaState();
 
     MySqlDialect() {
         super("wait_timeout", "FOR UPDATE NOWAIT");
@@ -58,6 +59,11 @@ final class MySqlDialect extends InnoDbDialect {
             }
             return read(session, digest).filter(row -> !row.canBeTakenOver()).isEmpty();
         }
+    }
+
+    @Override
+    public boolean isInXaBranch(Connection connection) {
+        return xaState.isInBranch(connection);
     }
 
     @Override

@@ -195,6 +195,7 @@ public final class SqlBackend {
                 database.findPayaraPool();
             }
             database.findAborts();
+            database.findXaBranches();
             database.findTransactionIds();
             new OtherPrefixes(database).warnings().forEach(warnings);
         }

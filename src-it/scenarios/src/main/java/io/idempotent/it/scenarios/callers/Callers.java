@@ -32,6 +32,9 @@ public class Callers {
     Calls calls;
 
     @Inject
+    XaFaults xaFaults;
+
+    @Inject
     Event<Observers.Notice> notices;
 
     /** Runs in whichever transaction the thread has. */
@@ -43,7 +46,7 @@ public class Callers {
         }
         try (Connection open = delivery.route().has(Writes.OPEN_CONNECTION) ? database.connection() : null) {
             write("before", open);
-            call();
+            xaFaults.around(this::call);
             if (delivery.transaction().getTransactionStatus() != Status.STATUS_MARKED_ROLLBACK) {
                 write("after", open);
             }

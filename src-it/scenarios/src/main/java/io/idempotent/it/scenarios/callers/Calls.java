@@ -29,6 +29,9 @@ public class Calls {
     Methods methods;
 
     @Inject
+    XaFaults xaFaults;
+
+    @Inject
     Idempotency idempotency;
 
     @Inject
@@ -79,6 +82,7 @@ public class Calls {
         if (fails) {
             throw new StagedFailure();
         }
+        xaFaults.inCall();
         if (delivery.stages(Fault.FAILED_COMMIT)) {
             delivery.atCompletion(
                     () -> {

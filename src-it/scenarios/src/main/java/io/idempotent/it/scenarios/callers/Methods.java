@@ -29,9 +29,8 @@ public class Methods {
 
     @Transactional(rollbackOn = Exception.class)
     @Idempotent(name = "callers-claimed", key = "#{event}", durability = Durability.CLAIMED)
-    public String claimed(String event) throws Exception {
+    public void claimed(String event) throws Exception {
         calls.book(event);
-        return "booked";
     }
 
     @Transactional(value = TxType.REQUIRES_NEW, rollbackOn = Exception.class)

@@ -61,7 +61,15 @@ public record Route(Caller caller, Call call, Writes writes) {
         EXCEPTION,
         /** The transaction of the call fails when it commits. The caller goes on if it can. */
         FAILED_COMMIT,
-        CALLER_ROLLS_BACK
+        CALLER_ROLLS_BACK,
+        /** The call catches a real deadlock, and then writes. This fault and the following ones need an XA branch. */
+        CAUGHT_DEADLOCK,
+        /** The caller catches a real deadlock after the call, and then writes. */
+        CALLER_CATCHES_DEADLOCK,
+        /** The call writes, tries DDL, and throws. */
+        DDL,
+        /** The caller undoes the call with a savepoint, and commits its own writes. */
+        SAVEPOINT
     }
 
     /** Returns every combination. */
@@ -97,6 +105,19 @@ public record Route(Caller caller, Call call, Writes writes) {
     /** Returns whether the call joins a transaction that it finds. */
     public boolean joins() {
         return has(Call.REQUIRED, Call.CLAIMED, Call.BUILT_REQUIRED, Call.BATCH, Call.EJB_REQUIRED);
+    }
+
+    /** Returns whether a call without a result joins a transaction of its caller, directly and not in an observer. */
+    public boolean isJoinedVoidCall() {
+        return has(Call.CLAIMED, Call.BUILT_REQUIRED, Call.BATCH)
+                && has(
+                        Caller.TRANSACTIONAL_RESOURCE,
+                        Caller.IDEMPOTENT_RESOURCE,
+                        Caller.BEAN,
+                        Caller.IDEMPOTENT_BEAN,
+                        Caller.USER_TRANSACTION,
+                        Caller.EJB,
+                        Caller.EJB_WITH_USER_TRANSACTION);
     }
 
     @Override
