@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Two server processes share a database, and start one after the other. Their timers fire every two seconds. Times are the database's,
+ * Two server processes share a database, and start one after the other. Their timers fire every two seconds. Times are those at which the timers called the jobs,
  * and have only a lower bound, so a slow machine changes nothing.
  */
 @Tag("matrix")

@@ -37,6 +37,8 @@ import io.idempotent.Idempotent;
 @Lock(LockType.READ)
 @IntervalTimer.Delayed
 public class IntervalTimer {
+    /** When the calling thread's timer has called its job. A busy store can delay the run itself by several ticks. */
+    private static final ThreadLocal<Long> CALLED_AT = new ThreadLocal<>();
 
     @Resource(lookup = Shop.DATASOURCE)
     DataSource database;
@@ -79,6 +81,7 @@ public class IntervalTimer {
         @AroundTimeout
         Object delay(InvocationContext timeout) throws Exception {
             Thread.sleep(System.currentTimeMillis() / 2000 % 2 * 900);
+            CALLED_AT.set(System.currentTimeMillis());
             return timeout.proceed();
         }
     }
@@ -90,10 +93,11 @@ public class IntervalTimer {
     public void copy(String column, String job) {
         try (Connection connection = database.getConnection();
                 PreparedStatement insert =
-                        connection.prepareStatement("INSERT INTO jobs.run SELECT ?, reserved_at, state, " + column
+                        connection.prepareStatement("INSERT INTO jobs.run SELECT ?, CAST(? AS BIGINT), state, " + column
                                 + " FROM idempotency_reservation WHERE " + column + " = ?")) {
             insert.setString(1, System.getenv("NODE"));
-            insert.setString(2, job);
+            insert.setLong(2, CALLED_AT.get());
+            insert.setString(3, job);
             insert.executeUpdate();
         } catch (SQLException failure) {
             throw new EJBException(failure);

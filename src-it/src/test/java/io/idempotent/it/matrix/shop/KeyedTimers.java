@@ -27,6 +27,7 @@ import io.idempotent.Idempotent;
 @Startup
 @DependsOn("IntervalTimer")
 @Lock(LockType.READ)
+@IntervalTimer.Delayed
 public class KeyedTimers {
 
     @Resource

@@ -13,6 +13,7 @@ import io.quarkus.scheduler.ScheduledExecution;
 
 /** Each node counts the interval from its own start. A run copies its record. */
 @ApplicationScoped
+@CallTime.Noted
 public class IntervalJob {
 
     @Inject
@@ -48,9 +49,10 @@ public class IntervalJob {
 
     private void copy(String job) {
         database.update(
-                "INSERT INTO jobs.run SELECT ?, reserved_at, state, operation FROM idempotency_reservation"
+                "INSERT INTO jobs.run SELECT ?, CAST(? AS BIGINT), state, operation FROM idempotency_reservation"
                         + " WHERE operation = ?",
                 System.getenv("NODE"),
+                CallTime.millis(),
                 job);
     }
 }

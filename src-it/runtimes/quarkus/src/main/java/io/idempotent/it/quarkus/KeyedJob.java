@@ -13,6 +13,7 @@ import io.quarkus.scheduler.ScheduledExecution;
 
 /** One method serves two triggers. A run copies its record. */
 @ApplicationScoped
+@CallTime.Noted
 public class KeyedJob {
 
     @Inject
@@ -24,9 +25,10 @@ public class KeyedJob {
     @Idempotent(name = "several", key = "#{execution.trigger.id}", period = "schedule")
     public void several(ScheduledExecution execution) {
         database.update(
-                "INSERT INTO jobs.run SELECT ?, reserved_at, state, key_text FROM idempotency_reservation"
+                "INSERT INTO jobs.run SELECT ?, CAST(? AS BIGINT), state, key_text FROM idempotency_reservation"
                         + " WHERE key_text = ?",
                 System.getenv("NODE"),
+                CallTime.millis(),
                 execution.getTrigger().getId());
     }
 }
