@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 
 import io.idempotent.internal.operation.Call;
+import io.idempotent.internal.operation.Definition;
 import io.idempotent.internal.operation.FixedPeriod;
 import io.idempotent.internal.platform.Schedule;
 import io.idempotent.internal.result.RunNote;
@@ -95,15 +96,21 @@ final class ScheduledRuns {
      * interval timers fire at different times on each node, so a late call can find that another node's record has
      * expired since. The period then begins at that expiry, or the nodes together would run the job too often.
      */
-    private static Duration delay(Call call, FixedPeriod interval, Duration untilNext) {
+    private Duration delay(Call call, FixedPeriod interval, Duration untilNext) {
         Duration delay = interval.length().minus(untilNext);
         if (delay.compareTo(interval.tolerance().dividedBy(10)) <= 0) {
             return delay;
         }
+        // A record that has not expired may do so before this call reserves the key, so it counts as expiring now. A
+        // record that this call is going to end does not count.
         return Ticks.jobStore(call)
                 .flatMap(store -> store.lastRun(call.digest()))
-                .map(ScheduledRuns::sincePeriodEnded)
-                .filter(since -> !since.isNegative() && since.compareTo(delay) < 0)
+                .filter(run -> run.remaining().isNegative()
+                        || run.age()
+                                .filter(age -> isOver(call, RunNote.in(run.outcome()), age, run.remaining()))
+                                .isEmpty())
+                .map(run -> Definition.longer(sincePeriodEnded(run), Duration.ZERO))
+                .filter(since -> since.compareTo(delay) < 0)
                 .orElse(delay);
     }
 
