@@ -50,7 +50,7 @@ interface JobNode {
     void fire(Schedule schedule, Callable<Object> method) throws Exception;
 
     /** Starts a node with today's code. */
-    static JobNode of(String period, MemoryStore store, ManualTicker ticker) {
+    static JobNode of(String period, IdempotencyStore store, ManualTicker ticker) {
         Drivers drivers = new Drivers(
                 Optional::empty,
                 new Renewals(ticker, Runnable::run),

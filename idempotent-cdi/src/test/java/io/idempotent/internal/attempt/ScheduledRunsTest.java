@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.attempt;
 
+import java.lang.reflect.Proxy;
 import java.net.SocketTimeoutException;
 import java.time.DayOfWeek;
 import java.time.Duration;
@@ -28,6 +29,8 @@ import java.util.stream.Stream;
 import io.idempotent.internal.call.ManualTicker;
 import io.idempotent.internal.memory.MemoryStore;
 import io.idempotent.internal.platform.Schedule;
+import io.idempotent.internal.store.JobStore;
+import io.idempotent.spi.IdempotencyStore;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -228,6 +231,36 @@ class ScheduledRunsTest {
         }
 
         assertThat(runs).containsExactly(0, 1);
+    }
+
+    /** The second node's call is half a minute late, and its reservation takes two seconds. */
+    @Test
+    void recordThatExpiresDuringALateCall_stillSpacesTheRuns() throws Exception {
+        ManualTicker ticker = new ManualTicker();
+        MemoryStore store = new MemoryStore(ticker);
+        IdempotencyStore slow = (IdempotencyStore) Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {IdempotencyStore.class, JobStore.class},
+                (proxy, method, arguments) -> {
+                    ticker.advance(Duration.ofSeconds(method.getName().equals("acquire") ? 2 : 0));
+                    return method.invoke(store, arguments);
+                });
+        List<Long> runs = new ArrayList<>();
+        long origin = ticker.getAsLong();
+        for (long[] call : new long[][] {{0, 60}, {53, 83}, {84, 144}}) {
+            ticker.advanceNanos(origin + Duration.ofSeconds(call[0]).toNanos() - ticker.getAsLong());
+            Schedule schedule = new Schedule(
+                    Optional.of(Duration.ofSeconds(call[1] - call[0])),
+                    Optional.of(Duration.ofMinutes(1)),
+                    false,
+                    Optional.of(new Schedule.Source(0, "1m", Instant.ofEpochSecond(call[0]))));
+            JobNode.of("schedule", call[0] == 53 ? slow : store, ticker).fire(schedule, () -> {
+                runs.add(call[0]);
+                return null;
+            });
+        }
+
+        assertThat(runs).containsExactly(0L, 53L);
     }
 
     /** A node, whose clock is {@code ahead} of the store's. */

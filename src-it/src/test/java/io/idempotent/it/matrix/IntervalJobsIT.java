@@ -36,8 +36,8 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Two server processes share a database, and start one after the other. Their timers fire every two seconds. Times are those at which the timers called the jobs,
- * and have only a lower bound, so a slow machine changes nothing.
+ * Two server processes share a database, and start one after the other. Their timers fire every two seconds. Times
+ * have only a lower bound, so a slow machine changes nothing.
  */
 @Tag("matrix")
 class IntervalJobsIT {
@@ -48,7 +48,7 @@ class IntervalJobsIT {
     private H2Server h2;
     private Connection database;
 
-    private record Run(String node, long startedAt, String state) {}
+    private record Run(String node, long calledAt, long startedAt, String state) {}
 
     @BeforeEach
     void startDatabase() throws SQLException {
@@ -58,7 +58,7 @@ class IntervalJobsIT {
             // Flyway needs the default schema empty.
             statement.execute("CREATE SCHEMA jobs");
             statement.execute(
-                    "CREATE TABLE jobs.run (node VARCHAR(10), started_at BIGINT, state CHAR(1), job VARCHAR(10))");
+                    "CREATE TABLE jobs.run (node VARCHAR(10), called_at BIGINT, started_at BIGINT, state CHAR(1), job VARCHAR(10))");
             statement.execute("CREATE TABLE jobs.gate (name VARCHAR(20))");
         }
         HeldRequests.createSchema(database);
@@ -185,12 +185,12 @@ class IntervalJobsIT {
         List.of("collect", "calendar", "even", "odd", delayedJob).forEach(job -> assertOncePerPeriod(runs(job)));
     }
 
-    /** A run is less than a period late, so any series of runs is at most one period shorter than on time. */
+    /** A timer's call is less than a period late, so a series of runs, from its first call to the start of its last run, is at most one period shorter than on time. */
     private static void assertOncePerPeriod(List<Run> runs) {
         assertThat(runs).extracting(Run::state).as("each run holds a lease").containsOnly("P");
         for (int from = 0; from < runs.size(); from++) {
             for (int to = from + 1; to < runs.size(); to++) {
-                assertThat(runs.get(to).startedAt() - runs.get(from).startedAt())
+                assertThat(runs.get(to).startedAt() - runs.get(from).calledAt())
                         .as("milliseconds from run %d to %d of %s", from, to, runs)
                         .isGreaterThanOrEqualTo((to - from - 1) * PERIOD_LESS_TOLERANCE_MILLIS);
             }
@@ -286,8 +286,8 @@ class IntervalJobsIT {
 
     private List<Run> runs(String job) {
         return query(
-                "SELECT node, started_at, state FROM jobs.run WHERE job = '" + job + "' ORDER BY started_at",
-                row -> new Run(row.getString(1), row.getLong(2), row.getString(3)));
+                "SELECT node, called_at, started_at, state FROM jobs.run WHERE job = '" + job + "' ORDER BY started_at",
+                row -> new Run(row.getString(1), row.getLong(2), row.getLong(3), row.getString(4)));
     }
 
     private interface Mapper<T> {

@@ -92,8 +92,8 @@ public class IntervalTimer {
 
     public void copy(String column, String job) {
         try (Connection connection = database.getConnection();
-                PreparedStatement insert =
-                        connection.prepareStatement("INSERT INTO jobs.run SELECT ?, CAST(? AS BIGINT), state, " + column
+                PreparedStatement insert = connection.prepareStatement(
+                        "INSERT INTO jobs.run SELECT ?, CAST(? AS BIGINT), reserved_at, state, " + column
                                 + " FROM idempotency_reservation WHERE " + column + " = ?")) {
             insert.setString(1, System.getenv("NODE"));
             insert.setLong(2, CALLED_AT.get());

@@ -50,7 +50,7 @@ public class HeldCalls {
     @Scheduled(every = "1s")
     void tick(ScheduledExecution execution) {
         database.update(
-                "INSERT INTO jobs.run VALUES (?, ?, 'S', 'tick')",
+                "INSERT INTO jobs.run (node, started_at, state, job) VALUES (?, ?, 'S', 'tick')",
                 System.getenv("NODE"),
                 String.valueOf(execution.getFireTime().toEpochMilli()));
     }

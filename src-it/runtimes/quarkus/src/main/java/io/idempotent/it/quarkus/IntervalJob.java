@@ -49,7 +49,7 @@ public class IntervalJob {
 
     private void copy(String job) {
         database.update(
-                "INSERT INTO jobs.run SELECT ?, CAST(? AS BIGINT), state, operation FROM idempotency_reservation"
+                "INSERT INTO jobs.run SELECT ?, CAST(? AS BIGINT), reserved_at, state, operation FROM idempotency_reservation"
                         + " WHERE operation = ?",
                 System.getenv("NODE"),
                 CallTime.millis(),

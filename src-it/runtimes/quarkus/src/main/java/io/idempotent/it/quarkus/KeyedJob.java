@@ -25,7 +25,7 @@ public class KeyedJob {
     @Idempotent(name = "several", key = "#{execution.trigger.id}", period = "schedule")
     public void several(ScheduledExecution execution) {
         database.update(
-                "INSERT INTO jobs.run SELECT ?, CAST(? AS BIGINT), state, key_text FROM idempotency_reservation"
+                "INSERT INTO jobs.run SELECT ?, CAST(? AS BIGINT), reserved_at, state, key_text FROM idempotency_reservation"
                         + " WHERE key_text = ?",
                 System.getenv("NODE"),
                 CallTime.millis(),
