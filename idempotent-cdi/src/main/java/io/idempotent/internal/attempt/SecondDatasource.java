@@ -16,8 +16,17 @@ public final class SecondDatasource {
 
     /** Logs the cause and the remedy once for the operation, if the failure has that cause. */
     public static void explain(Throwable failure, Warnings warnings) {
-        if (ServerNames.needsXa(failure)) {
+        if (needsXa(failure)) {
             warnings.once(Message.SECOND_DATASOURCE, ServerNames.XA_REMEDY);
+        }
+    }
+
+    /** The application's exception must reach its caller unchanged, even if its {@code getMessage()} throws. */
+    private static boolean needsXa(Throwable failure) {
+        try {
+            return ServerNames.needsXa(failure);
+        } catch (RuntimeException unreadable) {
+            return false;
         }
     }
 }

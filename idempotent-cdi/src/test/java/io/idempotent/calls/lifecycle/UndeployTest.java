@@ -13,6 +13,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 
@@ -139,9 +140,10 @@ class UndeployTest {
         private final CountDownLatch stopped = new CountDownLatch(1);
 
         @Idempotent(key = "inbox", period = "PT1M", recovery = Recovery.RETRY)
-        public void poll(CountDownLatch begun) throws InterruptedException {
+        public void poll(CountDownLatch begun, CountDownLatch ended) throws InterruptedException {
             begun.countDown();
             stopped.await();
+            ended.countDown();
         }
 
         @PreDestroy
@@ -150,23 +152,24 @@ class UndeployTest {
         }
     }
 
+    /** The test follows the job's method and not its call, which races with the container's end once the method returns. */
     @Test
     void jobThatPreDestroyEnds_isNotAwaited_withoutTheNewDefaults() throws Exception {
         CountDownLatch begun = new CountDownLatch(1);
+        CountDownLatch ended = new CountDownLatch(1);
         try (LogBook log = LogBook.open();
                 OtherThread other = new OtherThread()) {
-            Future<Boolean> job;
             try (Application application = Application.start(
                     Map.of("idempotent.store", "memory", "idempotent.shutdown-timeout", ""), Poller.class)) {
                 Poller poller = application.bean(Poller.class);
-                job = other.begins(() -> {
-                    poller.poll(begun);
+                other.begins(() -> {
+                    poller.poll(begun, ended);
                     return true;
                 });
                 begun.await();
             }
 
-            assertThat(job.get()).isTrue();
+            assertThat(ended.await(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
             assertThat(log.said().toString()).doesNotContain("The shutdown waits", "IDEMPOTENT-542");
         }
     }
