@@ -19,6 +19,7 @@ import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.store.JobStore.LastRun;
 import io.idempotent.internal.store.LruMaps;
 import io.idempotent.internal.store.StoreClock;
+import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Digest;
 
 /**
@@ -119,6 +120,37 @@ final class ScheduledRuns {
         return RunNote.in(run.outcome())
                 .flatMap(note -> run.age().map(age -> age.minus(note.retention())))
                 .orElse(run.remaining().negated());
+    }
+
+    /**
+     * Returns the outcome of the run for this call's calendar tick, if the call is so late that the run's record may have
+     * expired. The record must name the same next tick or a later one, by the nodes' clocks and by the store's.
+     */
+    Optional<Bytes> finishedRun(Call call) {
+        Tick mine = Tick.of(call.schedule()).orElseThrow();
+        if (!call.schedule().isCalendar()
+                || mine.untilNext()
+                        .filter(left -> left.compareTo(SIMULTANEOUS) <= 0)
+                        .isEmpty()) {
+            return Optional.empty();
+        }
+        return Ticks.jobStore(call)
+                .flatMap(store -> store.lastRun(call.digest()))
+                .filter(run -> RunNote.in(run.outcome())
+                        .flatMap(RunNote::tick)
+                        .flatMap(recorded -> run.age().filter(age -> covers(recorded, age, mine)))
+                        .isPresent())
+                .map(LastRun::outcome);
+    }
+
+    private static boolean covers(Tick recorded, Duration age, Tick mine) {
+        if (recorded.declaration() != mine.declaration() || recorded.untilNext().isEmpty()) {
+            return false;
+        }
+        Duration gap = recorded.untilNext().get();
+        Duration laterByStore = age.plus(mine.untilNext().orElseThrow()).minus(gap);
+        return !mine.next().orElseThrow().isAfter(recorded.next().orElseThrow().plus(TimerHistory.JITTER))
+                && laterByStore.compareTo(Definition.longer(gap.dividedBy(2), TimerHistory.JITTER)) <= 0;
     }
 
     void succeeded(Call call) {

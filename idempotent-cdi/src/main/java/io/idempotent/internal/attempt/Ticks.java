@@ -24,6 +24,7 @@ import io.idempotent.internal.store.JobStore.LastRun;
 import io.idempotent.internal.store.LayeredStore;
 import io.idempotent.internal.store.ProvisionalClaim;
 import io.idempotent.spi.Acquisition;
+import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Transition;
 
 /**
@@ -52,6 +53,14 @@ public final class Ticks {
      */
     public Call plan(Call call) {
         return fixedPeriod(call).map(period -> late.plan(call, period)).orElseGet(() -> scheduled.plan(call));
+    }
+
+    /**
+     * Returns the outcome of the run that has already served the tick of a very late call. The store would let such a call
+     * run, because the record expires just before the next tick. This method may wait for the store.
+     */
+    public Optional<Bytes> finishedRun(Call call) {
+        return call.definition().followsSchedule() ? scheduled.finishedRun(call) : Optional.empty();
     }
 
     /**

@@ -189,7 +189,13 @@ final class Gate {
                 && caller == CallDriver.Caller.WITHOUT_TRANSACTION
                 && call.definition().durability() != Durability.CLAIMED;
         Call planned = call.definition().hasPeriod() ? recorder.ticks().plan(call) : call;
-        return reported(planned, () -> decide(planned, reserves ? Entry.RESERVING_CALL : Entry.CALL), begin);
+        return reported(
+                planned,
+                () -> recorder.ticks()
+                        .finishedRun(planned)
+                        .map(outcome -> succeeded(planned, outcome))
+                        .orElseGet(() -> decide(planned, reserves ? Entry.RESERVING_CALL : Entry.CALL)),
+                begin);
     }
 
     /**

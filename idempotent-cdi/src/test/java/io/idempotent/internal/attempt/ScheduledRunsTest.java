@@ -113,6 +113,21 @@ class ScheduledRunsTest {
         }
     }
 
+    /** The record of the first tick has expired when the other node's call for that tick arrives. */
+    @ParameterizedTest
+    @ValueSource(longs = {1900, 2300})
+    void callThatIsLateByAWholeGap_isStillADuplicate(long delay) throws Exception {
+        Cluster cluster = new Cluster(0).withoutFaults();
+        long tick = cluster.start;
+        Timer timer = new Timer(cluster.node("schedule", 0), "2s", Optional.empty(), true);
+        Timer other = new Timer(cluster.node("schedule", 0), "2s", Optional.empty(), true);
+        cluster.firings.add(new Firing(timer, tick, tick + 2000, tick, 0, false, false));
+        cluster.firings.add(new Firing(other, tick, tick + 2000, tick + delay, 0, false, false));
+        cluster.firings.add(new Firing(timer, tick + 2000, tick + 4000, tick + 2600, 0, false, false));
+
+        cluster.assertEachTickRunsOnce();
+    }
+
     /** Each node is redeployed at a time of its own. A time at which both schedules fire is one tick. */
     @ParameterizedTest
     @EnumSource(names = "TWO_SECONDS", mode = EnumSource.Mode.EXCLUDE)
