@@ -86,6 +86,7 @@
       <item name="Performance" href="docs/performance.html"/>
       <item name="Compatibility and upgrades" href="docs/compatibility.html"/>
       <item name="Changelog" href="CHANGELOG.html"/>
+      <item name="Upgrading from a pre-release" href="docs/pre-releases.html"/>
     </menu>
     <menu name="Internals">
       <item name="Architecture" href="ARCHITECTURE.html"/>
