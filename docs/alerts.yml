@@ -1,4 +1,5 @@
 # Prometheus alerting rules. operations.md describes the metrics.
+# Durations must be in seconds: with Micrometer's OTLP registry, set baseTimeUnit=seconds.
 groups:
   - name: idempotent
     rules:

@@ -64,6 +64,7 @@
       <item name="@Idempotent" href="docs/annotation.html"/>
       <item name="Programmatic API" href="docs/programmatic.html"/>
       <item name="Transactions and exceptions" href="docs/transactions.html"/>
+      <item name="Waiting and locks" href="docs/locks.html"/>
       <item name="HTTP" href="docs/http.html"/>
       <item name="Configuration" href="docs/settings.html"/>
       <item name="Error messages" href="docs/messages.html"/>
