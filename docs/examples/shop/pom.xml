@@ -17,7 +17,7 @@
     <dependency>
       <groupId>io.idempotent</groupId>
       <artifactId>idempotent-jaxrs-filter</artifactId>
-      <version>1.1.0</version>
+      <version>1.2.0</version>
     </dependency>
     <dependency>
       <groupId>jakarta.platform</groupId>
@@ -41,7 +41,7 @@
     <dependency>
       <groupId>io.idempotent</groupId>
       <artifactId>idempotent-junit</artifactId>
-      <version>1.1.0</version>
+      <version>1.2.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>
