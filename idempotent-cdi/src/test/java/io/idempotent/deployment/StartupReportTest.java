@@ -115,6 +115,8 @@ class StartupReportTest {
             assertThat(log.activity())
                     .satisfiesExactly(
                             line -> assertThat(line)
+                                    .startsWith("INFO This application runs with the defaults of Idempotent 1.0."),
+                            line -> assertThat(line)
                                     .matches(
                                             "INFO Idempotent \\d\\S+ started with 1 operation. Stores: H2 2.* at default"),
                             line -> assertThat(line)

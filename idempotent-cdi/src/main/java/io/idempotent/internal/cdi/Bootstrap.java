@@ -49,6 +49,7 @@ import io.idempotent.internal.settings.ByteOrderMarks;
 import io.idempotent.internal.settings.EncryptionKeys;
 import io.idempotent.internal.settings.Findings;
 import io.idempotent.internal.settings.Message;
+import io.idempotent.internal.settings.OlderLevel;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.settings.ServerLookup;
 import io.idempotent.internal.settings.Settings;
@@ -208,6 +209,7 @@ record Bootstrap(
         resources.add(0, background);
         StartupReport report = new StartupReport(application, settings, stores, operations);
         CallingComponent.warning().ifPresent(findings::warn);
+        OlderLevel.notice(ConfigProvider.getConfig()).ifPresent(ActivityLog::olderLevel);
         report.logWhenReady(findings);
         Datasources datasources = stores.datasources();
         DatasourceStatus status = new DatasourceStatus(datasources, DaemonThreads.of(server, "datasources"));

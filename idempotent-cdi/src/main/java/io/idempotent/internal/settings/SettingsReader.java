@@ -78,29 +78,20 @@ public final class SettingsReader {
             .map(member -> "/Idempotent/" + member)
             .toList();
 
-    /**
-     * The allowed values of {@code idempotent.defaults}, by which an application opts in to the safer defaults of a
-     * release. Each value includes the defaults of the earlier ones.
-     */
-    private static final List<String> LEVELS = List.of("1.0", "1.1", "1.2");
-
     private final Function<String, Optional<String>> source;
     private final List<Problem> problems = new ArrayList<>();
 
-    /**
-     * The release whose defaults the application has chosen in {@code idempotent.defaults}. Other classes see only the
-     * resulting settings, not this value.
-     */
-    private final String level;
+    /** The safer defaults that apply. Other classes see only the resulting settings, not the application's level. */
+    private final Set<SaferDefault> saferDefaults;
 
     private SettingsReader(Function<String, Optional<String>> source) {
         this.source = source;
-        this.level = choice("idempotent.defaults", LEVELS);
+        this.saferDefaults = SaferDefault.of(level());
     }
 
-    /** Returns whether the application has chosen the safer defaults of a release, or those of a later one. */
-    private boolean hasDefaultsOf(String release) {
-        return LEVELS.indexOf(level) >= LEVELS.indexOf(release);
+    private SettingsReader(Function<String, Optional<String>> source, Set<SaferDefault> saferDefaults) {
+        this.source = source;
+        this.saferDefaults = saferDefaults;
     }
 
     /**
@@ -157,6 +148,20 @@ public final class SettingsReader {
         return new SettingsReader(source).settings();
     }
 
+    /** Reads the settings as they would be with the given safer defaults, whatever the application's level is. */
+    static Settings read(Function<String, Optional<String>> source, Set<SaferDefault> saferDefaults) {
+        return new SettingsReader(source, saferDefaults).settings();
+    }
+
+    /** Returns the level that the application has chosen in {@code idempotent.defaults}. */
+    static String level(Function<String, Optional<String>> source) {
+        return new SettingsReader(source, Set.of()).level();
+    }
+
+    private String level() {
+        return choice(SaferDefault.LEVEL_SETTING, SaferDefault.LEVELS);
+    }
+
     static Set<Findings.Suppression> suppressedChecks() {
         return new SettingsReader(SettingsReader::value).suppressions("idempotent.suppress-checks");
     }
@@ -180,23 +185,23 @@ public final class SettingsReader {
                 tablePrefix,
                 duration("idempotent.lease", "PT30S", SHORTEST_LEASE, LONGEST_LEASE),
                 shutdownTimeout,
-                flag(
-                        "idempotent.shutdown-awaits-all-calls",
-                        hasDefaultsOf("1.1") || !shutdownTimeout.equals(SHUTDOWN_TIMEOUT)),
+                shutdownTimeout.equals(SHUTDOWN_TIMEOUT)
+                        ? flag(SaferDefault.SHUTDOWN_AWAITS_ALL_CALLS)
+                        : flag(SaferDefault.SHUTDOWN_AWAITS_ALL_CALLS.setting(), true),
                 maxResult,
                 new Settings.Rollback(
-                        flag("idempotent.rollback-on-any-exception", hasDefaultsOf("1.1")),
+                        flag(SaferDefault.ROLLBACK_ON_ANY_EXCEPTION),
                         flag("idempotent.rollback-on-infrastructure-failure", true)),
-                flag("idempotent.rollback-on-error-status", hasDefaultsOf("1.1")),
-                flag("idempotent.http.reject-success-after-rollback", hasDefaultsOf("1.2")),
-                flag("idempotent.reject-reused-child-keys", hasDefaultsOf("1.1")),
-                flag("idempotent.reject-missing-identity", hasDefaultsOf("1.1")),
+                flag(SaferDefault.ROLLBACK_ON_ERROR_STATUS),
+                flag(SaferDefault.REJECT_SUCCESS_AFTER_ROLLBACK),
+                flag(SaferDefault.REJECT_REUSED_CHILD_KEYS),
+                flag(SaferDefault.REJECT_MISSING_IDENTITY),
                 waiting(deprecated),
                 redis(tablePrefix),
                 duration("idempotent.sql.retention", "P7D", SHORTEST_LEASE, LONGEST),
                 number("idempotent.sql.max-nested", 8, 1, 10_000),
                 flag("idempotent.sql.auto-commit-reservation"),
-                flag("idempotent.sql.deferred-batch-completion", hasDefaultsOf("1.1")),
+                flag(SaferDefault.DEFERRED_BATCH_COMPLETION),
                 number("idempotent.sql.number-block", 1, 1, 1_000_000),
                 reconcile(deprecated),
                 new Settings.Records(flag("idempotent.records.store-keys", true), flag("idempotent.records.show-keys")),
@@ -204,8 +209,8 @@ public final class SettingsReader {
                 flag("idempotent.micrometer.enabled", true),
                 http(maxResult, deprecated),
                 new Settings.Replays(
-                        flag("idempotent.http.exact-replay", hasDefaultsOf("1.2")),
-                        flag("idempotent.http.strict-replay", hasDefaultsOf("1.1")),
+                        flag(SaferDefault.EXACT_REPLAY),
+                        flag(SaferDefault.STRICT_REPLAY),
                         classNames("idempotent.http.repeatable-providers")),
                 suppressions("idempotent.suppress-checks"),
                 deprecated,
@@ -232,18 +237,20 @@ public final class SettingsReader {
     }
 
     private Settings.Waiting waiting(DeprecatedSettings deprecated) {
+        SaferDefault limit = SaferDefault.HTTP_WAIT_LIMIT;
+        Duration headerLimit = duration(limit.setting(), limit.valueWith(saferDefaults), Duration.ZERO, LONGEST_LEASE);
         return new Settings.Waiting(
-                duration(
-                        "idempotent.http.wait-limit",
-                        hasDefaultsOf("1.1") ? "PT10S" : "PT0S",
-                        Duration.ZERO,
-                        LONGEST_LEASE),
-                maxWaiting("idempotent.max-waiting-calls", deprecated.maxWaiting()));
+                deprecated.waitLimit().orElse(headerLimit),
+                maxWaiting(SaferDefault.MAX_WAITING_CALLS, deprecated.maxWaiting()));
     }
 
-    private Optional<Integer> maxWaiting(String name, Optional<Integer> deprecated) {
-        boolean isAuto = text(name).map("auto"::equalsIgnoreCase).orElse(hasDefaultsOf("1.1") && deprecated.isEmpty());
-        return isAuto ? Optional.empty() : Optional.of(number(name, deprecated.orElse(256), 0, 100_000));
+    private Optional<Integer> maxWaiting(SaferDefault limit, Optional<Integer> deprecated) {
+        String otherwise = deprecated.map(String::valueOf).orElse(limit.valueWith(saferDefaults));
+        if (text(limit.setting()).orElse(otherwise).equalsIgnoreCase("auto")) {
+            return Optional.empty();
+        }
+        int fixed = deprecated.orElse(Integer.valueOf(limit.valueWith(Set.of())));
+        return Optional.of(number(limit.setting(), fixed, 0, 100_000));
     }
 
     private Settings.Redis redis(TablePrefix tablePrefix) {
@@ -342,7 +349,7 @@ public final class SettingsReader {
         if (rejectsUnencrypted && primary.isEmpty()) {
             problem(EncryptionKeys.REJECT_UNENCRYPTED, "must be false unless " + name + " begins with a key");
         }
-        boolean rejectsEmpty = flag("idempotent.encryption.reject-empty-keys", hasDefaultsOf("1.2"));
+        boolean rejectsEmpty = flag(SaferDefault.REJECT_EMPTY_ENCRYPTION_KEYS);
         return new EncryptionKeys(primary, keys, rejectsUnencrypted, rejectsEmpty);
     }
 
@@ -402,6 +409,10 @@ public final class SettingsReader {
         }
         problem(name, "must be one of " + String.join(", ", allowed));
         return allowed.get(0);
+    }
+
+    private boolean flag(SaferDefault flag) {
+        return flag(flag.setting(), Boolean.parseBoolean(flag.valueWith(saferDefaults)));
     }
 
     private boolean flag(String name) {

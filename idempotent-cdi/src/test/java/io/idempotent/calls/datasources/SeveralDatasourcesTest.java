@@ -352,7 +352,7 @@ class SeveralDatasourcesTest {
     @Test
     void summaryHealthAndMetrics_nameEachDatasource() {
         assertThat(startup)
-                .filteredOn(line -> !line.startsWith("FINE"))
+                .filteredOn(line -> !line.startsWith("FINE") && !line.contains("idempotent.defaults=1.2 is safer"))
                 .singleElement()
                 .asString()
                 .containsSubsequence("started with 6 operations", " at books; ", " at lending; ", " at loans");
