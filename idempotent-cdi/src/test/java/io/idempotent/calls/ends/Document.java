@@ -6,8 +6,11 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** {@code docs/internals/transaction-ends.md}: what the tests find, and what they are compared with. */
 final class Document {
@@ -22,10 +25,10 @@ final class Document {
         return Files.isDirectory(Path.of("docs")) ? here : Path.of("..").resolve(here);
     }
 
-    /** The line that the document has for a cell. */
+    /** Returns the line that the document has for a cell. Its section is a table's heading, or is listed below that. */
     static String line(Cell cell) {
         List<String> lines = lines();
-        int section = lines.indexOf("### " + cell.section());
+        int section = Math.max(lines.indexOf("### " + cell.section()), lines.indexOf("- " + cell.section()));
         return lines.stream()
                 .skip(section < 0 ? lines.size() : section)
                 .filter(line -> line.startsWith("| " + cell.end().words + " |"))
@@ -41,24 +44,26 @@ final class Document {
         }
     }
 
-    /** Replaces the tables by what was found; the words before them stay. */
+    /** Replaces the tables with what was found, and retains the text before them. Sections with equal rows share a table. */
     static void write(Map<Cell, String> found) throws IOException {
-        List<String> lines = lines();
-        StringBuilder text = new StringBuilder();
-        lines.stream()
-                .takeWhile(line -> !line.startsWith("### "))
-                .forEach(line -> text.append(line).append('\n'));
-        Cell.all().forEach(cell -> {
-            if (cell.end() == End.COMMIT) {
-                text.append(cell.shape() == Shape.REQUIRED && !cell.inOuter() ? "" : "\n")
-                        .append("### ")
-                        .append(cell.section())
-                        .append("\n\n")
-                        .append(HEAD)
-                        .append("\n|---|---|---|---|---|---|\n");
+        Map<String, List<String>> sectionsByRows = new LinkedHashMap<>();
+        Cell.all()
+                .collect(Collectors.groupingBy(
+                        Cell::section, LinkedHashMap::new, Collectors.mapping(found::get, Collectors.joining("\n"))))
+                .forEach((section, rows) -> sectionsByRows
+                        .computeIfAbsent(rows, any -> new ArrayList<>())
+                        .add(section));
+        List<String> text = new ArrayList<>(
+                lines().stream().takeWhile(line -> !line.startsWith("### ")).toList());
+        sectionsByRows.forEach((rows, sections) -> {
+            text.addAll(List.of("### " + sections.get(0), ""));
+            if (sections.size() > 1) {
+                text.addAll(List.of("The table also holds for:", ""));
+                sections.stream().skip(1).forEach(section -> text.add("- " + section));
+                text.add("");
             }
-            text.append(found.get(cell)).append('\n');
+            text.addAll(List.of(HEAD, "|---|---|---|---|---|---|", rows, ""));
         });
-        Files.writeString(PATH, text);
+        Files.writeString(PATH, String.join("\n", text));
     }
 }
