@@ -9,7 +9,7 @@
     <!-- Key expressions need the names of parameters. -->
     <maven.compiler.parameters>true</maven.compiler.parameters>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <!-- Raise this before you add HTTP, for which 3.33.2 has an authorization bypass (CVE-2026-50559). -->
+    <!-- For production, raise this to 3.33.3.2 or a later patch: in 3.33.2, a request can bypass authorization by path (CVE-2026-50559). -->
     <quarkus.version>3.33.2</quarkus.version>
     <!-- For the process of the tests -->
     <argLine>-Djava.util.logging.manager=org.jboss.logmanager.LogManager -XX:TieredStopAtLevel=1</argLine>
