@@ -1,5 +1,5 @@
 # Prometheus alerting rules. operations.md describes the metrics.
-# Durations must be in seconds: with Micrometer's OTLP registry, set baseTimeUnit=seconds.
+# Micrometer's OTLP registry exports the duration of calls in milliseconds, so the rules ask for both names.
 groups:
   - name: idempotent
     rules:
@@ -8,7 +8,9 @@ groups:
         labels: { severity: page }
         annotations: { summary: "{{ $labels.idempotent_operation }}: a customer has waited for an hour. Settle the call." }
       - alert: IdempotentCallsUnavailable
-        expr: sum(rate(idempotent_call_duration_seconds_count{idempotent_outcome="unavailable"}[5m])) > 0
+        expr: >
+          sum(rate(idempotent_call_duration_seconds_count{idempotent_outcome="unavailable"}[5m])
+            or rate(idempotent_call_duration_milliseconds_count{idempotent_outcome="unavailable"}[5m])) > 0
         for: 2m
         labels: { severity: page }
         annotations: { summary: "The database is unavailable, or its pool is exhausted." }
@@ -18,7 +20,10 @@ groups:
           sum by (idempotent_operation) (
             increase(idempotent_call_duration_seconds_count{idempotent_outcome="lease_lost"}[1h]) > 0
             or (idempotent_call_duration_seconds_count{idempotent_outcome="lease_lost"}
-              unless idempotent_call_duration_seconds_count{idempotent_outcome="lease_lost"} offset 1h))
+              unless idempotent_call_duration_seconds_count{idempotent_outcome="lease_lost"} offset 1h)
+            or increase(idempotent_call_duration_milliseconds_count{idempotent_outcome="lease_lost"}[1h]) > 0
+            or (idempotent_call_duration_milliseconds_count{idempotent_outcome="lease_lost"}
+              unless idempotent_call_duration_milliseconds_count{idempotent_outcome="lease_lost"} offset 1h))
         labels: { severity: ticket }
         annotations: { summary: "{{ $labels.idempotent_operation }}: a call paused for longer than its lease." }
       - alert: JobNotSucceeding

@@ -254,8 +254,8 @@ public class MonitoringTest {
                 .containsPattern("_count.*collect.*executed.*} 1.0");
         Set<String> emitted = names(scraped);
 
-        String dashboard = Files.readString(Path.of("..", "docs", "grafana.json"));
-        String alerts = Files.readString(Path.of("..", "docs", "alerts.yml"));
+        String dashboard = Dashboards.inSeconds(Files.readString(Path.of("..", "docs", "grafana.json")));
+        String alerts = Dashboards.inSeconds(Files.readString(Path.of("..", "docs", "alerts.yml")));
         assertThat(names(dashboard)).isSubsetOf(emitted);
         assertThat(names(alerts)).isNotEmpty().isSubsetOf(emitted);
         assertThat(families(dashboard))

@@ -18,8 +18,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 /** Compares the queries of the dashboard and the alerts with what Prometheus scrapes. */
 public final class Dashboards {
     private static final Pattern NAME = Pattern.compile("\\bidempotent_\\w+");
-    private static final Pattern QUERY = Pattern.compile("\"expr\": .*|(?s:expr: .*?labels:)");
+    private static final Pattern QUERY = Pattern.compile("\"expr\": .*|label_values.*|(?s:expr: .*?labels:)");
     private static final Pattern BUCKET = Pattern.compile("idempotent_call_duration_seconds_bucket.*\\ble=\"([\\d.]+)");
+    private static final String SECONDS = "idempotent_call_duration_seconds_";
+    private static final String MILLISECONDS = "idempotent_call_duration_milliseconds_";
     private static final Set<String> LABELS = Set.of("idempotent_operation", "idempotent_outcome", "idempotent_answer");
 
     private Dashboards() {}
@@ -31,7 +33,10 @@ public final class Dashboards {
                     .results()
                     .toList();
             assertFalse(queries.isEmpty(), file);
-            queries.forEach(query -> assertServed(query.group(), scraped));
+            for (MatchResult query : queries) {
+                assertAsksForBothUnits(query.group());
+                assertServed(inSeconds(query.group()), scraped);
+            }
         }
         assertEquals(
                 List.of(0.005, 0.01, 0.025, 0.05, 0.075, 0.1, 0.25, 0.5, 0.75, 1.0, 2.5, 5.0, 7.5, 10.0),
@@ -40,6 +45,26 @@ public final class Dashboards {
                         .map(bucket -> Double.valueOf(bucket.group(1)))
                         .distinct()
                         .toList());
+    }
+
+    /** Replaces the name that Micrometer's OTLP registry gives the duration of calls with the name that others give it. */
+    public static String inSeconds(String queries) {
+        return queries.replace(MILLISECONDS, SECONDS);
+    }
+
+    /** Asserts that a query selects the same series in both units, and converts a quantile of milliseconds to seconds. */
+    private static void assertAsksForBothUnits(String query) {
+        assertEquals(selectors(SECONDS, query), selectors(MILLISECONDS, query), query);
+        assertEquals(query.contains(MILLISECONDS + "bucket"), query.contains(") / 1000"), query);
+    }
+
+    /** Returns the suffix, the labels and the range that follow each occurrence of a name. */
+    private static List<String> selectors(String name, String query) {
+        return Pattern.compile(name + "(\\w+(?:\\{.*?})?(?:\\[.*?])?)")
+                .matcher(query)
+                .results()
+                .map(selector -> selector.group(1))
+                .toList();
     }
 
     private static void assertServed(String query, String scraped) {
