@@ -4,6 +4,7 @@ package io.idempotent.internal.sql.schema;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -139,32 +140,36 @@ final class DatabaseCheck {
     }
 
     /**
-     * Warns if the lease table or the table of document numbers lacks its primary key, or the reservation
-     * table an index on its id. This does not fail startup,
-     * because earlier releases did not validate these keys, and an application works without them until two nodes
-     * insert the same row at once.
+     * Warns if the lease table or the table of document numbers lacks its primary key, or if the reservation table lacks
+     * an index on its id. Neither fails startup, because earlier releases accepted such tables. Without a primary key, an
+     * application works until two nodes insert the same row at once. Without the index, it is only slower.
      */
     private void warnOfMissingKeys() {
         try {
-            database.read(session ->
-                            new Tables(session.connection(), dialect, database.tableNames()).withoutPrimaryKey())
-                    .forEach(
-                            column -> warn(
-                                    Message.NO_PRIMARY_KEY,
-                                    "idempotent.schema",
-                                    column
-                                            + " is not unique, so concurrent calls can insert a row twice; add the primary key that it has in schema.sql"));
-            if (!database.read(
-                    session -> new Tables(session.connection(), dialect, database.tableNames()).hasIndexOnId())) {
-                warn(
-                        Message.NO_INDEX_ON_ID,
-                        "idempotent.schema",
-                        "in the table of records, id has no index, so the purge and the console read the whole table;"
-                                + " create an index on that column");
-            }
+            database.read(this::missingKeys).forEach(warnings);
         } catch (Exception failure) {
             RedactedSqlError.log(System.Logger.Level.DEBUG, "The keys of the tables could not be read", failure);
         }
+    }
+
+    private List<Problem> missingKeys(Session session) throws SQLException {
+        Tables tables = new Tables(session.connection(), dialect, database.tableNames());
+        List<Problem> missing = new ArrayList<>();
+        for (String column : tables.withoutPrimaryKey()) {
+            missing.add(new Problem(
+                    Message.NO_PRIMARY_KEY,
+                    "idempotent.schema",
+                    column + " is not unique, so concurrent calls can insert a row twice; add the primary key that it"
+                            + " has in schema.sql"));
+        }
+        if (!tables.hasIndexOnId()) {
+            missing.add(new Problem(
+                    Message.NO_INDEX_ON_ID,
+                    "idempotent.schema",
+                    "in the table of records, id has no index, so the purge and the console read the whole table;"
+                            + " create an index on that column"));
+        }
+        return missing;
     }
 
     /**
