@@ -36,11 +36,18 @@ jobs:
               -p 127.0.0.1:1433:1433 -e ACCEPT_EULA=Y -e MSSQL_SA_PASSWORD=Scratch_4711
               mcr.microsoft.com/mssql/server:2019-latest
             ready: Recovery is complete
+            # The database's collation differs from the server's. CheckDatabase runs as a user who may only create tables in
+            # one schema. Among the tests, SqlServerStartupTest creates a user who may only read and write the tables in dbo.
             prepare: >-
-              /opt/mssql-tools18/bin/sqlcmd -C -b -l 60 -U sa -P Scratch_4711
-              -Q 'CREATE DATABASE scratch; ALTER DATABASE scratch SET READ_COMMITTED_SNAPSHOT ON'
-            driver: com.microsoft.sqlserver:mssql-jdbc:12.10.1.jre11
-            user: sa
+              sql() { /opt/mssql-tools18/bin/sqlcmd -C -b -l 60 -U sa -P Scratch_4711 -d "$1" -Q "$2"; } &&
+              sql master 'CREATE DATABASE scratch COLLATE Latin1_General_100_CS_AS' &&
+              sql master 'ALTER DATABASE scratch SET READ_COMMITTED_SNAPSHOT ON' &&
+              sql master "CREATE LOGIN checker WITH PASSWORD = 'Scratch_4711'" &&
+              sql scratch 'CREATE USER checker WITH DEFAULT_SCHEMA = scratch; GRANT CREATE TABLE TO checker' &&
+              sql scratch 'CREATE SCHEMA scratch AUTHORIZATION checker'
+            # In this version, getIndexInfo needs more privileges than the library may ask for, and fails on mixed collations.
+            driver: com.microsoft.sqlserver:mssql-jdbc:13.2.1.jre11
+            user: checker
             scratch-url: jdbc:sqlserver://127.0.0.1:1433;encrypt=false;databaseName=scratch
             admin-url: jdbc:sqlserver://127.0.0.1:1433;encrypt=false;user=sa;password=Scratch_4711
           - name: Db2

@@ -137,7 +137,7 @@ public interface Dialect {
     Undo setTimeouts(Connection connection, Options options) throws SQLException;
 
     /** Limits how long one statement runs. */
-    Undo setQueryTimeout(Statement statement, NamedSql sql, Options options) throws SQLException;
+    Undo setQueryTimeout(Session session, Statement statement, NamedSql sql) throws SQLException;
 
     // Algorithms
 
@@ -340,6 +340,20 @@ public interface Dialect {
      * or if this database always looks in the connection's current schema.
      */
     Optional<String> schemaOf(Connection connection, String table) throws SQLException;
+
+    /** One column of the key of an index, with both names as the database spells them. */
+    record IndexColumn(String index, String column) {}
+
+    /**
+     * Returns the key columns of a table's indexes, in their order within each index. Returns empty if the caller should
+     * read them from the JDBC metadata instead.
+     *
+     * @param table the table's name as it is written in a statement
+     */
+    default Optional<List<IndexColumn>> indexColumns(Connection connection, String table, boolean onlyUnique)
+            throws SQLException {
+        return Optional.empty();
+    }
 
     /**
      * Runs DDL on a connection in auto-commit mode. The DDL waits only briefly for open transactions, because the calls

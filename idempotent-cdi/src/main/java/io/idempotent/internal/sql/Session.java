@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 import io.idempotent.internal.settings.Problem;
+import io.idempotent.internal.settings.Warnings;
 import io.idempotent.internal.tx.JtaTransaction;
 
 /**
@@ -85,7 +86,12 @@ public final class Session implements AutoCloseable {
      * problem is logged at most once a minute.
      */
     public IllegalStateException rejection(Problem problem) {
-        return database.failures().rejection(problem);
+        return database.failures().rejection(database.datasource().concerning(problem));
+    }
+
+    /** Logs a warning that names this session's datasource. Any thread may call this method. */
+    public void warn(Problem problem) {
+        Warnings.log(database.datasource().concerning(problem));
     }
 
     /** Stores a value as a resource of the current transaction. */
@@ -210,7 +216,7 @@ public final class Session implements AutoCloseable {
                 }
             }
         }
-        try (Undo timeout = dialect.setQueryTimeout(statement, sql, options())) {
+        try (Undo timeout = dialect.setQueryTimeout(this, statement, sql)) {
             return execution.apply(statement);
         }
     }

@@ -86,7 +86,7 @@ final class CheckRun {
 
     private void checkBehaviour(Duration race) {
         RecordChecks records = new RecordChecks(calls);
-        LockChecks locks = new LockChecks(calls, report);
+        LockChecks locks = new LockChecks(calls, database.dialect(), report);
         TransactionChecks transactions = new TransactionChecks(calls);
         report.check("statements", this::statements);
         report.check("clock", records::clock);

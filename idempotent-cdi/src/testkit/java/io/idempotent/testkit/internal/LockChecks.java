@@ -11,6 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 
+import io.idempotent.internal.sql.Dialect;
 import io.idempotent.internal.store.KeyHint;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Digest;
@@ -28,16 +29,32 @@ final class LockChecks {
     /** Longer than two of the lock timeouts that a database has by default, if it has one. */
     private static final Duration PATIENCE = Duration.ofSeconds(150);
 
+    private static final String OUT_OF_BAND = "Oracle's driver ends a wait for a lock with out-of-band data, which some"
+            + " firewalls and proxies drop. Try the connection property oracle.net.disableOob=true.";
+
     private final Calls calls;
     private final Report report;
+    private final boolean isOracle;
 
-    LockChecks(Calls calls, Report report) {
+    LockChecks(Calls calls, Dialect dialect, Report report) {
+        this.isOracle = dialect.name().equals("oracle");
         this.report = report;
         this.calls = calls;
     }
 
-    /** "In progress" lets the caller commit, so it is only right if the caller's earlier work is still there. */
+    /** Checks a claim of a locked key. On Oracle, a failure also names its most likely remedy. */
     String claim() throws Exception {
+        try {
+            return claimLockedKey();
+        } catch (Exception failure) {
+            throw isOracle
+                    ? new Report.Failure(Report.describe(failure).replaceFirst("\\.?$", ". ") + OUT_OF_BAND)
+                    : failure;
+        }
+    }
+
+    /** "In progress" lets the caller commit, so it is only right if the caller's earlier work is still there. */
+    private String claimLockedKey() throws Exception {
         Digest key = newKey();
         int earlier = calls.newEffect();
         AtomicBoolean isLost = new AtomicBoolean();
@@ -118,7 +135,7 @@ final class LockChecks {
         } catch (TimeoutException unbounded) {
             thread.join(PATIENCE.toMillis());
             throw new Report.Failure("A call still waited for a lock after " + seconds(PATIENCE)
-                    + ". Give the database a lock timeout.");
+                    + (isOracle ? "." : ". Give the database a lock timeout."));
         }
     }
 

@@ -92,7 +92,7 @@ final class H2Dialect extends StandardDialect {
      * sessions parse their statements again.
      */
     @Override
-    public Undo setQueryTimeout(Statement statement, NamedSql sql, Options options) {
+    public Undo setQueryTimeout(Session session, Statement statement, NamedSql sql) {
         return Undo.NOTHING;
     }
 

@@ -8,10 +8,10 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
-import io.idempotent.internal.settings.Warnings;
 import io.idempotent.internal.sql.Undo;
 
 /** The mechanism that limits how long a statement waits for a lock on one database. SQL has no standard for that. */
@@ -26,7 +26,7 @@ sealed interface LockWait {
      * Limits how long one statement runs. The old timeout is restored afterwards, because some drivers store it with
      * the connection.
      */
-    default Undo limit(Statement statement, int seconds) throws SQLException {
+    default Undo limit(Statement statement, int seconds, Consumer<Problem> warnings) throws SQLException {
         int before = statement.getQueryTimeout();
         statement.setQueryTimeout(seconds);
         return () -> statement.setQueryTimeout(before);
@@ -85,8 +85,8 @@ sealed interface LockWait {
          */
         BY_TIMER {
             @Override
-            public Undo limit(Statement statement, int seconds) {
-                return new Timer(statement, seconds);
+            public Undo limit(Statement statement, int seconds, Consumer<Problem> warnings) {
+                return new Timer(statement, seconds, warnings);
             }
         }
     }
@@ -98,10 +98,12 @@ sealed interface LockWait {
     final class Timer implements Undo {
         private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
         private final Statement statement;
+        private final Consumer<Problem> warnings;
         private volatile boolean isRunning = true;
 
         @SuppressWarnings("FutureReturnValueIgnored") // cancel() handles its own failure
-        private Timer(Statement statement, int seconds) {
+        private Timer(Statement statement, int seconds, Consumer<Problem> warnings) {
+            this.warnings = warnings;
             this.statement = statement;
             ended.completeOnTimeout(false, seconds, TimeUnit.SECONDS).thenRun(this::cancel);
         }
@@ -112,7 +114,7 @@ sealed interface LockWait {
                     statement.cancel();
                 }
             } catch (SQLException failure) {
-                Warnings.log(new Problem(
+                warnings.accept(new Problem(
                         Message.CANCEL_FAILED,
                         "idempotent.datasource",
                         "A statement could not be cancelled, and waits until its lock is released: SQLState "

@@ -142,8 +142,8 @@ final class PortableDialect extends StandardDialect {
     }
 
     @Override
-    public Undo setQueryTimeout(Statement statement, NamedSql sql, Options options) throws SQLException {
-        return vendor.lockWait().limit(statement, seconds(sql.text(), options));
+    public Undo setQueryTimeout(Session session, Statement statement, NamedSql sql) throws SQLException {
+        return vendor.lockWait().limit(statement, seconds(sql.text(), session.options()), session::warn);
     }
 
     /**
@@ -261,17 +261,13 @@ final class PortableDialect extends StandardDialect {
 
     @Override
     public Optional<String> schemaOf(Connection connection, String table) throws SQLException {
-        if (vendor.tableOwner().isEmpty()) {
-            return Optional.empty();
-        }
-        try (PreparedStatement query =
-                connection.prepareStatement(vendor.tableOwner().get())) {
-            query.setString(1, table.toUpperCase(Locale.ROOT));
-            query.setString(2, connection.getSchema());
-            try (ResultSet found = query.executeQuery()) {
-                return found.next() ? Optional.of(found.getString(1)) : Optional.empty();
-            }
-        }
+        return vendor.tableLookup().schemaOf(connection, table);
+    }
+
+    @Override
+    public Optional<List<IndexColumn>> indexColumns(Connection connection, String table, boolean onlyUnique)
+            throws SQLException {
+        return vendor.tableLookup().indexColumns(connection, table, onlyUnique);
     }
 
     @Override

@@ -186,8 +186,9 @@ final class PostgresDialect extends StandardDialect {
     }
 
     @Override
-    public Undo setQueryTimeout(Statement statement, NamedSql sql, Options options) throws SQLException {
-        return StatementTimer.SHARED.watch(statement, Duration.ofSeconds(options.statementSeconds()));
+    public Undo setQueryTimeout(Session session, Statement statement, NamedSql sql) throws SQLException {
+        return StatementTimer.SHARED.watch(
+                statement, Duration.ofSeconds(session.options().statementSeconds()));
     }
 
     /**

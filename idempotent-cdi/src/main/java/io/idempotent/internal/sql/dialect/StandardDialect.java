@@ -106,9 +106,9 @@ abstract class StandardDialect implements Dialect {
      * connection.
      */
     @Override
-    public Undo setQueryTimeout(Statement statement, NamedSql sql, Options options) throws SQLException {
+    public Undo setQueryTimeout(Session session, Statement statement, NamedSql sql) throws SQLException {
         int before = statement.getQueryTimeout();
-        statement.setQueryTimeout(options.statementSeconds());
+        statement.setQueryTimeout(session.options().statementSeconds());
         return () -> statement.setQueryTimeout(before);
     }
 

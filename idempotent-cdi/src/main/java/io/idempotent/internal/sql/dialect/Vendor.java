@@ -25,8 +25,7 @@ import io.idempotent.internal.sql.TextEncoding;
  * @param encoding the encoding for the tables that the schema script creates
  * @param notUnicode a query that returns a row if the database has a smaller character set, so that only ASCII is safe
  * @param stringType the JDBC type with which the driver can send any character
- * @param tableOwner a query that finds a table's schema from its name and the current schema; present only if the name
- *     can be a synonym
+ * @param tableLookup how startup finds the schema and the indexes of a table
  * @param unsafeSettings the database settings that fail startup
  */
 record Vendor(
@@ -39,7 +38,7 @@ record Vendor(
         TextEncoding encoding,
         Optional<String> notUnicode,
         int stringType,
-        Optional<String> tableOwner,
+        TableLookup tableLookup,
         List<Setting> unsafeSettings) {
 
     /**

@@ -39,7 +39,7 @@ final class Vendors {
             Optional.of("SELECT 1 FROM NLS_DATABASE_PARAMETERS p"
                     + " WHERE p.parameter = 'NLS_CHARACTERSET' AND p.value <> 'AL32UTF8'"),
             Types.VARCHAR,
-            Optional.of("""
+            new TableLookup.ThroughSynonyms("""
                     SELECT table_owner FROM (
                       SELECT owner, table_name AS name, owner AS table_owner, 1 AS precedence FROM SYS.ALL_TABLES
                       UNION ALL
@@ -68,7 +68,7 @@ final class Vendors {
             TextEncoding.UNICODE,
             Optional.empty(),
             Types.NVARCHAR,
-            Optional.empty(),
+            new TableLookup.ByObjectId(),
             List.of(
                     new Setting(
                             "SELECT 1 FROM sys.databases WHERE database_id = DB_ID() AND is_read_committed_snapshot_on = 0",
@@ -105,7 +105,7 @@ final class Vendors {
             TextEncoding.UNICODE.countingBytes(),
             Optional.empty(),
             Types.VARCHAR,
-            Optional.empty(),
+            new TableLookup.InCurrentSchema(),
             List.of(new Setting(
                     "SELECT 1 FROM SYSIBMADM.DBCFG WHERE name = 'cur_commit' AND value <> 'ON'",
                     "cur_commit is not on, so lease renewal would wait for other transactions. Run"
@@ -138,7 +138,7 @@ final class Vendors {
             TextEncoding.UNICODE,
             Optional.empty(),
             Types.VARCHAR,
-            Optional.empty(),
+            new TableLookup.InCurrentSchema(),
             List.of());
 
     /**
@@ -156,7 +156,7 @@ final class Vendors {
             TextEncoding.UNICODE,
             Optional.empty(),
             Types.VARCHAR,
-            Optional.empty(),
+            new TableLookup.InCurrentSchema(),
             List.of(new Setting(
                     "SELECT 1 FROM (VALUES (0)) WHERE TRANSACTION_CONTROL() <> 'MVCC'",
                     "The database locks whole tables, so calls with different keys would wait for each other. Run"

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 
 import io.idempotent.internal.sql.Dialect;
+import io.idempotent.internal.sql.Dialect.IndexColumn;
 import io.idempotent.internal.sql.Migration;
 import io.idempotent.internal.sql.Row;
 import io.idempotent.internal.sql.TableNames;
@@ -212,18 +213,26 @@ final class Tables {
 
     /** Returns the column names of each index of a table, by index name. All names are in lower case. */
     private Map<String, List<String>> indexes(String name, boolean onlyUnique) throws SQLException {
-        String table = new Catalog(connection).stored(name);
+        Optional<List<IndexColumn>> ofDialect = dialect.indexColumns(connection, names.of(name), onlyUnique);
         Map<String, List<String>> columnsOfIndex = new HashMap<>();
-        try (ResultSet indexes = connection.getMetaData().getIndexInfo(catalog(), schema(), table, onlyUnique, true)) {
-            while (indexes.next()) {
-                columnsOfIndex
-                        .computeIfAbsent(
-                                String.valueOf(indexes.getString("INDEX_NAME")).toLowerCase(Locale.ROOT),
-                                any -> new ArrayList<>())
-                        .add(String.valueOf(indexes.getString("COLUMN_NAME")).toLowerCase(Locale.ROOT));
-            }
+        for (IndexColumn found : ofDialect.isPresent() ? ofDialect.get() : indexColumnsOfDriver(name, onlyUnique)) {
+            columnsOfIndex
+                    .computeIfAbsent(found.index().toLowerCase(Locale.ROOT), any -> new ArrayList<>())
+                    .add(found.column().toLowerCase(Locale.ROOT));
         }
         return columnsOfIndex;
+    }
+
+    private List<IndexColumn> indexColumnsOfDriver(String name, boolean onlyUnique) throws SQLException {
+        String table = new Catalog(connection).stored(name);
+        List<IndexColumn> columns = new ArrayList<>();
+        try (ResultSet rows = connection.getMetaData().getIndexInfo(catalog(), schema(), table, onlyUnique, true)) {
+            while (rows.next()) {
+                columns.add(new IndexColumn(
+                        String.valueOf(rows.getString("INDEX_NAME")), String.valueOf(rows.getString("COLUMN_NAME"))));
+            }
+        }
+        return columns;
     }
 
     /**

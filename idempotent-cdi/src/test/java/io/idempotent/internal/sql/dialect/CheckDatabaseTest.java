@@ -169,7 +169,7 @@ class CheckDatabaseTest {
                 real.encoding(),
                 real.notUnicode(),
                 real.stringType(),
-                real.tableOwner(),
+                real.tableLookup(),
                 real.unsafeSettings()));
     }
 
@@ -194,6 +194,30 @@ class CheckDatabaseTest {
                 .singleElement()
                 .asString()
                 .contains("clock", "local time instead of UTC");
+    }
+
+    /** The claim fails at once, because a wait that never ends would take the check two and a half minutes. */
+    @Tag("slow")
+    @Test
+    void failedClaimWaitOnOracle_namesTheDriversProperty() throws SQLException {
+        Dialect real = Dialects.of("Oracle");
+        Dialect failing = (Dialect) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {Dialect.class}, (self, method, arguments) -> {
+                    if (method.getName().equals("claim")
+                            && lines.get(lines.size() - 1).startsWith("PASS  results")) {
+                        throw new SQLException("No more data to read from socket", "08000", 17410);
+                    }
+                    try {
+                        return method.invoke(real, arguments);
+                    } catch (InvocationTargetException failure) {
+                        throw failure.getCause();
+                    }
+                });
+
+        assertThat(failuresWith(TestDatabase.H2_ORACLE.newUrl(), failing))
+                .singleElement()
+                .asString()
+                .contains("claim-wait", "oracle.net.disableOob=true");
     }
 
     @Test
@@ -256,7 +280,7 @@ class CheckDatabaseTest {
                 TextEncoding.UNICODE,
                 Optional.empty(),
                 Types.VARCHAR,
-                Optional.empty(),
+                new TableLookup.InCurrentSchema(),
                 List.of()));
 
         assertThat(failuresWith(TestDatabase.POSTGRESQL.newUrl() + "&quoteReturningIdentifiers=false", forced))

@@ -13,8 +13,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
+import io.idempotent.internal.settings.DatasourceName;
+import io.idempotent.internal.sql.SqlDatabase;
 import io.idempotent.internal.sql.SqlDatabase.Options;
+import io.idempotent.internal.sql.SqlFixture;
 import io.idempotent.internal.sql.Undo;
+import io.idempotent.testing.Eventually;
+import io.idempotent.testing.LogBook;
+import io.idempotent.testing.TestDatabase;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -54,6 +60,29 @@ class LockWaitTest {
         assertThat(sent).endsWith("abort");
     }
 
+    @Test
+    @SuppressWarnings("try") // The timer is only there to be closed.
+    void statementThatCannotBeCancelled_isReportedUnderTheNameOfItsDatasource() throws Exception {
+        try (SqlFixture fixture = SqlFixture.start(TestDatabase.HSQLDB, 2);
+                LogBook log = LogBook.open()) {
+            SqlDatabase database = fixture.database(SqlFixture.SHORT_TIMEOUTS);
+            database.knownAs(new DatasourceName("orders", false));
+
+            try (Undo timer = database.read(
+                    session -> Vendors.HSQLDB.lockWait().limit(waitingForEver(Statement.class), 0, session::warn))) {
+                Eventually.holds(
+                        Duration.ofSeconds(60), () -> log.warnings().toString().contains("IDEMPOTENT-389"));
+            }
+
+            assertThat(log.warnings())
+                    .filteredOn(warning -> warning.contains("IDEMPOTENT-389"))
+                    .singleElement()
+                    .asString()
+                    .contains("datasource 'orders'")
+                    .doesNotContain("idempotent.datasource");
+        }
+    }
+
     @ParameterizedTest
     @CsvSource({"Microsoft SQL Server, setNString", "Oracle, setString"})
     void string_isSentAsUnicode(String product, String setter) throws SQLException {
@@ -75,6 +104,7 @@ class LockWaitTest {
                 yield sent.add(arguments[0]);
             }
             case "abort", "setString", "setNString" -> sent.add(method.getName());
+            case "cancel" -> throw new SQLException("The connection is broken", "08006");
             case "close" -> null;
             default -> throw new UnsupportedOperationException(method.getName());
         };

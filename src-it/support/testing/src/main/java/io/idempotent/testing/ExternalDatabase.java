@@ -99,7 +99,8 @@ final class ExternalDatabase {
                 new Scratch(
                         url.replaceFirst(";$", "") + ";databaseName=" + name,
                         List.of(
-                                "CREATE DATABASE " + name,
+                                // The collation differs from the server's default, as it often does in production.
+                                "CREATE DATABASE " + name + " COLLATE Latin1_General_100_CI_AS",
                                 "ALTER DATABASE " + name + " SET READ_COMMITTED_SNAPSHOT ON"),
                         List.of(
                                 "ALTER DATABASE " + name + " SET SINGLE_USER WITH ROLLBACK IMMEDIATE",
