@@ -7,8 +7,14 @@ import jakarta.ws.rs.container.ContainerResponseContext;
 import jakarta.ws.rs.container.ContainerResponseFilter;
 import jakarta.ws.rs.ext.Provider;
 
-/** Lets a page from another origin send a key, and see that a response is a replay. */
+import io.idempotent.jaxrs.RepeatableProvider;
+
+/**
+ * Lets a page from another origin send a key, and see that a response is a replay. The filter is repeatable because it
+ * only adds headers, so the library need not store each response a second time.
+ */
 @Provider
+@RepeatableProvider
 public class Cors implements ContainerResponseFilter {
     private static final String SHOP = "https://shop.example";
 
