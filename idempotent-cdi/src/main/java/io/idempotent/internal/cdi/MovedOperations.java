@@ -84,7 +84,9 @@ final class MovedOperations {
     void check(String operation) {
         recent.forEach((datasource, names) -> {
             if (runsOutside(operation, datasource)
-                    && datasource.tables().orElseThrow().database().spellings(operation).stream()
+                    && SqlAdmin.of(datasource.tables().orElseThrow())
+                            .operationNames()
+                            .listedNames(operation)
                             .anyMatch(names::contains)) {
                 warn(operation, datasource);
             }

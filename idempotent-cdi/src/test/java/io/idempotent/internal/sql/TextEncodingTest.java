@@ -5,11 +5,13 @@ package io.idempotent.internal.sql;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 import io.agroal.api.AgroalDataSource;
 import io.idempotent.Recovery;
 import io.idempotent.internal.reconcile.InDoubtRecords.InDoubtRecord;
 import io.idempotent.internal.sql.admin.SqlAdmin;
+import io.idempotent.internal.sql.admin.SqlOperationNames;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Completion;
@@ -51,6 +53,24 @@ class TextEncodingTest extends Samples {
     void keyThatLooksLikeAnEscape_isNotDecoded() {
         assertThat(TextEncoding.decode(TextEncoding.UNICODE.encode(Row.text("\0320141", 255))))
                 .isEqualTo("\ufffd0141");
+    }
+
+    @Test
+    void recentOperation_isListedOnceUnderItsOwnName_howeverItIsStored() throws Exception {
+        try (SqlFixture fixture = SqlFixture.start()) {
+            SqlDatabase escaping = fixture.started(fixture.server().dataSource());
+            escaping.escapeNonAscii();
+            escaping.markAsMethods(Set.of(POLISH));
+            SqlStore plain = new SqlStore(fixture.started(fixture.server().dataSource()));
+            Reservation.Origin origin = new Reservation.Origin(Optional.empty(), POLISH, "key");
+            for (SqlStore store : List.of(plain, new SqlStore(escaping))) {
+                OnDatabase.hold(store.acquire(OnDatabase.reservation(anyDigest(), origin)));
+            }
+            SqlOperationNames names = SqlAdmin.of(plain).operationNames();
+
+            assertThat(names.recentExcept(Set.of())).containsExactly(new SqlOperationNames.Recent(POLISH, true));
+            assertThat(names.recentExcept(Set.of(POLISH))).isEmpty();
+        }
     }
 
     @Tag("databases")

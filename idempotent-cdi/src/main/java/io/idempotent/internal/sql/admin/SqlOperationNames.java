@@ -2,16 +2,21 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.sql.admin;
 
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.settings.Warnings;
 import io.idempotent.internal.sql.Parameters;
 import io.idempotent.internal.sql.RedactedSqlError;
+import io.idempotent.internal.sql.Row;
 import io.idempotent.internal.sql.SqlDatabase;
+import io.idempotent.internal.sql.TextEncoding;
 
 /**
  * Detects renamed operations, by comparing the names of the deployed methods with the operation names in the newest
@@ -48,25 +53,33 @@ public final class SqlOperationNames {
     }
 
     /**
+     * Returns the names under which {@link #recentExcept} may list an operation. They differ from the operation's own
+     * name if that does not fit into its column.
+     */
+    public Stream<String> listedNames(String operation) {
+        return database.spellings(operation).stream().map(TextEncoding::decode);
+    }
+
+    /**
      * Returns the operations that occur in the newest records, except the given ones. After a database failure it logs
      * a warning and returns an empty list.
      */
     public List<Recent> recentExcept(Set<String> operations) {
-        Set<String> known = operations.stream()
-                .flatMap(name -> database.spellings(name).stream())
-                .collect(Collectors.toSet());
+        Set<String> known = operations.stream().flatMap(this::listedNames).collect(Collectors.toSet());
         try {
             return database.inNewTransaction(session -> {
                 long last = session.first(AdminStatement.LAST_ID, row -> row.getLong(1), Parameters.NONE)
                         .orElse(0L);
-                return session
-                        .find(
+                // Rows can store one name in several spellings, which the database does not group.
+                Map<String, Recent> byName = new LinkedHashMap<>();
+                session.find(
                                 AdminStatement.OPERATIONS_OF_IDS,
-                                row -> new Recent(row.getString(1), row.getInt(2) == 1),
+                                row -> new Recent(Row.string(row, "operation"), row.getInt(2) == 1),
                                 Parameters.of("after_id", last - RECENT_IDS).and("id", last))
-                        .stream()
-                        .filter(recent -> !known.contains(recent.name()))
-                        .toList();
+                        .forEach(recent ->
+                                byName.merge(recent.name(), recent, (one, other) -> one.isOfMethod() ? one : other));
+                byName.keySet().removeAll(known);
+                return List.copyOf(byName.values());
             });
         } catch (Exception failure) {
             Warnings.log(
