@@ -57,7 +57,8 @@ public interface Monitoring {
      * @param operation the operation's name
      * @param key a description for people: the key expressions, or else the source of the key
      * @param store {@code database}, {@code redis}, {@code memory} or {@code custom}; {@code database:<name>} if the operation names another datasource than {@code idempotent.datasource}
-     * @param retention how long its records are retained
+     * @param retention how long its records are retained; zero for a job with {@code period = "schedule"}, whose
+     *     record is retained until the next tick
      */
     record Deployed(String operation, String key, String store, Duration retention) {}
 

@@ -3,6 +3,7 @@
 package io.idempotent.internal.cdi;
 
 import java.lang.reflect.Method;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -137,8 +138,13 @@ final class StartupReport {
                         each.name(),
                         key(each),
                         kind(each.operation().store()),
-                        each.operation().definition().retention()))
+                        retention(each.operation().definition())))
                 .toList();
+    }
+
+    /** Returns zero for a job that follows its schedule, because its records expire at the next tick. */
+    private static Duration retention(Definition definition) {
+        return definition.followsSchedule() ? Duration.ZERO : definition.retention();
     }
 
     private String kind(IdempotencyStore store) {

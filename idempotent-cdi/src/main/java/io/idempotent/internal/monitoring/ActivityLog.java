@@ -29,7 +29,7 @@ public final class ActivityLog {
             LOG.log(
                     System.Logger.Level.DEBUG,
                     () -> "Operation '" + each.operation() + "': key " + each.key() + ", store " + each.store()
-                            + ", retention " + each.retention());
+                            + ", retention " + (each.retention().isZero() ? "until the next tick" : each.retention()));
         }
     }
 

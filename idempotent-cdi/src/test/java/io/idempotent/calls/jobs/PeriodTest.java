@@ -32,6 +32,7 @@ import io.idempotent.Idempotent;
 import io.idempotent.IdempotentOperation;
 import io.idempotent.calls.OnStore;
 import io.idempotent.calls.Steps;
+import io.idempotent.spi.Monitoring;
 import io.idempotent.testing.Application;
 import io.idempotent.testing.LogBook;
 import io.idempotent.testing.OtherThread;
@@ -248,6 +249,14 @@ class PeriodTest {
         @AfterAll
         void stop() {
             application.close();
+        }
+
+        @Test
+        void jobThatFollowsItsSchedule_isListedWithoutAFixedRetention() {
+            assertThat(application.bean(Monitoring.class).operations())
+                    .filteredOn(job -> job.key().endsWith("once per tick"))
+                    .extracting(Monitoring.Deployed::retention)
+                    .containsExactly(Duration.ZERO, Duration.ZERO);
         }
 
         @Test

@@ -221,7 +221,8 @@ function showDeployed(row, operation) {
   write(row.cells[0].firstChild, operation.operation);
   write(row.querySelector("code"), operation.key);
   write(row.cells[1], operation.store);
-  write(row.cells[2], length(operation.retentionMillis).replace(" 0 min", ""));
+  const followsSchedule = operation.retentionMillis === 0;
+  write(row.cells[2], followsSchedule ? "until the next tick" : length(operation.retentionMillis).replace(" 0 min", ""));
 }
 
 /* The plot */
