@@ -20,6 +20,7 @@ import io.idempotent.internal.operation.Call;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Reservation;
+import io.idempotent.testing.LogBook;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -173,6 +174,20 @@ public class GateTest {
             assertThat(attempt.isOwner()).isFalse();
             return null;
         });
+    }
+
+    @Test
+    void acquireThatOutlastsTheLease_isUnavailable_releasesTheKey_andWarns() {
+        store.onAcquire(answer -> {
+            application.ticker.advance(LEASE);
+            return answer;
+        });
+        try (LogBook log = LogBook.open()) {
+            assertThatExceptionOfType(StoreUnavailableException.class).isThrownBy(this::call);
+
+            assertThat(store.releases).hasSize(1);
+            assertThat(log.warnings()).anyMatch(line -> line.startsWith("IDEMPOTENT-651 operation 'pay':"));
+        }
     }
 
     @Test

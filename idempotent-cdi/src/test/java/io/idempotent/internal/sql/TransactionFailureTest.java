@@ -19,6 +19,7 @@ import io.idempotent.spi.Digest;
 import io.idempotent.spi.Hold;
 import io.idempotent.spi.Transition;
 import io.idempotent.testing.JtaServer;
+import io.idempotent.testing.LogBook;
 import io.idempotent.testing.OnDatabases;
 import io.idempotent.testing.OtherThread;
 import org.junit.jupiter.api.Test;
@@ -78,7 +79,10 @@ class TransactionFailureTest extends OnDatabase {
         Blocking transaction = new Blocking(2);
         SqlStore nested = storeOn(transaction);
 
-        besideTwo(transaction, nested, () -> assertThat(refusal(nested)).isInstanceOf(TimeoutException.class));
+        try (LogBook log = LogBook.open()) {
+            besideTwo(transaction, nested, () -> assertThat(refusal(nested)).isInstanceOf(TimeoutException.class));
+            assertThat(log.warnings()).anyMatch(line -> line.startsWith("IDEMPOTENT-652 idempotent.sql.max-nested:"));
+        }
         assertThat(askNested(nested)).isInstanceOf(Acquisition.Acquired.class);
     }
 
