@@ -2,11 +2,11 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.call;
 
-import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;
 
 import io.idempotent.internal.operation.Call;
 import io.idempotent.internal.result.OutcomeKind;
+import io.idempotent.internal.store.UnknownEnd;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.EarlierFingerprints;
 import io.idempotent.spi.EarlierFingerprints.Match;
@@ -58,6 +58,6 @@ final class EarlierRecords {
         }
         // Report "in progress" instead of "in doubt". With acknowledgeInDoubt, "in doubt" would get a 2xx response,
         // although the record may belong to another request.
-        return found.equals(Acquisition.Refused.IN_DOUBT) ? new Acquisition.InProgress(Duration.ofSeconds(1)) : found;
+        return found.equals(Acquisition.Refused.IN_DOUBT) ? UnknownEnd.IN_PROGRESS : found;
     }
 }

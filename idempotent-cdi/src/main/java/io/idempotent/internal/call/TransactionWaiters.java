@@ -20,6 +20,7 @@ import io.idempotent.internal.state.Transaction;
 import io.idempotent.internal.store.RecordWatch;
 import io.idempotent.internal.store.RecordWatch.Sighting;
 import io.idempotent.internal.store.StaleSnapshotException;
+import io.idempotent.internal.store.UnknownEnd;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Owner;
 
@@ -40,8 +41,6 @@ final class TransactionWaiters {
      * their pool, so the number is well below the size of any usual pool.
      */
     private static final int MAX_UNOBSERVED = 4;
-
-    private static final Acquisition IN_PROGRESS = new Acquisition.InProgress(Duration.ofSeconds(1));
 
     private final Waiters waiters;
     private final RecordReads reads;
@@ -162,14 +161,14 @@ final class TransactionWaiters {
                             call,
                             "the pool had no free connection in time, or the database failed. The first call may need a connection, so enlarge the pool");
                 }
-                return IN_PROGRESS;
+                return UnknownEnd.IN_PROGRESS;
             }
             if (seen.get() instanceof Sighting.Taken taken && !(taken.reply() instanceof Acquisition.Refused)) {
                 return taken.reply();
             }
             if (!isFirstForKey()) {
                 // Transactions that replace the same row at once can block each other, so they take turns.
-                return IN_PROGRESS;
+                return UnknownEnd.IN_PROGRESS;
             }
             return pendingIfStale(retry.ask()
                     .apply(
@@ -183,7 +182,9 @@ final class TransactionWaiters {
          * the snapshot. A second such reply stands, because that poll has then found no result to replay.
          */
         private Acquisition pendingIfStale(Acquisition reply) {
-            return StaleSnapshotException.isSurvived(reply) && !hadStaleSnapshot.getAndSet(true) ? IN_PROGRESS : reply;
+            return StaleSnapshotException.isSurvived(reply) && !hadStaleSnapshot.getAndSet(true)
+                    ? UnknownEnd.IN_PROGRESS
+                    : reply;
         }
 
         private boolean isFirstForKey() {

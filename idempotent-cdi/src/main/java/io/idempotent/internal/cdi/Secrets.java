@@ -15,6 +15,7 @@ import io.idempotent.internal.key.DigestEncoder;
 import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.settings.Warnings;
+import io.idempotent.internal.store.SecretRecords;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Completion;
@@ -31,7 +32,6 @@ import io.idempotent.spi.Transition;
  * creates it, and all others read it. So a secret needs neither a table nor a lock of its own.
  */
 final class Secrets {
-    private static final String OPERATION = "idempotent:secret";
     private static final int LENGTH = 32;
     private static final Duration LEASE = Duration.ofSeconds(2);
     private static final Duration RETENTION = Duration.ofDays(3650);
@@ -71,15 +71,15 @@ final class Secrets {
     }
 
     private Reservation reservation(String name) {
-        Digest digest =
-                DigestEncoder.digest(Optional.empty(), Optional.empty(), OPERATION, List.of(CanonicalValue.text(name)));
+        Digest digest = DigestEncoder.digest(
+                Optional.empty(), Optional.empty(), SecretRecords.OPERATION, List.of(CanonicalValue.text(name)));
         return new Reservation(
                 digest,
                 Fingerprint.NONE,
                 Owner.fresh(),
                 LEASE,
                 RETENTION,
-                new Reservation.Origin(Optional.empty(), OPERATION, name));
+                new Reservation.Origin(Optional.empty(), SecretRecords.OPERATION, name));
     }
 
     private Optional<Bytes> tried(Acquisition reply) {
@@ -123,6 +123,6 @@ final class Secrets {
     }
 
     private static StoreUnavailableException unavailable(Throwable cause) {
-        return new StoreUnavailableException(OPERATION, Duration.ofSeconds(1), cause);
+        return new StoreUnavailableException(SecretRecords.OPERATION, Duration.ofSeconds(1), cause);
     }
 }

@@ -13,6 +13,7 @@ import io.idempotent.internal.settings.ByteOrderMarks;
 import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Overrides;
 import io.idempotent.internal.settings.Problem;
+import io.idempotent.internal.settings.Profiles;
 import io.idempotent.internal.types.DeclaredTypes;
 import io.idempotent.spi.Binding;
 import org.eclipse.microprofile.config.Config;
@@ -61,7 +62,7 @@ public final class OverrideCheck {
         Set<String> names = new TreeSet<>();
         for (String listed : config.getPropertyNames()) {
             String written = ByteOrderMarks.without(listed);
-            String name = written.replaceFirst("^%[^.]*\\.", "");
+            String name = Profiles.without(written);
             if (Overrides.prefix(name).isPresent()
                     && (name.equals(written)
                             || ByteOrderMarks.value(config, name).isPresent())) {

@@ -28,7 +28,7 @@ public final class UndefinedVariables {
         // Start with the known names, because an environment variable is not always listed under its setting's name.
         Set<String> names = new TreeSet<>(SettingsReader.names());
         for (String listed : config.getPropertyNames()) {
-            String name = ByteOrderMarks.without(listed).replaceFirst("^%[^.]*\\.", "");
+            String name = Profiles.without(ByteOrderMarks.without(listed));
             if (name.startsWith("idempotent.") || Overrides.prefix(name).isPresent()) {
                 names.add(name);
             }

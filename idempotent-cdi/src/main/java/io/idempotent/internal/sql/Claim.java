@@ -2,10 +2,10 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.sql;
 
-import java.time.Duration;
 import java.util.Optional;
 
 import io.idempotent.internal.sql.Row.State;
+import io.idempotent.internal.store.UnknownEnd;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Completion;
 import io.idempotent.spi.Owner;
@@ -49,15 +49,14 @@ public record Claim(
 
     /**
      * Returns the reply "in progress" for a key that another transaction holds, and reports the lock to
-     * {@link LockedKeys}. The reply gives one second as the remaining time. That is a guess, because nobody knows when
-     * the other transaction ends.
+     * {@link LockedKeys}.
      */
     public Acquisition foundLocked(Session session) {
         // A job's key, and a key whose record is not retained, is locked by one call after another.
         if (!recurs && presumed.outcome().isPresent()) {
             session.lockedKeys().foundLocked(reservation);
         }
-        return new Acquisition.InProgress(Duration.ofSeconds(1));
+        return UnknownEnd.IN_PROGRESS;
     }
 
     /**

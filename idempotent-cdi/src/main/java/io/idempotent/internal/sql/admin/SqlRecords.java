@@ -33,6 +33,7 @@ import io.idempotent.internal.sql.SqlDatabase;
 import io.idempotent.internal.sql.SqlStatement;
 import io.idempotent.internal.store.KeyText;
 import io.idempotent.internal.store.RecordCache;
+import io.idempotent.internal.store.SecretRecords;
 import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Digest;
 import io.idempotent.spi.Hold;
@@ -51,13 +52,6 @@ final class SqlRecords implements IdempotencyRecords {
     private static final System.Logger LOG = System.getLogger("io.idempotent");
 
     private static final int MAX_KEY_VARIANTS = 64;
-
-    /**
-     * The operation name of the rows in which the library stores the secrets that all nodes share. Operators' lookups
-     * hide these rows, because they are not the application's calls. Also, if an operator erased such a row, the fixed
-     * value that marks an erased result would become the secret, and everybody knows that value.
-     */
-    private static final String SECRETS = "idempotent:secret";
 
     private final SqlDatabase database;
     private final SqlInDoubtRecords doubts;
@@ -99,10 +93,15 @@ final class SqlRecords implements IdempotencyRecords {
                 .flatMap(this::read);
     }
 
+    /**
+     * Reads a row, unless it holds one of the library's secrets. Such a row is not a call of the application. Also, if
+     * an operator erased it, the fixed value that marks an erased result would become the secret, and everybody knows
+     * that value.
+     */
     private Optional<RecordRow> read(long row) {
         return orUnavailable(() -> database.inNewTransaction(
                         session -> session.first(AdminStatement.RECORD, RecordRow::read, Parameters.of("id", row))))
-                .filter(found -> !found.attempt().operation().equals(SECRETS));
+                .filter(found -> !found.attempt().operation().equals(SecretRecords.OPERATION));
     }
 
     /** Reads the row that a record id refers to. Returns empty if the row has changed since that id was given out. */

@@ -17,10 +17,12 @@ import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.settings.TablePrefix;
 import io.idempotent.internal.sql.Parameters;
 import io.idempotent.internal.sql.RedactedSqlError;
+import io.idempotent.internal.sql.Row;
 import io.idempotent.internal.sql.Session;
 import io.idempotent.internal.sql.Sql;
 import io.idempotent.internal.sql.SqlDatabase;
 import io.idempotent.internal.sql.TableNames;
+import io.idempotent.internal.store.SecretRecords;
 
 /**
  * Warns at startup if the table prefix may hide the application's records, because it was added, changed or removed.
@@ -33,9 +35,6 @@ import io.idempotent.internal.sql.TableNames;
 final class OtherPrefixes {
     /** The number of rows that are read from each table, which keeps the cost independent of its size. */
     private static final Parameters SAMPLE = Parameters.of("limit", 1000);
-
-    /** The operation under which every application stores the secret of its tokens. */
-    private static final String SECRET = "idempotent:secret";
 
     private final SqlDatabase database;
     private final TableNames own;
@@ -126,10 +125,10 @@ final class OtherPrefixes {
                 Sql.Locks.NONE,
                 "SELECT series FROM " + names.of(names.series())
                         + " WHERE series NOT LIKE '(%' ORDER BY digest {limit}");
-        Set<String> uses = new HashSet<>(session.find(series, row -> "series " + row.getString(1), SAMPLE));
-        session.find(records, row -> new Sampled(row.getString(1), row.getInt(2) == 1), SAMPLE).stream()
-                .filter(row ->
-                        row.isUnexpired() && !Set.of(SECRET, Probe.OPERATION).contains(row.operation()))
+        Set<String> uses = new HashSet<>(session.find(series, row -> "series " + Row.string(row, "series"), SAMPLE));
+        session.find(records, row -> new Sampled(Row.string(row, "operation"), row.getInt(2) == 1), SAMPLE).stream()
+                .filter(row -> row.isUnexpired()
+                        && !Set.of(SecretRecords.OPERATION, Probe.OPERATION).contains(row.operation()))
                 .forEach(row -> uses.add("operation " + row.operation()));
         return uses;
     }
