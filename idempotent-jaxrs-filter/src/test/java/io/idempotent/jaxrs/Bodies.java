@@ -124,7 +124,7 @@ public class Bodies {
     /** Hides responses from our filters, as runtimes do that ask no filter about some of them. */
     @Priority(Priorities.USER)
     public static class Hiding implements ContainerResponseFilter {
-        static final String HEADER = "X-Hide-Answer";
+        public static final String HEADER = "X-Hide-Answer";
 
         @Override
         public void filter(ContainerRequestContext request, ContainerResponseContext response) {

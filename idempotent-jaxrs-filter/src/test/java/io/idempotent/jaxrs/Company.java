@@ -41,7 +41,7 @@ public final class Company {
     public static class Customer {
         private final long number;
 
-        Customer(long number) {
+        public Customer(long number) {
             this.number = number;
         }
 

@@ -152,7 +152,7 @@ public class Cuts {
     /** A transaction around the whole request, as filters of some applications begin it, that fails if a header says so. */
     @Priority(Priorities.AUTHORIZATION)
     public static class OuterTransaction implements ContainerRequestFilter, ContainerResponseFilter {
-        static final String HEADER = "X-Outer-Transaction";
+        public static final String HEADER = "X-Outer-Transaction";
 
         @Override
         public void filter(ContainerRequestContext request) {

@@ -48,7 +48,7 @@ import io.idempotent.jaxrs.testing.Database;
 @ApplicationScoped
 @Produces("application/json")
 public class Deliveries {
-    static final String ID = "X-Delivery";
+    public static final String ID = "X-Delivery";
     static final String SIGNATURE = "X-Signature";
     static final Semaphore ENTERED = new Semaphore(0);
     static final Semaphore MAY_LEAVE = new Semaphore(0);

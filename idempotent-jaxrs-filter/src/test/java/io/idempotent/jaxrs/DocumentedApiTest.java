@@ -14,6 +14,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** What an application can call is documented: every type, member, parameter, result and exception. */
 @Tag("one-runtime")
+@Tag("slow")
 class DocumentedApiTest {
     @Test
     void everythingPublic_isDocumented(@TempDir Path output) throws IOException {

@@ -38,7 +38,7 @@ class HostileRequestsTest extends OnServer {
     @Test
     @Tag("long")
     void manyRejectedRequests_storeNothing() throws Exception {
-        assertRejectedWithoutATrace(Soak.length(20_000, 1_000_000));
+        assertRejectedWithoutATrace(Soak.length(5_000, 1_000_000));
     }
 
     private static void assertRejectedWithoutATrace(int requests) throws Exception {

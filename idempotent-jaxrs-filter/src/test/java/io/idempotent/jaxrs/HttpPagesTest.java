@@ -12,6 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 import io.idempotent.Refusal;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** The pages about HTTP, held against the code. */
+@Tag("one-runtime")
 class HttpPagesTest {
     private static final Path DOCS = Path.of("..", "docs");
     private static final Pattern TEST = Pattern.compile("`(\\w*)(?:#(\\w+))?`");
@@ -41,11 +43,14 @@ class HttpPagesTest {
     }
 
     private static Class<?> named(String test) throws ClassNotFoundException {
-        try {
-            return Class.forName("io.idempotent.jaxrs." + test);
-        } catch (ClassNotFoundException inside) {
-            return Class.forName("io.idempotent.jaxrs.internal.request." + test);
+        for (String subpackage : List.of("", "dedicated.")) {
+            try {
+                return Class.forName("io.idempotent.jaxrs." + subpackage + test);
+            } catch (ClassNotFoundException elsewhere) {
+                // The next package may have it.
+            }
         }
+        return Class.forName("io.idempotent.jaxrs.internal.request." + test);
     }
 
     /** What stands without a class belongs to the class before it, also of the row above. */

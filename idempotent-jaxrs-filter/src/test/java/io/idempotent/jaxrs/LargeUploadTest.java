@@ -17,6 +17,7 @@ import java.util.zip.CRC32;
 
 import io.idempotent.jaxrs.internal.request.KeyHeader;
 import io.idempotent.testing.Eventually;
+import io.idempotent.testing.Soak;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -57,14 +58,15 @@ class LargeUploadTest {
         }
     }
 
+    /** With {@code -Dsoak} the limit is a gigabyte. */
     @Test
     @Tag("long")
-    void gigabyte_isReadWholeAndLeavesNoFile_andNotAByteMore() throws Exception {
-        try (ChildServer server = ChildServer.started(directory, HEAP, 1024 * MEGABYTE)) {
-            assertReadWhole(server, 1024 * MEGABYTE);
+    void bodyOfTheLimit_isReadWholeAndLeavesNoFile_andNotAByteMore() throws Exception {
+        long limit = Soak.length(2 * HEAP, 1024) * MEGABYTE;
+        try (ChildServer server = ChildServer.started(directory, HEAP, limit)) {
+            assertReadWhole(server, limit);
 
-            assertThat(uploaded(server, "two", 1024 * MEGABYTE + 1).statusCode())
-                    .isEqualTo(413);
+            assertThat(uploaded(server, "two", limit + 1).statusCode()).isEqualTo(413);
             assertNothingIsLeft(server);
         }
     }

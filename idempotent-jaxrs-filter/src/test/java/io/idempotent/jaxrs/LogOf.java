@@ -14,7 +14,7 @@ import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /** What is logged while this is open. */
-final class LogOf implements AutoCloseable {
+public final class LogOf implements AutoCloseable {
     private final List<String> messages = new CopyOnWriteArrayList<>();
     private final Logger logger;
     private final Handler handler = new Handler() {
@@ -33,12 +33,12 @@ final class LogOf implements AutoCloseable {
         public void close() {}
     };
 
-    LogOf() {
+    public LogOf() {
         this("io.idempotent");
     }
 
     /** Of a logger and those below it; all are below an empty name. */
-    LogOf(String name) {
+    public LogOf(String name) {
         logger = Logger.getLogger(name);
         logger.addHandler(handler);
     }
@@ -51,7 +51,7 @@ final class LogOf implements AutoCloseable {
         return trace.toString();
     }
 
-    List<String> messages() {
+    public List<String> messages() {
         return List.copyOf(messages);
     }
 

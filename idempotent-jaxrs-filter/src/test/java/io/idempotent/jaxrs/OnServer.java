@@ -30,7 +30,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * starts a server of its own; each class finds it empty.
  */
 public abstract class OnServer {
-    static final String JSON = "application/json";
+    public static final String JSON = "application/json";
 
     public static RedisProcess redis;
     static RunningServer server;
@@ -130,7 +130,7 @@ public abstract class OnServer {
         return server.request(path).header(TestLogin.HEADER, user).header("Idempotency-Key", key);
     }
 
-    static HttpRequest.Builder post(HttpRequest.Builder request, String type, String body) {
+    public static HttpRequest.Builder post(HttpRequest.Builder request, String type, String body) {
         return request.header("Content-Type", type).POST(HttpRequest.BodyPublishers.ofString(body));
     }
 
@@ -138,21 +138,21 @@ public abstract class OnServer {
         return server.send(request);
     }
 
-    static String text(HttpResponse<byte[]> answer) {
+    public static String text(HttpResponse<byte[]> answer) {
         return new String(answer.body(), StandardCharsets.UTF_8);
     }
 
-    static String problem(HttpResponse<byte[]> answer) {
+    public static String problem(HttpResponse<byte[]> answer) {
         assertThat(answer.headers().firstValue("Content-Type")).hasValue("application/problem+json");
         return text(answer).replaceAll(".*/problems/([a-z-]+)\".*", "$1");
     }
 
-    static boolean isReplay(HttpResponse<byte[]> answer) {
+    public static boolean isReplay(HttpResponse<byte[]> answer) {
         return answer.headers().firstValue("Idempotent-Replayed").equals(java.util.Optional.of("true"));
     }
 
     /** Status, body and the headers that are stored. */
-    static void assertSame(HttpResponse<byte[]> first, HttpResponse<byte[]> second) {
+    public static void assertSame(HttpResponse<byte[]> first, HttpResponse<byte[]> second) {
         assertThat(second.statusCode()).isEqualTo(first.statusCode());
         assertThat(second.body()).isEqualTo(first.body());
         assertThat(kept(second)).isEqualTo(kept(first));
@@ -170,7 +170,7 @@ public abstract class OnServer {
      * A request as soon as the one before it, with the same key, is over. Where another thread gives the response, the client
      * may have it before the method has returned; until then the key is in progress.
      */
-    static HttpResponse<byte[]> afterwards(Callable<HttpResponse<byte[]>> request) {
+    public static HttpResponse<byte[]> afterwards(Callable<HttpResponse<byte[]>> request) {
         AtomicReference<HttpResponse<byte[]>> answer = new AtomicReference<>();
         Eventually.holds(Duration.ofSeconds(10), () -> {
             try {

@@ -43,14 +43,14 @@ public class Readers {
         return read.toString();
     }
 
-    static String checksum(byte[] bytes) {
+    public static String checksum(byte[] bytes) {
         CRC32 sum = new CRC32();
         sum.update(bytes);
         return bytes.length + " " + sum.getValue();
     }
 
     /** In small pieces, as something reads that parses. */
-    static String checksum(InputStream body) throws IOException {
+    public static String checksum(InputStream body) throws IOException {
         CRC32 sum = new CRC32();
         long length = 0;
         byte[] piece = new byte[37];
@@ -168,7 +168,7 @@ public class Readers {
         }
     }
 
-    static byte[] multipart() {
+    public static byte[] multipart() {
         return ("--border\r\nContent-Disposition: form-data; name=\"note\"\r\n\r\nhello\r\n"
                         + "--border\r\nContent-Disposition: form-data; name=\"scan\"; filename=\"a.bin\"\r\n"
                         + "Content-Type: application/octet-stream\r\n\r\n" + "\u0000\u0001x".repeat(40_000)

@@ -101,6 +101,7 @@ class RealClientsTest extends OnServer {
 
     /** It creates the key and retries by itself. */
     @Test
+    @Tag("slow")
     void stripe_getsTheChargeWhoseResponseWasLost() throws Exception {
         Charge charge = stripe().v1().charges().create(charge("stripe", 500));
 
@@ -111,6 +112,7 @@ class RealClientsTest extends OnServer {
     }
 
     @Test
+    @Tag("slow")
     void stripe_understandsARejectionInItsOwnFormat() throws Exception {
         RequestOptions key =
                 RequestOptions.builder().setIdempotencyKey("reused").build();

@@ -9,6 +9,7 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import io.idempotent.IdempotencyException;
 import io.idempotent.Refusal;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -18,6 +19,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 class RefusalTest {
 
     @Test
+    @Tag("slow")
+    @Tag("one-runtime")
     void everyExceptionOfThePackage_isAmongTheSamples() {
         assertThat(Samples.all().map(Object::getClass).distinct())
                 .containsExactlyInAnyOrderElementsOf(subclasses().toList());

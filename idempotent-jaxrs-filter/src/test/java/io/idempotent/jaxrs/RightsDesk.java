@@ -56,7 +56,7 @@ public class RightsDesk {
     /** Rejects replays to whom a header names. */
     @ApplicationScoped
     public static class Authorizer implements ReplayAuthorizer {
-        static final String HEADER = "X-Test-Revoked";
+        public static final String HEADER = "X-Test-Revoked";
 
         @Override
         public boolean mayReplay(ContainerRequestContext request, Method method) {

@@ -26,7 +26,7 @@ import io.idempotent.testing.Loopback;
 import io.idempotent.testing.RedisProcess;
 
 /** A real JAX-RS runtime with CDI behind a real socket on loopback. */
-final class RunningServer implements AutoCloseable {
+public final class RunningServer implements AutoCloseable {
     /** Not HTTP/2: asked to upgrade, the embedded server forgets the Content-Type of its response. */
     private final HttpClient client =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -42,30 +42,34 @@ final class RunningServer implements AutoCloseable {
         this.settings = settings;
     }
 
-    static RunningServer of(Class<?>... classes) throws Exception {
+    public static RunningServer of(Class<?>... classes) throws Exception {
         return with(Map.of(), classes);
     }
 
     /** With settings of its own, which are gone when it closes. */
-    static RunningServer with(Map<String, String> settings, Class<?>... classes) throws Exception {
+    public static RunningServer with(Map<String, String> settings, Class<?>... classes) throws Exception {
         OnServer.stop();
         return started(settings, classes);
     }
 
     static RunningServer started(Map<String, String> settings, Class<?>... classes) throws Exception {
         settings.forEach(System::setProperty);
-        Optional<SeContainer> container = container();
+        UnlistedResources.keepOnly(Set.of(classes));
+        Optional<SeContainer> container = Optional.empty();
         try {
+            container = container();
             return new RunningServer(container, listen(new Listed(Set.of(classes))), settings);
         } catch (Exception | Error failure) {
             // Every later server of this process would join this container.
             container.ifPresent(SeContainer::close);
             throw failure;
+        } finally {
+            UnlistedResources.keepAll();
         }
     }
 
     /** Returns the settings that put Redis in front of the database, with timeouts that are long enough for a busy machine. */
-    static Map<String, String> tieredSettings(RedisProcess redis) {
+    public static Map<String, String> tieredSettings(RedisProcess redis) {
         return Map.of(
                 "idempotent.store", "auto",
                 "idempotent.datasource", "default",
@@ -74,14 +78,14 @@ final class RunningServer implements AutoCloseable {
                 "idempotent.redis.max-durable-timeout", "PT5S");
     }
 
-    static Map<String, String> tieredSettings(RedisProcess redis, Map<String, String> more) {
+    public static Map<String, String> tieredSettings(RedisProcess redis, Map<String, String> more) {
         Map<String, String> settings = new HashMap<>(tieredSettings(redis));
         settings.putAll(more);
         return settings;
     }
 
     /** With port 0, Jersey would choose one that the system may give to a client while the application deploys. */
-    static SeBootstrap.Instance listen(Application application) throws Exception {
+    public static SeBootstrap.Instance listen(Application application) throws Exception {
         SeBootstrap.Configuration loopback = SeBootstrap.Configuration.builder()
                 .host(Loopback.HOST)
                 .port(isOnJersey() ? Loopback.freePort() : 0)
@@ -89,7 +93,7 @@ final class RunningServer implements AutoCloseable {
         return SeBootstrap.start(application, loopback).toCompletableFuture().get(240, TimeUnit.SECONDS);
     }
 
-    static boolean isOnJersey() {
+    public static boolean isOnJersey() {
         return RuntimeDelegate.getInstance().getClass().getName().startsWith("org.glassfish.jersey");
     }
 
@@ -102,28 +106,28 @@ final class RunningServer implements AutoCloseable {
                 : Optional.empty();
     }
 
-    HttpResponse<String> get(String path) throws IOException, InterruptedException {
+    public HttpResponse<String> get(String path) throws IOException, InterruptedException {
         return client.send(request(path).build(), HttpResponse.BodyHandlers.ofString());
     }
 
-    URI address(String path) {
+    public URI address(String path) {
         return instance.configuration().baseUri().resolve(path);
     }
 
     /** A request to be completed. */
-    HttpRequest.Builder request(String path) {
+    public HttpRequest.Builder request(String path) {
         return HttpRequest.newBuilder(address(path)).timeout(Duration.ofSeconds(60));
     }
 
-    HttpResponse<byte[]> send(HttpRequest.Builder request) throws IOException, InterruptedException {
+    public HttpResponse<byte[]> send(HttpRequest.Builder request) throws IOException, InterruptedException {
         return client.send(request.build(), HttpResponse.BodyHandlers.ofByteArray());
     }
 
-    int port() {
+    public int port() {
         return instance.configuration().port();
     }
 
-    <T> T bean(Class<T> type) {
+    public <T> T bean(Class<T> type) {
         return CDI.current().select(type).get();
     }
 

@@ -20,15 +20,15 @@ import io.idempotent.StoreUnavailableException;
 import io.idempotent.TransactionLostException;
 
 /** One of each exception, made of words that must not reach an HTTP caller. */
-final class Samples {
-    static final String SECRET = "internal-secret";
+public final class Samples {
+    public static final String SECRET = "internal-secret";
 
     /** As the stand-in for what a serialiser threw has it. */
-    static final String SERIALISER = "org.example.SerialiserException, whose message is left out";
+    public static final String SERIALISER = "org.example.SerialiserException, whose message is left out";
 
     private Samples() {}
 
-    static Stream<IdempotencyException> all() {
+    public static Stream<IdempotencyException> all() {
         Duration delay = Duration.ofMillis(1001);
         return Stream.of(
                 new OperationInProgressException(SECRET, delay),
@@ -50,7 +50,7 @@ final class Samples {
     }
 
     /** That of its class, or of its rejection if it has no class of its own but a deprecated one. */
-    static String name(IdempotencyException exception) {
+    public static String name(IdempotencyException exception) {
         return exception.getClass().isAnnotationPresent(Deprecated.class) || exception instanceof KeyInvalidException
                 ? exception.refusal().name()
                 : exception.getClass().getSimpleName();

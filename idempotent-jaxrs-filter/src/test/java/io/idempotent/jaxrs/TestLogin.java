@@ -15,8 +15,8 @@ import jakarta.ws.rs.core.SecurityContext;
 /** Authenticates whom a test says: {@code X-Test-User: name role role}. */
 @Priority(Priorities.AUTHENTICATION)
 public class TestLogin implements ContainerRequestFilter {
-    static final String HEADER = "X-Test-User";
-    static final String NAMELESS = "nameless";
+    public static final String HEADER = "X-Test-User";
+    public static final String NAMELESS = "nameless";
 
     @Override
     public void filter(ContainerRequestContext request) {

@@ -15,7 +15,7 @@ import io.idempotent.spi.TenantResolver;
 /** The tenant that a test says, as an application knows it on the thread of a request. */
 @ApplicationScoped
 public class TestTenant implements TenantResolver {
-    static final String HEADER = "X-Test-Tenant";
+    public static final String HEADER = "X-Test-Tenant";
 
     private static final ThreadLocal<Optional<String>> PRESENT = ThreadLocal.withInitial(Optional::empty);
 

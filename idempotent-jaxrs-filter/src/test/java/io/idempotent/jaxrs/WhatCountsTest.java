@@ -14,6 +14,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 import io.idempotent.testing.Eventually;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -163,6 +164,7 @@ class WhatCountsTest extends OnServer {
     /** What the platform, or a handler of timeouts, sends meanwhile is not the method's response. */
     @ParameterizedTest
     @CsvSource({"suspended, 503", "handled, 202"})
+    @Tag("slow")
     void workThatOutlivesItsTimeout_isInProgressAndThenDone(String path, int timeout) throws Exception {
         long before = effects("counting");
         Counting.work = new CountDownLatch(1);
@@ -179,6 +181,7 @@ class WhatCountsTest extends OnServer {
     }
 
     @Test
+    @Tag("slow")
     void requestThatIsNeverResumed_endsWithTheMaximumHold() throws Exception {
         HttpResponse<byte[]> first = sent("forgotten", "forgotten");
         HttpResponse<byte[]> during = sent("forgotten", "forgotten");

@@ -26,7 +26,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** Starts on the tables and Redis values that a release left, and responds to retries as that release did. */
 class GoldenRecordsTest {
     static Stream<Arguments> installations() throws IOException {
-        return releasesOn(Store.H2, Store.REDIS);
+        return releasesOn(Store.H2);
+    }
+
+    static Stream<Arguments> installationsOnRedis() throws IOException {
+        return releasesOn(Store.REDIS);
     }
 
     static Stream<Arguments> installationsOnDatabaseServers() throws IOException {
@@ -43,6 +47,13 @@ class GoldenRecordsTest {
     @ParameterizedTest(name = "{0} on {1}")
     @MethodSource("installationsOnDatabaseServers")
     void recordsOnADatabaseServer_areReplayed(String release, Store store) throws Exception {
+        recordsOfARelease_areReplayed(release, store);
+    }
+
+    @Tag("slow")
+    @ParameterizedTest(name = "{0} on {1}")
+    @MethodSource("installationsOnRedis")
+    void recordsInRedisAlone_areReplayed(String release, Store store) throws Exception {
         recordsOfARelease_areReplayed(release, store);
     }
 

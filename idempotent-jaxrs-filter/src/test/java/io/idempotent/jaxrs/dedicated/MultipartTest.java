@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.jaxrs;
+package io.idempotent.jaxrs.dedicated;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -11,6 +11,11 @@ import java.nio.charset.StandardCharsets;
 import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.container.ContainerRequestFilter;
 
+import io.idempotent.jaxrs.OnServer;
+import io.idempotent.jaxrs.PartReaders;
+import io.idempotent.jaxrs.Readers;
+import io.idempotent.jaxrs.RunningServer;
+import io.idempotent.jaxrs.TestLogin;
 import io.idempotent.jaxrs.internal.request.KeyHeader;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;

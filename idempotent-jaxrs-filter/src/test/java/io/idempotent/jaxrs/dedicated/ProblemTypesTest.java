@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.jaxrs;
+package io.idempotent.jaxrs.dedicated;
 
 import java.io.StringReader;
 import java.net.http.HttpRequest;
@@ -10,6 +10,8 @@ import java.util.Map;
 import jakarta.json.Json;
 
 import io.idempotent.Refusal;
+import io.idempotent.jaxrs.Refusing;
+import io.idempotent.jaxrs.RunningServer;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.jaxrs;
+package io.idempotent.jaxrs.dedicated;
 
 import java.net.URI;
 import java.net.http.HttpRequest;
@@ -25,6 +25,8 @@ import io.idempotent.IdempotencyContext;
 import io.idempotent.Idempotent;
 import io.idempotent.KeyType;
 import io.idempotent.WhenSucceeded;
+import io.idempotent.jaxrs.OnServer;
+import io.idempotent.jaxrs.RunningServer;
 import io.idempotent.jaxrs.testing.Database;
 import io.idempotent.testing.LogBook;
 import io.idempotent.testing.RedisProcess;

@@ -1,11 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.jaxrs;
+package io.idempotent.jaxrs.dedicated;
 
 import java.net.http.HttpResponse;
 import java.util.Map;
 import java.util.concurrent.Callable;
 
+import io.idempotent.jaxrs.IdempotencyExceptionMapper;
+import io.idempotent.jaxrs.IdempotencyFeature;
+import io.idempotent.jaxrs.Later;
+import io.idempotent.jaxrs.OnServer;
+import io.idempotent.jaxrs.Registration;
+import io.idempotent.jaxrs.RunningServer;
+import io.idempotent.jaxrs.TestLogin;
 import io.idempotent.jaxrs.internal.request.KeyHeader;
 import org.junit.jupiter.api.Test;
 

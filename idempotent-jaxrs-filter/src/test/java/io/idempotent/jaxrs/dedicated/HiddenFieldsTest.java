@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.jaxrs;
+package io.idempotent.jaxrs.dedicated;
 
 import java.io.IOException;
 import java.io.OutputStream;
@@ -56,6 +56,10 @@ import io.idempotent.Durability;
 import io.idempotent.Idempotent;
 import io.idempotent.KeyType;
 import io.idempotent.Recovery;
+import io.idempotent.jaxrs.Bodies;
+import io.idempotent.jaxrs.OnServer;
+import io.idempotent.jaxrs.RunningServer;
+import io.idempotent.jaxrs.TestLogin;
 import io.idempotent.testing.Eventually;
 import io.idempotent.testing.RedisProcess;
 import org.junit.jupiter.api.AfterAll;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.jaxrs;
+package io.idempotent.jaxrs.dedicated;
 
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -27,6 +27,8 @@ import io.idempotent.IdempotencyContext;
 import io.idempotent.Idempotent;
 import io.idempotent.KeyType;
 import io.idempotent.Recovery;
+import io.idempotent.jaxrs.OnServer;
+import io.idempotent.jaxrs.RunningServer;
 import io.idempotent.testing.RedisProcess;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.jaxrs;
+package io.idempotent.jaxrs.dedicated;
 
 import java.net.http.HttpResponse;
 
@@ -8,6 +8,9 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.ext.ExceptionMapper;
 
 import io.idempotent.IdempotencyException;
+import io.idempotent.jaxrs.IdempotencyExceptionMapper;
+import io.idempotent.jaxrs.Refusing;
+import io.idempotent.jaxrs.RunningServer;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;

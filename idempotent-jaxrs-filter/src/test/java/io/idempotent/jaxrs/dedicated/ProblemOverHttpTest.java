@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.jaxrs;
+package io.idempotent.jaxrs.dedicated;
 
 import java.io.StringReader;
 import java.net.http.HttpResponse;
@@ -10,6 +10,11 @@ import jakarta.json.Json;
 import jakarta.json.JsonObject;
 
 import io.idempotent.Refusal;
+import io.idempotent.jaxrs.IdempotencyExceptionMapper;
+import io.idempotent.jaxrs.LogOf;
+import io.idempotent.jaxrs.Refusing;
+import io.idempotent.jaxrs.RunningServer;
+import io.idempotent.jaxrs.Samples;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.jaxrs;
+package io.idempotent.jaxrs.dedicated;
 
 import java.net.http.HttpResponse;
 
@@ -14,6 +14,10 @@ import jakarta.ws.rs.Produces;
 
 import io.idempotent.Idempotent;
 import io.idempotent.KeyType;
+import io.idempotent.jaxrs.OnServer;
+import io.idempotent.jaxrs.RequestComparison;
+import io.idempotent.jaxrs.RunningServer;
+import io.idempotent.jaxrs.TestLogin;
 import io.idempotent.jaxrs.testing.Database;
 import io.idempotent.testing.RedisProcess;
 import org.junit.jupiter.api.AfterAll;

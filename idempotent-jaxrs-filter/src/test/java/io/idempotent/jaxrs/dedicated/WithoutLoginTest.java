@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.jaxrs;
+package io.idempotent.jaxrs.dedicated;
 
 import java.io.StringReader;
 import java.net.http.HttpRequest;
@@ -9,6 +9,13 @@ import java.util.Map;
 
 import jakarta.json.Json;
 
+import io.idempotent.jaxrs.Deliveries;
+import io.idempotent.jaxrs.Later;
+import io.idempotent.jaxrs.OnServer;
+import io.idempotent.jaxrs.RunningServer;
+import io.idempotent.jaxrs.TestLogin;
+import io.idempotent.jaxrs.TokenResource;
+import io.idempotent.jaxrs.TokenUser;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;

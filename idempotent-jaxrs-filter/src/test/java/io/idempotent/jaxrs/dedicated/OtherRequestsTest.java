@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.jaxrs;
+package io.idempotent.jaxrs.dedicated;
 
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -21,6 +21,12 @@ import jakarta.ws.rs.Produces;
 
 import io.idempotent.Idempotent;
 import io.idempotent.KeyType;
+import io.idempotent.jaxrs.LogOf;
+import io.idempotent.jaxrs.OnServer;
+import io.idempotent.jaxrs.RequestComparison;
+import io.idempotent.jaxrs.RunningServer;
+import io.idempotent.jaxrs.TestLogin;
+import io.idempotent.jaxrs.TestTenant;
 import io.idempotent.testing.RedisProcess;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.jaxrs;
+package io.idempotent.jaxrs.dedicated;
 
 import java.lang.annotation.Annotation;
 import java.net.http.HttpResponse;
@@ -21,6 +21,11 @@ import jakarta.ws.rs.core.Response;
 
 import io.idempotent.Idempotent;
 import io.idempotent.KeyType;
+import io.idempotent.jaxrs.Bodies;
+import io.idempotent.jaxrs.Company;
+import io.idempotent.jaxrs.OnServer;
+import io.idempotent.jaxrs.RunningServer;
+import io.idempotent.jaxrs.TestLogin;
 import io.idempotent.testing.RedisProcess;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;

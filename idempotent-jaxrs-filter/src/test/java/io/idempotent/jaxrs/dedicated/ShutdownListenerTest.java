@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.jaxrs;
+package io.idempotent.jaxrs.dedicated;
 
 import java.net.http.HttpRequest;
 import java.util.List;
@@ -10,6 +10,11 @@ import java.util.Set;
 import jakarta.ws.rs.SeBootstrap;
 import jakarta.ws.rs.core.Application;
 
+import io.idempotent.jaxrs.IdempotencyFeature;
+import io.idempotent.jaxrs.Later;
+import io.idempotent.jaxrs.OnServer;
+import io.idempotent.jaxrs.RunningServer;
+import io.idempotent.jaxrs.TestLogin;
 import io.idempotent.jaxrs.internal.request.KeyHeader;
 import io.idempotent.testing.LogBook;
 import org.junit.jupiter.api.Tag;

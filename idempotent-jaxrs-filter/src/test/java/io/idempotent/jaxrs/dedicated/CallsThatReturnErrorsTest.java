@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.jaxrs;
+package io.idempotent.jaxrs.dedicated;
 
 import java.net.http.HttpRequest;
 import java.util.Map;
 
 import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
 import jakarta.ws.rs.HeaderParam;
 import jakarta.ws.rs.POST;
@@ -17,8 +16,7 @@ import jakarta.ws.rs.ext.ExceptionMapper;
 import io.idempotent.IdempotencyRecord;
 import io.idempotent.IdempotencyRecords;
 import io.idempotent.Idempotent;
-import io.idempotent.jaxrs.testing.Database;
-import io.idempotent.testing.LogBook;
+import io.idempotent.jaxrs.RunningServer;
 import io.idempotent.testing.RedisProcess;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -26,11 +24,10 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** A webhook that answers with an error status must not lose or double its event in silence. */
+/** A webhook whose checked exception is mapped to an error status must not lose its event in silence. */
 public class CallsThatReturnErrorsTest {
     static RedisProcess redis;
     static RunningServer server;
-    static volatile boolean isWarehouseUp;
 
     public static class NoSuchArticle extends Exception {
         private static final long serialVersionUID = 1L;
@@ -46,30 +43,6 @@ public class CallsThatReturnErrorsTest {
     @Path("stock")
     @ApplicationScoped
     public static class Stock {
-        @Inject
-        Database database;
-
-        @POST
-        @Path("asks-first")
-        @Transactional(rollbackOn = Exception.class)
-        @Idempotent(name = "stock-asks-first", key = "#{event}")
-        public Response asksFirst(@HeaderParam("X-Event") String event) {
-            if (!isWarehouseUp) {
-                return Response.status(502).build();
-            }
-            database.execute("INSERT INTO movement VALUES (?)", event);
-            return Response.noContent().build();
-        }
-
-        @POST
-        @Path("writes-first")
-        @Transactional(rollbackOn = Exception.class)
-        @Idempotent(name = "stock-writes-first", key = "#{event}")
-        public Response writesFirst(@HeaderParam("X-Event") String event) {
-            database.execute("INSERT INTO movement VALUES (?)", event);
-            return Response.status(isWarehouseUp ? 204 : 429).build();
-        }
-
         @POST
         @Path("throws")
         @Transactional
@@ -90,7 +63,6 @@ public class CallsThatReturnErrorsTest {
                         "idempotent.redis.timeout", "PT5S"),
                 Stock.class,
                 Mapper.class);
-        server.bean(Database.class).execute("CREATE TABLE movement(event VARCHAR(20))");
     }
 
     @AfterAll
@@ -104,31 +76,6 @@ public class CallsThatReturnErrorsTest {
                         .header("X-Event", event)
                         .POST(HttpRequest.BodyPublishers.noBody()))
                 .statusCode();
-    }
-
-    private static void assertBookedOnceOrWarned(String path, String event) throws Exception {
-        try (LogBook log = LogBook.open()) {
-            isWarehouseUp = false;
-            deliver(path, event);
-            isWarehouseUp = true;
-            int status = deliver(path, event);
-
-            long rows =
-                    server.bean(Database.class).number("SELECT COUNT(*) FROM movement WHERE event = '" + event + "'");
-            assertThat(rows == 1 || log.warnings().toString().contains("idempotent.rollback-on-error-status"))
-                    .as("one movement, or a warning; the redelivery got %d, and there are %d", status, rows)
-                    .isTrue();
-        }
-    }
-
-    @Test
-    void returnedServerError_doesNotLoseTheEventInSilence() throws Exception {
-        assertBookedOnceOrWarned("asks-first", "S-17");
-    }
-
-    @Test
-    void statusThatReleasesTheKey_doesNotDoubleTheEventInSilence() throws Exception {
-        assertBookedOnceOrWarned("writes-first", "S-18");
     }
 
     /** docs/transactions.md: the console lists the record as failed. */

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.jaxrs;
+package io.idempotent.jaxrs.dedicated;
 
 import java.io.OutputStream;
 import java.net.InetAddress;
@@ -16,6 +16,11 @@ import java.util.Map;
 import java.util.Optional;
 
 import io.idempotent.internal.cdi.IdempotencyRuntime;
+import io.idempotent.jaxrs.OnServer;
+import io.idempotent.jaxrs.RunningServer;
+import io.idempotent.jaxrs.TestLogin;
+import io.idempotent.jaxrs.TokenResource;
+import io.idempotent.jaxrs.TokenUser;
 import io.idempotent.jaxrs.internal.request.KeyHeader;
 import io.idempotent.jaxrs.internal.token.TokenFormat;
 import io.idempotent.testing.Eventually;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.jaxrs;
+package io.idempotent.jaxrs.dedicated;
 
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -11,6 +11,12 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 
 import com.shop.Payroll;
+import io.idempotent.jaxrs.Bodies;
+import io.idempotent.jaxrs.LogOf;
+import io.idempotent.jaxrs.OnServer;
+import io.idempotent.jaxrs.RightsDesk;
+import io.idempotent.jaxrs.RunningServer;
+import io.idempotent.jaxrs.TestLogin;
 import io.idempotent.testing.Eventually;
 import net.gateway.Filters;
 import org.junit.jupiter.api.AfterAll;

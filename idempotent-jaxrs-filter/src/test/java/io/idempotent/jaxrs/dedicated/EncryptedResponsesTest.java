@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.jaxrs;
+package io.idempotent.jaxrs.dedicated;
 
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -11,6 +11,11 @@ import java.nio.file.Path;
 import java.util.Map;
 import javax.tools.ToolProvider;
 
+import io.idempotent.jaxrs.Deliveries;
+import io.idempotent.jaxrs.OnServer;
+import io.idempotent.jaxrs.RunningServer;
+import io.idempotent.jaxrs.TestLogin;
+import io.idempotent.jaxrs.Types;
 import io.idempotent.jaxrs.testing.Database;
 import io.idempotent.testing.RedisProcess;
 import org.junit.jupiter.api.Tag;

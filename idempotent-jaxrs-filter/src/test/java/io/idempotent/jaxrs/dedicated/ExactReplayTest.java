@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.jaxrs;
+package io.idempotent.jaxrs.dedicated;
 
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -20,6 +20,12 @@ import io.idempotent.it.hidden.Disturbances;
 import io.idempotent.it.hidden.HiddenFieldCases;
 import io.idempotent.it.hidden.Hiders;
 import io.idempotent.it.hidden.Hirings;
+import io.idempotent.jaxrs.Cuts;
+import io.idempotent.jaxrs.LogOf;
+import io.idempotent.jaxrs.OnServer;
+import io.idempotent.jaxrs.Receipts;
+import io.idempotent.jaxrs.RunningServer;
+import io.idempotent.jaxrs.TestLogin;
 import io.idempotent.jaxrs.testing.Database;
 import io.idempotent.testing.Eventually;
 import io.idempotent.testing.RedisProcess;
@@ -50,7 +56,9 @@ class ExactReplayTest implements HiddenFieldCases.Client {
     private RunningServer server;
     private Database database;
 
+    /** RESTEasy runs every case, and so needs no sample. */
     @Test
+    @Tag("one-runtime")
     void duplicate_getsWhatTheRuleSays() {
         assertThat(HiddenFieldCases.cases(11)).flatMap(cases::breaches).isEmpty();
     }

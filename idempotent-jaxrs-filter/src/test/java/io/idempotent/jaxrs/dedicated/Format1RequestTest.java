@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.jaxrs;
+package io.idempotent.jaxrs.dedicated;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -28,6 +28,9 @@ import jakarta.ws.rs.container.ContainerRequestFilter;
 
 import io.idempotent.Idempotent;
 import io.idempotent.KeyType;
+import io.idempotent.jaxrs.OnServer;
+import io.idempotent.jaxrs.RunningServer;
+import io.idempotent.jaxrs.TestLogin;
 import io.idempotent.jaxrs.testing.Database;
 import io.idempotent.testing.RedisProcess;
 import org.junit.jupiter.api.AfterAll;
