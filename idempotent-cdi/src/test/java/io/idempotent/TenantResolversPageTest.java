@@ -26,6 +26,7 @@ import org.eclipse.persistence.annotations.Multitenant;
 import org.hibernate.cfg.Configuration;
 import org.hibernate.context.spi.CurrentTenantIdentifierResolver;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,6 +34,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** The resolvers that {@code docs/multi-tenancy.md} links to. */
+@Tag("slow")
 class TenantResolversPageTest {
     private static Page.Application types;
 

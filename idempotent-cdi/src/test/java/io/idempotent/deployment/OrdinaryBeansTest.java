@@ -32,11 +32,13 @@ import jakarta.jms.MessageListener;
 import io.idempotent.Idempotent;
 import io.idempotent.calls.BaseOfAnotherPackage;
 import io.idempotent.testing.Application;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** What ordinary applications do with beans: each way is intercepted, or rejected with its place and a remedy. */
+@Tag("slow")
 class OrdinaryBeansTest {
     private static final String PLACE = OrdinaryBeansTest.class.getName() + "$";
 

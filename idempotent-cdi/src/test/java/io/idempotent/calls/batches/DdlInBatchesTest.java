@@ -23,6 +23,7 @@ import io.idempotent.testing.Eventually;
 import io.idempotent.testing.LogBook;
 import io.idempotent.testing.OnDatabases;
 import io.idempotent.testing.TestDatabase;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.AfterParameterizedClassInvocation;
 import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
@@ -38,6 +39,7 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 /** DDL in an item commits the claims of its whole batch, which then no longer show a rollback. */
 @OnDatabases({TestDatabase.H2, TestDatabase.MARIADB, TestDatabase.HSQLDB})
+@Tag("slow")
 class DdlInBatchesTest {
     private static Application application;
 

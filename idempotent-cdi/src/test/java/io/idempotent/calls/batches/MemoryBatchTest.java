@@ -7,11 +7,13 @@ import io.idempotent.testkit.Deliveries;
 import io.idempotent.testkit.TestRecords;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Batches in an application's own tests. */
+@Tag("slow")
 class MemoryBatchTest extends CallResultsContract {
     @BeforeAll
     void start() {

@@ -6,12 +6,14 @@ import io.idempotent.Durability;
 import io.idempotent.calls.OnStore;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** Batches beside single calls that go through Redis. */
+@Tag("slow")
 class TieredBatchTest extends CallResultsContract {
     private OnStore.Deployed deployed;
 

@@ -28,6 +28,7 @@ import io.idempotent.Idempotent;
 import io.idempotent.calls.Ledger;
 import io.idempotent.internal.cdi.OutsideInterceptor;
 import io.idempotent.testing.Application;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -55,6 +56,7 @@ class PlacementTest {
 
     @ParameterizedTest
     @MethodSource("placements")
+    @Tag("slow")
     void annotationInAnyPlace_isIntercepted(Class<? extends Placements.Counting> type) {
         try (Application application = Application.start(MEMORY, type)) {
             Placements.Counting bean = application.bean(type);

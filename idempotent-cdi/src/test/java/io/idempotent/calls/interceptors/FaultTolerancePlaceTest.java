@@ -25,6 +25,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** {@code @Retry} in other places than its own: what the documentation says of {@code mp.fault.tolerance.interceptor.priority}. */
+@Tag("slow")
 class FaultTolerancePlaceTest {
     private static final String ORDER = UUID.randomUUID().toString();
 

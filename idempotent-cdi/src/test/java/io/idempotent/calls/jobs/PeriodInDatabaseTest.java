@@ -32,6 +32,7 @@ import io.idempotent.testing.Eventually;
 import io.idempotent.testing.OnDatabases;
 import io.idempotent.testing.OtherThread;
 import io.idempotent.testing.TestDatabase;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.AfterParameterizedClassInvocation;
@@ -46,6 +47,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 /** A job reuses one row. It claims the row in a caller's transaction, and reserves it otherwise. */
 @OnDatabases({TestDatabase.H2, TestDatabase.POSTGRESQL, TestDatabase.MARIADB, TestDatabase.HSQLDB})
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
 class PeriodInDatabaseTest {
 
     private static final long SPACING = Duration.ofHours(1).minusSeconds(15).toMillis();

@@ -39,6 +39,7 @@ import io.idempotent.testing.RedisProcess;
 import io.idempotent.testing.TestDatabase;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.AfterParameterizedClassInvocation;
@@ -51,6 +52,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 /** The recipes of {@code docs/how-to/scheduled-jobs.md}, on two nodes whose timers go off at the same moment. */
 @OnDatabases
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
 public class ScheduledJobsTest {
     private static final int TICKS = 60;
 

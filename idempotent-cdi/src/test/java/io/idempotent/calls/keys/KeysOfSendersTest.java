@@ -27,12 +27,14 @@ import io.idempotent.KeyPart;
 import io.idempotent.calls.OnStore;
 import io.idempotent.testing.LogBook;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /** Keys as senders and parsers make them: one event has one key, and two events never have. */
+@Tag("slow")
 public class KeysOfSendersTest {
     private static final AtomicInteger RUNS = new AtomicInteger();
     private static final Jsonb JSON = JsonbBuilder.create();

@@ -21,6 +21,7 @@ import io.idempotent.testing.JtaServer;
 import io.idempotent.testing.LogBook;
 import io.idempotent.testing.TestDatabase;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -140,6 +141,7 @@ class NextReleaseTest {
     }
 
     @Test
+    @Tag("slow")
     void operationThatWasGivenAName_isWarnedOf() {
         release(Unnamed.class, desk -> desk.book(ID));
 
@@ -150,6 +152,7 @@ class NextReleaseTest {
     }
 
     @Test
+    @Tag("slow")
     void operationThatLostItsName_isWarnedOf_untilItsRecordsExpire() {
         release(Named.class, desk -> desk.book(ID));
 
@@ -164,6 +167,7 @@ class NextReleaseTest {
     }
 
     @Test
+    @Tag("slow")
     void warning_canBeSuppressedForOneOperationOrForAll() {
         release(Unnamed.class, desk -> desk.book(ID));
         release(Named.class, desk -> desk.book(ID));
@@ -176,6 +180,7 @@ class NextReleaseTest {
     }
 
     @Test
+    @Tag("slow")
     void programmaticOperationsAndSecrets_raiseNoAlarm() {
         release(Named.class, "", application -> {
             for (String name : List.of("import", "orders#import", "shop.orders#import")) {
@@ -193,6 +198,7 @@ class NextReleaseTest {
     }
 
     @Test
+    @Tag("slow")
     void operationThatWasGivenItsOldName_knowsItsCalls() {
         release(Unnamed.class, desk -> desk.book(ID));
         assertThat(release(NamedAsBefore.class, desk -> desk.book(ID))).isEmpty();
@@ -200,6 +206,7 @@ class NextReleaseTest {
     }
 
     @Test
+    @Tag("slow")
     void idThatBecameAUuid_isTheSameKey_ifItCountsByItsText() {
         release(Named.class, desk -> desk.book(ID));
         release(ByUuid.class, desk -> desk.book(UUID.fromString(ID)));
@@ -207,6 +214,7 @@ class NextReleaseTest {
     }
 
     @Test
+    @Tag("slow")
     void payloadThatIsComparedFromNowOn_doesNotRejectEarlierEvents() {
         release(Named.class, desk -> desk.book(ID));
         release(Comparing.class, desk -> desk.book(ID, new Payment("O-1", BigDecimal.TEN)));
@@ -214,6 +222,7 @@ class NextReleaseTest {
     }
 
     @Test
+    @Tag("slow")
     void payloadWithANewComponentThatIsEmpty_isTheSamePayload() {
         release(Comparing.class, desk -> desk.book(ID, new Payment("O-1", BigDecimal.TEN)));
         release(Comparing.class, desk -> desk.book(ID, new PaymentWithANote("O-1", BigDecimal.TEN, null)));
@@ -221,6 +230,7 @@ class NextReleaseTest {
     }
 
     @Test
+    @Tag("slow")
     void payloadWithItsComponentsInAnotherOrder_isTheSamePayload() {
         release(Comparing.class, desk -> desk.book(ID, new Payment("O-1", BigDecimal.TEN)));
         release(Comparing.class, desk -> desk.book(ID, new PaymentReordered(BigDecimal.TEN, "O-1")));

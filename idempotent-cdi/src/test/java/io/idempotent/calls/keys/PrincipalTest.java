@@ -20,6 +20,7 @@ import io.idempotent.spi.Attempts;
 import io.idempotent.spi.PrincipalResolver;
 import io.idempotent.testing.Application;
 import io.idempotent.testing.LogBook;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -92,6 +93,7 @@ class PrincipalTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"anonymous", "ANONYMOUS", "UNAUTHENTICATED", "<ANONYMOUS>", ""})
+    @Tag("slow")
     void containersPrincipal_isAskedWhereThereIsNoResolver(String nobody) {
         try (Application application = Application.start(IN_MEMORY, Own.class, Server.class)) {
             Own own = application.bean(Own.class);

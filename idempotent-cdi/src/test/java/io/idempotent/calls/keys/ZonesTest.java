@@ -29,12 +29,14 @@ import io.idempotent.testing.Application;
 import io.idempotent.testing.OtherThread;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /** Nodes in other time zones, before and after a change to summer time, have one idea of a key and of a lease. */
+@Tag("slow")
 class ZonesTest {
     private static final List<String> ZONES = List.of("Asia/Shanghai", "America/St_Johns", "Pacific/Apia", "UTC");
 

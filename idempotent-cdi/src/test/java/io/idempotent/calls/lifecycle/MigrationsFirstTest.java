@@ -33,6 +33,7 @@ import io.idempotent.internal.sql.schema.Schema;
 import io.idempotent.spi.Monitoring;
 import io.idempotent.spi.Monitoring.State;
 import io.idempotent.testing.Application;
+import io.idempotent.testing.DatabaseSource;
 import io.idempotent.testing.Eventually;
 import io.idempotent.testing.JtaServer;
 import io.idempotent.testing.LogBook;
@@ -40,7 +41,6 @@ import io.idempotent.testing.TestDatabase;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -167,7 +167,7 @@ class MigrationsFirstTest {
 
     @Tag("databases")
     @ParameterizedTest
-    @CsvSource({"H2, none", "POSTGRESQL, validate", "MARIADB, validate"})
+    @DatabaseSource({"H2, none", "POSTGRESQL, validate", "MARIADB, validate"})
     void missingTables_areLoggedWithoutACall_andRejectCalls_untilTheyExist(TestDatabase database, String mode)
             throws Exception {
         String url = database.newUrl();

@@ -18,11 +18,11 @@ import jakarta.transaction.Transactional;
 
 import io.idempotent.Idempotent;
 import io.idempotent.testing.Application;
+import io.idempotent.testing.DatabaseSource;
 import io.idempotent.testing.JtaServer;
 import io.idempotent.testing.TestDatabase;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
@@ -62,7 +62,7 @@ class StartTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"H2", "POSTGRESQL", "MARIADB"})
+    @DatabaseSource({"H2", "POSTGRESQL", "MARIADB"})
     void firstCallInTheTransactionOfAnEarlierBean_runsOnce_withAndWithoutTables(TestDatabase database) {
         String url = database.newUrl();
         try (Application first = start(database, url, Seeds.class, Early.class)) {
@@ -75,7 +75,7 @@ class StartTest {
 
     /** A start that waited for a lock on the table would make all calls of the other nodes queue behind it. */
     @ParameterizedTest
-    @EnumSource(names = {"H2", "POSTGRESQL", "MARIADB"})
+    @DatabaseSource({"H2", "POSTGRESQL", "MARIADB"})
     void node_startsWhileAnotherOneHasWrittenARow(TestDatabase database) throws Exception {
         String url = database.newUrl();
         start(database, url, Seeds.class, Early.class).close();

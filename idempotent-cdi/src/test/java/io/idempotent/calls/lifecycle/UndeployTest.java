@@ -37,6 +37,7 @@ import io.idempotent.testing.Eventually;
 import io.idempotent.testing.LogBook;
 import io.idempotent.testing.OtherThread;
 import io.idempotent.testing.RedisProcess;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -107,6 +108,7 @@ class UndeployTest {
 
     @ParameterizedTest
     @CsvSource({"1.0, PT1M", "1.1, ''"})
+    @Tag("slow")
     void shutdown_waitsForRunningCalls(String defaults, String timeout) throws Exception {
         CompletableFuture<Receipt> outcome = new CompletableFuture<>();
         CompletableFuture<Receipt> result;
@@ -232,6 +234,7 @@ class UndeployTest {
 
     @Test
     @SuppressWarnings("try") // The application is there to be closed.
+    @Tag("slow")
     void callsWhileTheApplicationStartsAndStops_areDeduplicated_andLeaveNoThread() throws Exception {
         Set<Thread> before = ours();
         try (OnRedis on = OnRedis.start(Map.of("idempotent.datasource", "default"), Shutter.class, Keeper.class)) {

@@ -13,11 +13,13 @@ import jakarta.transaction.Transactional;
 
 import io.idempotent.Idempotent;
 import io.idempotent.calls.OnStore;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** What services return before anybody thinks of this library. A duplicate gets the same. */
+@Tag("slow")
 public class OrdinaryResultsTest {
 
     public record Line(String article, BigDecimal price) {}

@@ -16,6 +16,7 @@ import io.idempotent.ResultNotStorableException;
 import io.idempotent.calls.Ledger;
 import io.idempotent.calls.OnStore;
 import io.idempotent.testing.RedisProcess;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -27,6 +28,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 /** A duplicate gets what the first caller got, or is rejected: never nulls, and never what was meant for one caller. */
 @ParameterizedClass
 @EnumSource(OnStore.class)
+@Tag("slow")
 class ResultKindsTest {
     @Parameter
     OnStore store;

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.List;
 
 import io.idempotent.calls.scenarios.ChaosRun.Guard;
+import io.idempotent.testing.DatabaseSource;
 import io.idempotent.testing.Soak;
 import io.idempotent.testing.TestDatabase;
 import org.junit.jupiter.api.Tag;
@@ -25,7 +26,7 @@ class ChaosTest {
     private static final int MOST_TRIES = 40;
 
     @ParameterizedTest
-    @EnumSource(names = {"H2", "POSTGRESQL", "MARIADB"})
+    @DatabaseSource({"H2", "POSTGRESQL", "MARIADB"})
     void everyEvent_isBookedOnce(TestDatabase database) throws Exception {
         assertThat(violations(database, LENGTH, Guard.SOUND)).isEmpty();
     }

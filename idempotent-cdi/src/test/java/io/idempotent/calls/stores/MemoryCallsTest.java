@@ -5,7 +5,9 @@ package io.idempotent.calls.stores;
 import java.util.Map;
 
 import io.idempotent.testing.Application;
+import org.junit.jupiter.api.Tag;
 
+@Tag("slow")
 class MemoryCallsTest extends IdempotentCallsContract {
     @Override
     Application start(Class<?>... beans) {

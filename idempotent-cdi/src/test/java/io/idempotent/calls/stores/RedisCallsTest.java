@@ -7,8 +7,10 @@ import java.util.Map;
 import io.idempotent.testing.Application;
 import io.idempotent.testing.RedisProcess;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 
 /** Redis alone. */
+@Tag("slow")
 class RedisCallsTest extends IdempotentCallsContract {
     private final RedisProcess redis = RedisProcess.started();
 

@@ -14,11 +14,13 @@ import io.idempotent.calls.Receipt;
 import io.idempotent.testing.Eventually;
 import io.idempotent.testing.RedisProcess;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** How long an outcome is remembered: by the database as the operation says, by Redis for less, by nobody after a purge. */
+@Tag("slow")
 class RetentionTest {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 

@@ -8,13 +8,13 @@ import io.idempotent.calls.Desk;
 import io.idempotent.calls.Ledger;
 import io.idempotent.calls.Steps;
 import io.idempotent.testing.Application;
+import io.idempotent.testing.DatabaseSource;
 import io.idempotent.testing.JtaServer;
 import io.idempotent.testing.RedisProcess;
 import io.idempotent.testing.TestDatabase;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -50,7 +50,7 @@ class SharedRedisTest {
     /** The row that tells databases apart is the same in both. */
     @Tag("databases")
     @ParameterizedTest
-    @EnumSource(names = {"H2", "POSTGRESQL", "MARIADB"})
+    @DatabaseSource({"H2", "POSTGRESQL", "MARIADB"})
     void databaseAndItsCopy_neverReplayForEachOther(TestDatabase database) throws Exception {
         String copy = database.newUrl();
         try (RedisProcess redis = RedisProcess.started();

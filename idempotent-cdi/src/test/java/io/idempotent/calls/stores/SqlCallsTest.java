@@ -12,7 +12,7 @@ import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
 import org.junit.jupiter.params.Parameter;
 
 /** The database alone. */
-@OnDatabases(fast = {TestDatabase.H2, TestDatabase.POSTGRESQL})
+@OnDatabases
 class SqlCallsTest extends IdempotentCallsContract {
 
     @Parameter

@@ -7,10 +7,12 @@ import java.util.Map;
 import io.idempotent.testing.Application;
 import io.idempotent.testing.OnDatabases;
 import io.idempotent.testing.RedisProcess;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.AfterParameterizedClassInvocation;
 
 /** Redis in front of the database. */
 @OnDatabases
+@Tag("slow")
 class TieredCallsTest extends SqlCallsTest {
 
     private RedisProcess redis;

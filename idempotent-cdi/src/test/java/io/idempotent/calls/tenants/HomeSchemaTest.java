@@ -17,6 +17,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import io.idempotent.StoreUnavailableException;
 import io.idempotent.spi.Monitoring;
 import io.idempotent.testing.Application;
+import io.idempotent.testing.DatabaseSource;
 import io.idempotent.testing.Eventually;
 import io.idempotent.testing.JtaServer;
 import io.idempotent.testing.LogBook;
@@ -26,7 +27,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 import static io.idempotent.testing.RoutedTenants.as;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -87,7 +87,7 @@ class HomeSchemaTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"H2", "POSTGRESQL", "MARIADB", "DERBY", "HSQLDB"})
+    @DatabaseSource({"H2", "POSTGRESQL", "MARIADB", "DERBY", "HSQLDB"})
     void setting_namesTheSchemaOfTablesAndStatements(TestDatabase kind) throws Exception {
         String home = "home" + UUID.randomUUID().toString().replace("-", "");
         create(kind, home);
@@ -105,6 +105,7 @@ class HomeSchemaTest {
     }
 
     @Test
+    @Tag("postgresql")
     void settingWithoutSuchASchema_isReported_andRunsNoCall() throws Exception {
         create(TestDatabase.H2);
 
@@ -125,6 +126,7 @@ class HomeSchemaTest {
     }
 
     @Test
+    @Tag("postgresql")
     void settingThatHidesRecords_isReported() throws Exception {
         create(TestDatabase.H2, "other");
         start(null, Map.of()).close();
@@ -136,6 +138,7 @@ class HomeSchemaTest {
     }
 
     @Test
+    @Tag("postgresql")
     void onlySchemaWithTables_isUsed_whereverAConnectionWasLeftAtStartup() throws Exception {
         create(TestDatabase.POSTGRESQL, "\"Home-1\"", "north");
         try (Application application = start("Home-1", Map.of(), RoutedTenants.Resolver.class)) {
@@ -153,6 +156,7 @@ class HomeSchemaTest {
     }
 
     @Test
+    @Tag("postgresql")
     void severalSchemasWithTables_keepTheirRecords_andWarnUntilTheSettingDecides() throws Exception {
         create(TestDatabase.POSTGRESQL, "north", "south");
         for (String schema : List.of("north", "south")) {
@@ -178,6 +182,7 @@ class HomeSchemaTest {
     }
 
     @Test
+    @Tag("postgresql")
     void severalSchemasWithTables_keepTheirRecords_withTenantDatabases() throws Exception {
         create(TestDatabase.H2, "north", "south");
         List<String> schemas = List.of("NORTH", "SOUTH");
@@ -197,6 +202,7 @@ class HomeSchemaTest {
     }
 
     @Test
+    @Tag("postgresql")
     void schemaOfTheFirstDatabase_isNotNamedInASecondOne() {
         RoutedTenants tenants = new RoutedTenants();
         String north = TestDatabase.POSTGRESQL.newUrl();

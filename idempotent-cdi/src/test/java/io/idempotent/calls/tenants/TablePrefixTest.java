@@ -24,6 +24,7 @@ import io.idempotent.Recovery;
 import io.idempotent.internal.settings.TablePrefix;
 import io.idempotent.internal.sql.TableNames;
 import io.idempotent.testing.Application;
+import io.idempotent.testing.DatabaseSource;
 import io.idempotent.testing.JtaServer;
 import io.idempotent.testing.LogBook;
 import io.idempotent.testing.RedisProcess;
@@ -34,7 +35,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 import static io.idempotent.testing.RoutedTenants.as;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -116,6 +116,7 @@ class TablePrefixTest {
     }
 
     @Test
+    @Tag("postgresql")
     void applicationsInOneSchemaAndRedis_shareNoRecordsOrNumbers() {
         try (RedisProcess redis = RedisProcess.started()) {
             Map<String, String> settings = new HashMap<>(SUPPRESSED);
@@ -138,6 +139,7 @@ class TablePrefixTest {
     }
 
     @Test
+    @Tag("postgresql")
     void invalidPrefix_failsStartup_andCreatesNoTable() throws SQLException {
         assertThatThrownBy(() -> pay("a; DROP TABLE b", Map.of(), "never"))
                 .hasStackTraceContaining("IDEMPOTENT-201 setting " + TablePrefix.SETTING);
@@ -146,6 +148,7 @@ class TablePrefixTest {
     }
 
     @Test
+    @Tag("postgresql")
     void changedPrefix_warnsOfTheHiddenRecords() {
         pay("old_", Map.of(), "first");
 
@@ -156,6 +159,7 @@ class TablePrefixTest {
     }
 
     @Test
+    @Tag("postgresql")
     void secondApplication_getsNoWarning_orSuppressesIt() {
         start("first_", Map.of(), Shop.class).close();
         try (Application second = start("second_", Map.of(), Shop.class)) {
@@ -168,6 +172,7 @@ class TablePrefixTest {
     }
 
     @Test
+    @Tag("postgresql")
     void testKit_changesOnlyTheApplicationsOwnTables() {
         pay("", Map.of(), "other");
         try (Application application = start("shop_", SUPPRESSED, Shop.class)) {
@@ -181,6 +186,7 @@ class TablePrefixTest {
     }
 
     @Test
+    @Tag("postgresql")
     void renamedTablesOfTheFirstRelease_keepTheirRecords_andAreMigrated() throws SQLException {
         execute("RUNSCRIPT FROM 'classpath:/io/idempotent/internal/sql/h2/schema.sql'");
         pay("", Map.of("idempotent.schema", "validate", "idempotent.suppress-checks", "*:215"), "first");
@@ -197,7 +203,7 @@ class TablePrefixTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"H2", "POSTGRESQL", "MARIADB", "DERBY"})
+    @DatabaseSource({"H2", "POSTGRESQL", "MARIADB", "DERBY"})
     void prefixAndSchemaName_combine_andWarnOfRecordsInTheDefaultSchema(TestDatabase kind) throws SQLException {
         database = kind;
         url = kind.newUrl();
@@ -219,6 +225,7 @@ class TablePrefixTest {
     }
 
     @Test
+    @Tag("postgresql")
     void underscoreInAPrefix_isNoWildcard() throws SQLException {
         execute("CREATE SCHEMA other");
         pay("ab", Map.of("idempotent.sql.schema-name", "other"), "other");
@@ -229,6 +236,7 @@ class TablePrefixTest {
     }
 
     @Test
+    @Tag("postgresql")
     void databasePerTenant_usesThePrefixInEachDatabase() throws Exception {
         Map<String, AgroalDataSource> pools =
                 Map.of("north", JtaServer.pool(url, 10), "south", JtaServer.pool(database.newUrl(), 10));

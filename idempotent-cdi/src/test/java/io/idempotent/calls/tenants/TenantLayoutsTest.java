@@ -20,6 +20,7 @@ import io.idempotent.spi.Attempts;
 import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Monitoring;
 import io.idempotent.testing.Application;
+import io.idempotent.testing.DatabaseSource;
 import io.idempotent.testing.Eventually;
 import io.idempotent.testing.JtaServer;
 import io.idempotent.testing.RoutedTenants;
@@ -31,7 +32,6 @@ import org.junit.jupiter.params.AfterParameterizedClassInvocation;
 import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.CsvSource;
 
 import static io.idempotent.testing.RoutedTenants.as;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -41,7 +41,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 /** Every guarantee, for two tenants that use the same keys, in each way to separate their data. */
 @Tag("databases")
 @ParameterizedClass
-@CsvSource({
+@DatabaseSource({
     "POSTGRESQL, SHARED_TABLES",
     "POSTGRESQL, SCHEMA_PER_TENANT",
     "POSTGRESQL, DATABASE_PER_TENANT",

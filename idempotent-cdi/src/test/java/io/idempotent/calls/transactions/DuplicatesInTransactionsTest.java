@@ -33,6 +33,7 @@ import io.idempotent.calls.Steps;
 import io.idempotent.calls.Steps.Step;
 import io.idempotent.calls.transactions.JoinedCallsTest.Facade;
 import io.idempotent.testing.Application;
+import io.idempotent.testing.DatabaseSource;
 import io.idempotent.testing.Eventually;
 import io.idempotent.testing.JtaServer;
 import io.idempotent.testing.LogBook;
@@ -45,7 +46,6 @@ import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -54,7 +54,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 /** Duplicates that meet the first call inside their caller's transaction, under {@code WAIT} and {@code SKIP}. */
 @Tag("databases")
 @ParameterizedClass
-@CsvSource({"H2,READ_COMMITTED", "POSTGRESQL,READ_COMMITTED", "MARIADB,READ_COMMITTED", "MARIADB,REPEATABLE_READ"})
+@DatabaseSource({"H2,READ_COMMITTED", "POSTGRESQL,READ_COMMITTED", "MARIADB,READ_COMMITTED", "MARIADB,REPEATABLE_READ"})
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class DuplicatesInTransactionsTest {
     private static final int CONNECTIONS = 6;

@@ -42,6 +42,7 @@ import io.idempotent.calls.Nesting;
 import io.idempotent.calls.Receipt;
 import io.idempotent.calls.Steps;
 import io.idempotent.testing.Application;
+import io.idempotent.testing.DatabaseSource;
 import io.idempotent.testing.Eventually;
 import io.idempotent.testing.JtaServer;
 import io.idempotent.testing.LogBook;
@@ -52,7 +53,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -165,7 +165,7 @@ class JoinedCallsTest {
 
     @Tag("databases")
     @ParameterizedTest
-    @CsvSource({
+    @DatabaseSource({
         "H2,SERIALIZABLE,'',false",
         "H2,SERIALIZABLE,'',true",
         "POSTGRESQL,READ_COMMITTED,'',true",
@@ -194,7 +194,7 @@ class JoinedCallsTest {
 
     @Tag("databases")
     @ParameterizedTest
-    @CsvSource({"H2,false", "H2,true", "POSTGRESQL,false", "POSTGRESQL,true", "MARIADB,false", "MARIADB,true"})
+    @DatabaseSource({"H2,false", "H2,true", "POSTGRESQL,false", "POSTGRESQL,true", "MARIADB,false", "MARIADB,true"})
     void keyIsHeldWhileTheTransactionLives_andReleasedAfterItsRollback(TestDatabase database, boolean withRedis)
             throws Exception {
         putRedisInFront(withRedis);
@@ -260,7 +260,7 @@ class JoinedCallsTest {
     /** No further try in this transaction could see the first call's result. */
     @Tag("databases")
     @ParameterizedTest
-    @CsvSource({"H2,SERIALIZABLE", "POSTGRESQL,REPEATABLE_READ", "MARIADB,REPEATABLE_READ"})
+    @DatabaseSource({"H2,SERIALIZABLE", "POSTGRESQL,REPEATABLE_READ", "MARIADB,REPEATABLE_READ"})
     void duplicateOfACallAfterItsSnapshot_mustRetryItsTransaction(TestDatabase database, TransactionIsolation isolation)
             throws Exception {
         try (Application application = start(database, "", 20, isolation);
@@ -360,7 +360,7 @@ class JoinedCallsTest {
     /** A key that a job releases when it has run: of two that come at once, one runs. */
     @Tag("databases")
     @ParameterizedTest
-    @CsvSource({
+    @DatabaseSource({
         "H2,READ_COMMITTED,false",
         "H2,READ_COMMITTED,true",
         "POSTGRESQL,READ_COMMITTED,false",
@@ -391,7 +391,7 @@ class JoinedCallsTest {
     /** InnoDB locks the gap before a row that made an insert fail as a duplicate. */
     @Tag("databases")
     @ParameterizedTest
-    @CsvSource({"POSTGRESQL,REPEATABLE_READ", "MARIADB,READ_COMMITTED", "MARIADB,REPEATABLE_READ"})
+    @DatabaseSource({"POSTGRESQL,REPEATABLE_READ", "MARIADB,READ_COMMITTED", "MARIADB,REPEATABLE_READ"})
     void firstCalls_runBesideATransactionWithADuplicate(TestDatabase database, TransactionIsolation isolation)
             throws Exception {
         try (Application application = start(database, "", 20, isolation);
@@ -423,7 +423,7 @@ class JoinedCallsTest {
     /** Each holds one connection; none asks for a second one, nor waits for anything else. */
     @Tag("databases")
     @ParameterizedTest
-    @EnumSource(names = {"H2", "POSTGRESQL", "MARIADB"})
+    @DatabaseSource({"H2", "POSTGRESQL", "MARIADB"})
     void fortyCallersOnFourConnections_getOn(TestDatabase database) throws Exception {
         try (Application application = start(database, "", 4, TransactionIsolation.READ_COMMITTED)) {
             timesAsLongAsAnInsert(application, 200, () -> {});
@@ -478,6 +478,7 @@ class JoinedCallsTest {
     @Tag("databases")
     @ParameterizedTest
     @EnumSource(names = {"POSTGRESQL", "H2"})
+    @Tag("postgresql")
     void serializableCallsWithDifferentKeys_doNotConflict(TestDatabase database) throws Exception {
         try (Application application = start(database, "", 20, TransactionIsolation.SERIALIZABLE)) {
             Facade facade = application.bean(Facade.class);

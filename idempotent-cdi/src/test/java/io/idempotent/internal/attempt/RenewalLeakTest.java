@@ -98,8 +98,8 @@ class RenewalLeakTest {
 
     @Test
     @Tag("long")
-    void tenThousandCalls_leaveNothingToRenew_andNoKeyWithoutTtl() throws Exception {
-        leaveNothing(10_000);
+    void thousandsOfCalls_leaveNothingToRenew_andNoKeyWithoutTtl() throws Exception {
+        leaveNothing(Soak.length(3_000, 10_000));
     }
 
     private void leaveNothing(int calls) throws Exception {

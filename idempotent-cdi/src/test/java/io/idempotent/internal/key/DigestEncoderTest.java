@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Random;
 
 import io.idempotent.spi.Fingerprint;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -59,6 +60,7 @@ class DigestEncoderTest {
     }
 
     @Test
+    @Tag("slow")
     void differentTuples_neverHaveOneEncoding() {
         Random random = new Random(77);
         Map<ByteBuffer, Tuple> seen = new HashMap<>(2 * TUPLES);

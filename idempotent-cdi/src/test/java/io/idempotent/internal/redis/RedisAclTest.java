@@ -16,6 +16,7 @@ import io.idempotent.spi.Transition;
 import io.idempotent.testing.LogBook;
 import io.idempotent.testing.RedisProcess;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -72,6 +73,7 @@ class RedisAclTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"SET", "GET", "PTTL", "PEXPIRE", "DEL"})
+    @Tag("slow")
     void missingCommand_failsTheProbe_whichNamesIt(String command) throws IOException {
         try (RedisBackend backend = client("-" + command)) {
             assertThatIllegalStateException()

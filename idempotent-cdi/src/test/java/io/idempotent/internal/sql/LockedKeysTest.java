@@ -17,6 +17,7 @@ import io.idempotent.testing.LogBook;
 import io.idempotent.testing.OnDatabases;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,6 +26,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** A transaction that never ends locks a key. To a retry, an open transaction looks the same as a prepared XA transaction. */
 @OnDatabases
+@Tag("slow")
 class LockedKeysTest extends OnDatabase {
     private LogBook log;
 

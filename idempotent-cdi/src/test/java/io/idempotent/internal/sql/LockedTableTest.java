@@ -36,6 +36,7 @@ public class LockedTableTest extends Samples {
     /** With a lock timeout of the application's, which also ends the wait of a statement that brings its own. */
     @ParameterizedTest
     @ValueSource(strings = {"SHARE", "ACCESS EXCLUSIVE"})
+    @Tag("postgresql")
     void onPostgres_callsAreUnavailable(String mode) throws Exception {
         try (SqlFixture fixture = SqlFixture.start(TestDatabase.POSTGRESQL, 10);
                 AgroalDataSource pool = JtaServer.pool(fixture.server().url() + "&options=-c%20lock_timeout=200", 4)) {
@@ -66,6 +67,7 @@ public class LockedTableTest extends Samples {
 
     /** Only DDL locks a table there. */
     @Test
+    @Tag("postgresql")
     void onH2_callsAreUnavailable() throws Exception {
         try (SqlFixture fixture = SqlFixture.start(TestDatabase.H2, 10);
                 OtherThread migration = new OtherThread()) {

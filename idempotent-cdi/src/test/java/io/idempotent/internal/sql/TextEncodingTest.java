@@ -76,6 +76,7 @@ class TextEncodingTest extends Samples {
     @Tag("databases")
     @ParameterizedTest
     @ValueSource(strings = {"LATIN1", "WIN1251", "SQL_ASCII"})
+    @Tag("postgresql")
     void postgresDatabase_takesAnyKey(String encoding) throws Exception {
         try (SqlFixture fixture = SqlFixture.start(TestDatabase.POSTGRESQL);
                 AgroalDataSource pool =

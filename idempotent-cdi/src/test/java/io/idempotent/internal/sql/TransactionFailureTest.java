@@ -22,12 +22,14 @@ import io.idempotent.testing.JtaServer;
 import io.idempotent.testing.LogBook;
 import io.idempotent.testing.OnDatabases;
 import io.idempotent.testing.OtherThread;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Transactions that fail, are repeated, end unknown, or would need a connection too many. */
 @OnDatabases
+@Tag("slow")
 class TransactionFailureTest extends OnDatabase {
     @Test
     void deadlocks_areTriedAgainInANewTransaction() {

@@ -29,14 +29,13 @@ import io.idempotent.spi.Hold;
 import io.idempotent.spi.Renewal;
 import io.idempotent.spi.Reservation;
 import io.idempotent.spi.Transition;
+import io.idempotent.testing.DatabaseSource;
 import io.idempotent.testing.FaultProxy;
 import io.idempotent.testing.JtaServer;
 import io.idempotent.testing.TestDatabase;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -91,7 +90,7 @@ class UnresponsiveDatabaseTest extends Samples {
 
     /** Each step has a connection that is open and has no timeout of its own. */
     @ParameterizedTest
-    @EnumSource(names = {"POSTGRESQL", "MARIADB"})
+    @DatabaseSource({"POSTGRESQL", "MARIADB"})
     void networkThatDropsAllPackets_makesStepsFail(TestDatabase database) throws Exception {
         try (SqlFixture fixture = SqlFixture.start(database);
                 BlackHole network = new BlackHole(fixture.server().url())) {
@@ -117,7 +116,7 @@ class UnresponsiveDatabaseTest extends Samples {
     }
 
     @ParameterizedTest
-    @CsvSource({"POSTGRESQL, 0, 4000", "POSTGRESQL, 3500, 3500", "MARIADB, 60000, 4000"})
+    @DatabaseSource({"POSTGRESQL, 0, 4000", "POSTGRESQL, 3500, 3500", "MARIADB, 60000, 4000"})
     void networkTimeoutOfTheConnection_isOnlyShortened_andRestored(TestDatabase database, int own, int meanwhile)
             throws Exception {
         try (SqlFixture fixture = SqlFixture.start(database);
@@ -138,7 +137,7 @@ class UnresponsiveDatabaseTest extends Samples {
 
     /** In auto-commit mode the row is there, and would lock its key for the whole lease. The pool validates no connection. */
     @ParameterizedTest
-    @CsvSource({"POSTGRESQL, false", "POSTGRESQL, true", "MARIADB, false", "MARIADB, true"})
+    @DatabaseSource({"POSTGRESQL, false", "POSTGRESQL, true", "MARIADB, false", "MARIADB, true"})
     void reservationWhoseReplyIsLost_leavesItsKeyAvailable(TestDatabase database, boolean inAutoCommit)
             throws Exception {
         try (SqlFixture fixture = SqlFixture.start(database);

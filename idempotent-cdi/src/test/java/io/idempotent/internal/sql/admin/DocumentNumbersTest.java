@@ -184,7 +184,7 @@ class DocumentNumbersTest extends OnDatabase {
     @Test
     @Tag("long")
     void twoNodes_underLongLoad_neverGiveANumberTwice() throws Exception {
-        draw(Soak.length(10_000, 100_000), 1);
+        draw(Soak.length(4_000, 100_000), 1);
     }
 
     private void draw(int count, int block) throws Exception {

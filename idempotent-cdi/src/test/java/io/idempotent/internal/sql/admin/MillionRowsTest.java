@@ -27,7 +27,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag("long")
 @OnDatabases({TestDatabase.POSTGRESQL, TestDatabase.MARIADB})
 class MillionRowsTest extends OnDatabase {
-    private static final int ROWS = Soak.length(200_000, 1_000_000);
+    private static final int ROWS = Soak.length(50_000, 1_000_000);
 
     /** So that a few thousand calls go through all of them. */
     private static final int STRIDE = 97;

@@ -35,6 +35,7 @@ import io.idempotent.internal.sql.SqlStatement;
 import io.idempotent.internal.sql.TextEncoding;
 import io.idempotent.internal.sql.dialect.Vendor.Code;
 import io.idempotent.internal.sql.dialect.Vendor.Syntax;
+import io.idempotent.testing.DatabaseSource;
 import io.idempotent.testing.TestDatabase;
 import io.idempotent.testkit.CheckDatabase;
 import io.idempotent.testkit.internal.CheckCommand;
@@ -87,7 +88,7 @@ class CheckDatabaseTest {
 
     @Tag("databases")
     @ParameterizedTest
-    @EnumSource(names = {"POSTGRESQL", "MARIADB"})
+    @DatabaseSource({"POSTGRESQL", "MARIADB"})
     void supportedDatabase_passes_andIsLeftEmpty(TestDatabase database) throws SQLException {
         String url = database.newUrl();
 
@@ -101,6 +102,7 @@ class CheckDatabaseTest {
 
     @Tag("databases")
     @Test
+    @Tag("postgresql")
     void tablePrefix_isChecked_besideTablesThatStayAsTheyAre() throws SQLException {
         String url = TestDatabase.POSTGRESQL.newUrl();
         execute(url, "CREATE TABLE idempotency_reservation (id INT)", "CREATE TABLE abidempotency_lease (id INT)");
@@ -122,6 +124,7 @@ class CheckDatabaseTest {
 
     @Tag("databases")
     @Test
+    @Tag("postgresql")
     void postgresInSimpleQueryMode_passes() {
         check(Dialects::of, TestDatabase.POSTGRESQL.newUrl() + "&preferQueryMode=simple", SHORT_RACE);
 
@@ -130,6 +133,7 @@ class CheckDatabaseTest {
 
     @Tag("databases")
     @Test
+    @Tag("postgresql")
     void brokenBatchesAndHiddenAborts_areCaught() throws SQLException {
         Dialect real = Dialects.of("PostgreSQL");
         Dialect limited = (Dialect) Proxy.newProxyInstance(
@@ -269,6 +273,7 @@ class CheckDatabaseTest {
 
     @Tag("databases")
     @Test
+    @Tag("postgresql")
     void portableDialectOnPostgres_isRejectedAtStartup_becauseADuplicateAbortsTheTransaction() throws SQLException {
         Dialect forced = new PortableDialect(new Vendor(
                 "postgresql",
@@ -370,6 +375,7 @@ class CheckDatabaseTest {
 
     @Tag("databases")
     @Test
+    @Tag("postgresql")
     void tableFurtherDownTheSearchPath_stopsIt() throws SQLException {
         String scratch = TestDatabase.POSTGRESQL.newUrl();
         execute(scratch, "CREATE TABLE public.idempotency_reservation (id INT)");

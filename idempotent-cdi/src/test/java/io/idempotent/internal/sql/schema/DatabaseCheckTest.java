@@ -41,6 +41,7 @@ import io.idempotent.spi.Hold;
 import io.idempotent.spi.Renewal;
 import io.idempotent.spi.Reservation;
 import io.idempotent.spi.Transition;
+import io.idempotent.testing.DatabaseSource;
 import io.idempotent.testing.JtaServer;
 import io.idempotent.testing.TestDatabase;
 import org.junit.jupiter.api.Tag;
@@ -62,6 +63,7 @@ class DatabaseCheckTest extends Samples {
 
     @ParameterizedTest
     @ValueSource(strings = {"REGULAR", "Oracle", "MSSQLServer", "Derby", "STRICT", "DB2", "PostgreSQL", "MySQL"})
+    @Tag("slow")
     void h2InACompatibilityMode_runsEveryStep(String mode) throws Exception {
         try (SqlFixture fixture = SqlFixture.start();
                 AgroalDataSource pool = JtaServer.pool("jdbc:h2:mem:" + UUID.randomUUID() + ";MODE=" + mode, 10)) {
@@ -199,7 +201,7 @@ class DatabaseCheckTest extends Samples {
     /** The servers are the products that these imitate, and report the version strings of the imitations. */
     @Tag("databases")
     @ParameterizedTest
-    @CsvSource({
+    @DatabaseSource({
         "POSTGRESQL, CockroachDB CCL v24.3.0 (x86_64-pc-linux-gnu), CockroachDB",
         "POSTGRESQL, PostgreSQL 11.2-YB-2.20.1.0-b0 on x86_64-pc-linux-gnu, YugabyteDB",
         "MARIADB, 8.0.11-TiDB-v8.5.1, TiDB",
@@ -351,6 +353,7 @@ class DatabaseCheckTest extends Samples {
 
     @Tag("databases")
     @Test
+    @Tag("postgresql")
     void userWithoutPgControlSystem_getsAnIdentity() throws Exception {
         String user = "u" + UUID.randomUUID().toString().replace("-", "");
         try (SqlFixture fixture = SqlFixture.start(TestDatabase.POSTGRESQL)) {
