@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.testing;
 
+import java.io.File;
 import java.io.IOException;
 import java.lang.reflect.Constructor;
 import java.nio.charset.StandardCharsets;
@@ -9,11 +10,19 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
 /** Runs Jazzer on a {@link FuzzTarget} in a child process. The corpus, the log and failing inputs are in {@code target/fuzz}. */
 public final class JazzerRun {
+    /** Jazzer reads every class on its class path twice before it starts. No parser uses these large libraries. */
+    private static final Pattern UNUSED_JARS = Pattern.compile(
+            "(archunit|aws|byte-buddy|derby|grizzly|guava|h2|hibernate|hsqldb|kotlin"
+                    + "|mysql|ojdbc|org\\.eclipse\\.persistence|reactor|rxjava|spring|stripe|undertow|vertx|weld).*\\.jar");
+
     private static volatile @Nullable FuzzTarget target;
 
     private JazzerRun() {}
@@ -32,7 +41,7 @@ public final class JazzerRun {
                         // The second compiler pays off only in a long run.
                         "-XX:TieredStopAtLevel=" + (seconds < 30 ? 1 : 4),
                         "-cp",
-                        System.getProperty("java.class.path"),
+                        classPath(),
                         "com.code_intelligence.jazzer.Jazzer",
                         // Its hooks of Unsafe crash in Netty, and the parsers do not use that class.
                         "--disabled_hooks=com.code_intelligence.jazzer.sanitizers.UnsafeSanitizer",
@@ -59,6 +68,12 @@ public final class JazzerRun {
         } finally {
             jazzer.destroyForcibly();
         }
+    }
+
+    private static String classPath() {
+        return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
+                .filter(entry -> !UNUSED_JARS.matcher(new File(entry).getName()).matches())
+                .collect(Collectors.joining(File.pathSeparator));
     }
 
     /**
