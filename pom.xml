@@ -40,7 +40,6 @@
   </modules>
 
   <properties>
-    <lint.deprecation>deprecation</lint.deprecation>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.reporting.outputEncoding>UTF-8</project.reporting.outputEncoding>
@@ -283,7 +282,7 @@
             <showWarnings>true</showWarnings>
             <!-- Not classfile: API jars carry annotations of OSGi, which nobody needs on the class path. -->
             <compilerArgs>
-              <arg>-Xlint:all,-processing,-serial,-classfile,${lint.deprecation}</arg>
+              <arg>-Xlint:all,-processing,-serial,-classfile</arg>
               <arg>-Xdoclint:all,-missing</arg>
               <arg>-Werror</arg>
             </compilerArgs>

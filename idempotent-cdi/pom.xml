@@ -15,8 +15,6 @@
   <description>@Idempotent for CDI beans: the protocol, its stores and the interceptors.</description>
 
   <properties>
-    <!-- The types that connect the two jars are deprecated for applications. A pending removal still fails the build. -->
-    <lint.deprecation>-deprecation</lint.deprecation>
     <tests.forks>3</tests.forks>
   </properties>
 

@@ -15,8 +15,6 @@
   <description>The Idempotency-Key header and one-time tokens for JAX-RS resources.</description>
 
   <properties>
-    <!-- The types that connect the two jars are deprecated for applications. A pending removal still fails the build. -->
-    <lint.deprecation>-deprecation</lint.deprecation>
     <quarkus-rest.version>3.33.2</quarkus-rest.version>
     <!-- Implements MicroProfile OpenAPI 4; the managed version implements 3. -->
     <smallrye-open-api-4.version>4.2.4</smallrye-open-api-4.version>

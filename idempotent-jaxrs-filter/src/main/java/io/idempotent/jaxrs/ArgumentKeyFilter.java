@@ -43,9 +43,11 @@ final class ArgumentKeyFilter implements ContainerRequestFilter {
      * Caches the beans that were looked up for the method's first request. {@code ofResults} holds the operation if it
      * stores the object that the method returns. {@code operation} holds it if it stores HTTP responses.
      */
+    @SuppressWarnings("deprecation")
     private record Beans(
             Optional<KeyedOperation> ofResults, Optional<KeyedOperation> operation, CurrentRequest present) {}
 
+    @SuppressWarnings("deprecation")
     private Beans beans() {
         Beans known = beans;
         if (known == null) {
@@ -61,6 +63,7 @@ final class ArgumentKeyFilter implements ContainerRequestFilter {
     }
 
     @Override
+    @SuppressWarnings("deprecation")
     public void filter(ContainerRequestContext request) {
         Beans known = beans();
         known.ofResults()
@@ -69,6 +72,7 @@ final class ArgumentKeyFilter implements ContainerRequestFilter {
                         request, operation, STATUSES, false, pending -> begun(pending, known), () -> {})));
     }
 
+    @SuppressWarnings("deprecation")
     private void begun(PendingAnswer pending, Beans known) {
         if (known.operation().isPresent()) {
             known.present().begins();

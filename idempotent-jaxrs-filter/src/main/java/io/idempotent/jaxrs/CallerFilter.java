@@ -20,12 +20,15 @@ import io.idempotent.spi.Attempts;
  */
 @Priority(ResponsePipeline.INNERMOST - 3)
 final class CallerFilter implements ContainerRequestFilter {
+    @SuppressWarnings("deprecation")
     private final Attempts attempts;
 
+    @SuppressWarnings("deprecation")
     private CallerFilter(Attempts attempts) {
         this.attempts = attempts;
     }
 
+    @SuppressWarnings("deprecation")
     static void register(Attempts attempts, FeatureContext context) {
         if (!context.getConfiguration().isRegistered(CallerFilter.class)) {
             context.register(new CallerFilter(attempts));

@@ -57,6 +57,7 @@ public class IdempotencyFeature implements DynamicFeature {
     }
 
     @Override
+    @SuppressWarnings("deprecation")
     public void configure(ResourceInfo info, FeatureContext context) {
         if (context.getConfiguration().isRegistered(IdempotentRequestFilter.class)
                 || context.getConfiguration().isRegistered(ArgumentKeyFilter.class)) {
@@ -86,6 +87,7 @@ public class IdempotencyFeature implements DynamicFeature {
         }
     }
 
+    @SuppressWarnings("deprecation")
     private void withRequestKey(Resource resource, ComparisonCheck check, FeatureContext context) {
         HttpSettings settings = attempts().settings();
         KeySource source = KeySource.of(resource, settings);
@@ -108,6 +110,7 @@ public class IdempotencyFeature implements DynamicFeature {
         return pipeline;
     }
 
+    @SuppressWarnings("deprecation")
     private static Attempts attempts() {
         return CDI.current().select(Attempts.class).get();
     }
@@ -116,6 +119,7 @@ public class IdempotencyFeature implements DynamicFeature {
      * Returns empty for a module that has no CDI, and only sees the library because both are in one EAR. Such a module
      * makes no idempotent calls, so it needs no filters.
      */
+    @SuppressWarnings("deprecation")
     private static Optional<Attempts> visibleAttempts() {
         Instance<Attempts> attempts;
         try {

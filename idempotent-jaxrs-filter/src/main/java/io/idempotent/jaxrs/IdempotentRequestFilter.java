@@ -54,6 +54,7 @@ final class IdempotentRequestFilter implements ContainerRequestFilter {
      * Caches the beans that were looked up for the method's first request. {@code operation} is empty if the library's
      * CDI interceptor does not apply to the method, and the filter then does nothing.
      */
+    @SuppressWarnings("deprecation")
     private record Beans(Optional<KeyedOperation> operation, RequestReader requests, CurrentRequest present) {
 
         static Beans of(Resource resource) {
@@ -79,6 +80,7 @@ final class IdempotentRequestFilter implements ContainerRequestFilter {
         EventLoopRequest.returnAfter(request, () -> decide(request));
     }
 
+    @SuppressWarnings("deprecation")
     private void decide(ContainerRequestContext request) throws IOException {
         Beans known = beans();
         if (known.operation().isEmpty()) {
@@ -105,6 +107,7 @@ final class IdempotentRequestFilter implements ContainerRequestFilter {
         }
     }
 
+    @SuppressWarnings("deprecation")
     private void begin(
             ContainerRequestContext request, KeyedOperation operation, RequestReader.BufferedRequest read, Beans known)
             throws IOException {
@@ -134,6 +137,7 @@ final class IdempotentRequestFilter implements ContainerRequestFilter {
         }
     }
 
+    @SuppressWarnings("deprecation")
     private ResponseStatus statuses(KeyedOperation operation, RequestReader.BufferedRequest read) {
         if (operation.type() == KeyType.TOKEN) {
             return ResponseStatus.OF_TOKEN;

@@ -30,6 +30,7 @@ final class RollbackFilters {
 
     private RollbackFilters() {}
 
+    @SuppressWarnings("deprecation")
     static void register(Resource resource, Attempts attempts, FeatureContext context) {
         if (attempts.isTransactional(resource.method(), resource.type())
                 && !context.getConfiguration().isRegistered(BeforeMethod.class)) {
@@ -44,8 +45,10 @@ final class RollbackFilters {
      */
     @Priority(ResponsePipeline.INNERMOST - 2)
     private static final class BeforeMethod implements ContainerRequestFilter {
+        @SuppressWarnings("deprecation")
         private final Attempts attempts;
 
+        @SuppressWarnings("deprecation")
         BeforeMethod(Attempts attempts) {
             this.attempts = attempts;
         }

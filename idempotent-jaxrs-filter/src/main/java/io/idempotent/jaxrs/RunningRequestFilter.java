@@ -21,7 +21,6 @@ import io.idempotent.jaxrs.internal.provider.LeavesEntity;
 import io.idempotent.jaxrs.internal.replay.Resource;
 import io.idempotent.spi.Binding;
 import io.idempotent.spi.RunningRequests;
-import io.idempotent.spi.RunningRequests.Request;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,6 +35,7 @@ final class RunningRequestFilter implements ContainerRequestFilter {
     private final String name;
     private volatile @Nullable Beans beans;
 
+    @SuppressWarnings("deprecation")
     private record Beans(RunningRequests requests, CurrentRequest present) {}
 
     private RunningRequestFilter(Resource resource) {
@@ -44,6 +44,7 @@ final class RunningRequestFilter implements ContainerRequestFilter {
                 + resource.method().getName();
     }
 
+    @SuppressWarnings("deprecation")
     static void register(Resource resource, FeatureContext context) {
         if (Binding.find(resource.method(), resource.type()).isEmpty()) {
             return;
@@ -59,7 +60,8 @@ final class RunningRequestFilter implements ContainerRequestFilter {
         ShutdownListener.requestOf(request).orElseGet(() -> begin(request)).markIdempotent(name);
     }
 
-    private Request begin(ContainerRequestContext request) {
+    @SuppressWarnings("deprecation")
+    private RunningRequests.Request begin(ContainerRequestContext request) {
         Beans known = beans;
         if (known == null) {
             known = new Beans(
@@ -68,7 +70,7 @@ final class RunningRequestFilter implements ContainerRequestFilter {
             beans = known;
             warnIfListenerIsMissing(request);
         }
-        Request running = known.requests().begin();
+        RunningRequests.Request running = known.requests().begin();
         known.present().reportAtScopeEnd(running);
         request.setProperty(PROPERTY, running);
         return running;
@@ -110,8 +112,9 @@ final class RunningRequestFilter implements ContainerRequestFilter {
             }
         }
 
+        @SuppressWarnings("deprecation")
         private static void end(@Nullable Object property) {
-            if (property instanceof Request running) {
+            if (property instanceof RunningRequests.Request running) {
                 running.end();
             }
         }

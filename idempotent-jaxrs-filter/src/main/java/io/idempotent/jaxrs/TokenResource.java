@@ -50,6 +50,7 @@ public class TokenResource {
      *     page
      */
     @POST
+    @SuppressWarnings("deprecation")
     public Response mint(
             @QueryParam("operation") @Nullable String operation,
             @Context @Nullable SecurityContext security,

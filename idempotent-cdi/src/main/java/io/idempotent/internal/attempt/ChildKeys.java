@@ -66,6 +66,7 @@ public final class ChildKeys {
                 : Optional.empty();
     }
 
+    @SuppressWarnings("deprecation")
     private boolean matches(ChildKeyUse.Entry use) {
         return call.reservation(hold.owner()).matches(use.fingerprint(), use.secondFingerprint())
                 || call.earlier().compare(use.fingerprint()) == EarlierFingerprints.Match.SAME;

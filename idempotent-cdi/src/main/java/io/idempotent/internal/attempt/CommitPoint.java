@@ -28,7 +28,7 @@ import io.idempotent.internal.state.Transaction.End;
 import io.idempotent.internal.state.TransactionState;
 import io.idempotent.internal.state.TransactionState.Scope;
 import io.idempotent.internal.store.MisconfiguredStoreException;
-import io.idempotent.spi.PendingAnswer.Kind;
+import io.idempotent.spi.PendingAnswer;
 import io.idempotent.spi.Transition;
 import org.jspecify.annotations.Nullable;
 
@@ -219,11 +219,12 @@ public final class CommitPoint {
      * Handles the commit point after the method has thrown. A failure here marks the transaction for rollback, and is
      * added to the method's exception as suppressed.
      */
+    @SuppressWarnings("deprecation")
     private static void threw(Attempt attempt, Transaction transaction, Throwable failure) {
         try {
             CallState.Threw exit = attempt.threw(failure);
             boolean canCommit = transaction.isActive();
-            if (canCommit && exit.status() == Kind.NOT_DONE) {
+            if (canCommit && exit.status() == PendingAnswer.Kind.NOT_DONE) {
                 attempt.report(state -> state.methodReported(exit.status()));
             }
             take(attempt.policy().atCommitPoint(attempt.state(), exit, canCommit), attempt, transaction, exit);

@@ -17,7 +17,7 @@ import io.idempotent.internal.state.Transaction.End;
 import io.idempotent.internal.state.TransactionState;
 import io.idempotent.internal.state.TransactionState.Scope;
 import io.idempotent.spi.Completion;
-import io.idempotent.spi.PendingAnswer.Kind;
+import io.idempotent.spi.PendingAnswer;
 
 /** Warns, once per operation, if an attempt ends in such a way that a retry can repeat an effect or miss one. */
 final class EndingWarnings {
@@ -51,8 +51,10 @@ final class EndingWarnings {
         }
     }
 
+    @SuppressWarnings("deprecation")
     private static void stored(Attempt attempt, AttemptState state) {
-        if (CompletionPolicy.status(state) == Kind.ERROR && attempt.policy().onErrorStatus() != OnErrorStatus.COMMIT) {
+        if (CompletionPolicy.status(state) == PendingAnswer.Kind.ERROR
+                && attempt.policy().onErrorStatus() != OnErrorStatus.COMMIT) {
             attempt.warnings()
                     .once(
                             Message.ERROR_STATUS_RECORDED,

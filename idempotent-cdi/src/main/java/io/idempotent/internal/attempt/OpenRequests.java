@@ -8,7 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
-import io.idempotent.spi.RunningRequests.Request;
+import io.idempotent.spi.RunningRequests;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,7 +25,8 @@ public final class OpenRequests {
     private final ThreadLocal<@Nullable OpenRequest> current = new ThreadLocal<>();
 
     /** Returns a new request. A shutdown waits for that request only after it has been marked as idempotent. */
-    public Request begin() {
+    @SuppressWarnings("deprecation")
+    public RunningRequests.Request begin() {
         return new OpenRequest();
     }
 
@@ -58,7 +59,8 @@ public final class OpenRequests {
                 .toList();
     }
 
-    private final class OpenRequest implements Request {
+    @SuppressWarnings("deprecation")
+    private final class OpenRequest implements RunningRequests.Request {
         private final long begunAt = System.nanoTime();
         private final AtomicBoolean hasEnded = new AtomicBoolean();
 

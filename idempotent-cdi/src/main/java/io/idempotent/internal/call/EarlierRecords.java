@@ -9,7 +9,6 @@ import io.idempotent.internal.result.OutcomeKind;
 import io.idempotent.internal.store.UnknownEnd;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.EarlierFingerprints;
-import io.idempotent.spi.EarlierFingerprints.Match;
 import io.idempotent.spi.IdempotencyStore;
 
 /**
@@ -24,21 +23,22 @@ final class EarlierRecords {
      * Checks again if the store has replied that the record's fingerprint differs from the call's. The record may still
      * match a fingerprint that older rules compute for this call. Any other reply is returned unchanged.
      */
+    @SuppressWarnings("deprecation")
     static Acquisition recheckMismatch(IdempotencyStore store, Call call, Acquisition reply) {
         if (!reply.equals(Acquisition.Refused.MISMATCH) || call.earlier().equals(EarlierFingerprints.NONE)) {
             return reply;
         }
-        AtomicReference<Match> match = new AtomicReference<>(Match.DIFFERENT);
+        AtomicReference<EarlierFingerprints.Match> match = new AtomicReference<>(EarlierFingerprints.Match.DIFFERENT);
         Acquisition found = store.inspect(call.digest(), stored -> {
             // Compare the stored fingerprint with this call's own fingerprint, too, and not only with those from older
             // rules. Another call may have replaced the record since the store reported the mismatch.
             match.set(
                     stored.equals(call.fingerprint())
-                            ? Match.SAME
+                            ? EarlierFingerprints.Match.SAME
                             : call.earlier().compare(stored));
-            return match.get() != Match.DIFFERENT;
+            return match.get() != EarlierFingerprints.Match.DIFFERENT;
         });
-        return match.get() == Match.UNKNOWN ? uncompared(call, found) : found;
+        return match.get() == EarlierFingerprints.Match.UNKNOWN ? uncompared(call, found) : found;
     }
 
     /**

@@ -55,6 +55,7 @@ public final class HttpDriver {
      *
      * @throws IdempotencyException if the call is rejected
      */
+    @SuppressWarnings("deprecation")
     public Beginning begin(Call call, RequestMode mode) {
         return begin(call, mode, caller(call.operation()));
     }
@@ -76,6 +77,7 @@ public final class HttpDriver {
      * @param caller what {@link #caller} returned
      * @param begun receives the attempt before the method runs
      */
+    @SuppressWarnings("deprecation")
     public @Nullable Object call(
             Call call, ServedRequest request, Caller caller, Consumer<RequestAttempt> begun, Invocation invocation)
             throws Exception {
@@ -110,6 +112,7 @@ public final class HttpDriver {
         return operation.isAsync() ? async : sync;
     }
 
+    @SuppressWarnings("deprecation")
     private Beginning begin(Call call, RequestMode mode, Caller caller) {
         long begin = events.begin();
         Gate.Decision decision = gate.admitRequest(call, begin);
@@ -123,6 +126,7 @@ public final class HttpDriver {
         return Beginning.begun(new RequestAttempt(run.attempt(), recorder, mode, caller));
     }
 
+    @SuppressWarnings("deprecation")
     private Beginning replayed(Call call, Bytes outcome, long begin) {
         try {
             Beginning stored = call.operation().outcomes().beginning(outcome);

@@ -15,7 +15,7 @@ import io.idempotent.internal.call.CallDriver.Caller;
 import io.idempotent.internal.operation.Operation;
 import io.idempotent.internal.state.CompletionPolicy;
 import io.idempotent.internal.state.Transaction;
-import io.idempotent.spi.PendingAnswer.Kind;
+import io.idempotent.spi.PendingAnswer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -94,10 +94,11 @@ public final class KeylessRollback {
      * Marks the method's own transaction for rollback after an exception. An exception that carries a redirect counts
      * as a success.
      */
+    @SuppressWarnings("deprecation")
     private void threw(Transaction transaction, Throwable failure) {
         if (isOwn(transaction)
                 && operation.rules().rollsBackAsAnyException(failure)
-                && status(failure) != Kind.SUCCESS) {
+                && status(failure) != PendingAnswer.Kind.SUCCESS) {
             transaction.setRollbackOnly();
         }
     }
@@ -107,7 +108,8 @@ public final class KeylessRollback {
      * treated like a status that {@code replayStatuses} lists. A call with a key treats 400 as "not done", but only so
      * that a forged request cannot use up the key. Without a key, that reason does not apply.
      */
-    private Kind status(Object outcome) {
+    @SuppressWarnings("deprecation")
+    private PendingAnswer.Kind status(Object outcome) {
         Set<Integer> finalStatuses = new HashSet<>(operation.definition().replayStatuses());
         finalStatuses.add(400);
         return operation.outcomes().responseFormat().orElseThrow().kind(outcome, finalStatuses);

@@ -43,6 +43,7 @@ import org.jspecify.annotations.Nullable;
  * attempt of a request.
  */
 @ApplicationScoped
+@SuppressWarnings("deprecation")
 public class HttpBridge implements Attempts {
     private final IdempotencyRuntime runtime;
     private final RequestState state;

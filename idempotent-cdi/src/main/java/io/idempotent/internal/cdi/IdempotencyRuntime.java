@@ -376,6 +376,7 @@ public class IdempotencyRuntime {
      * even after CDI has stopped.
      */
     @Produces
+    @SuppressWarnings("deprecation")
     RunningRequests runningRequests() {
         return new RunningRequests() {
             @Override

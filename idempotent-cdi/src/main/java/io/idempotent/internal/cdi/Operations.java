@@ -63,7 +63,10 @@ final class Operations {
     private final DeployedApplication application;
     private final ResultCodec codec;
     private final CallFactory callFactory;
+
+    @SuppressWarnings("deprecation")
     private final Optional<AnswerFormat> responses;
+
     private final DeploymentContext context;
     private final ProductionCheck production;
     private final Supplier<Bytes> trace;
@@ -202,6 +205,7 @@ final class Operations {
         return definition;
     }
 
+    @SuppressWarnings("deprecation")
     private Definition checked(BeanMethod asked, DeploymentContext against, List<Problem> problems) {
         Method method = asked.method();
         String place = Problem.place(method);
@@ -354,6 +358,7 @@ final class Operations {
         return operation;
     }
 
+    @SuppressWarnings("deprecation")
     private OutcomeFormat outcomes(BeanMethod method, Definition definition) {
         OutcomeFormat results = outcomes(definition, method.result());
         return responses
@@ -365,6 +370,7 @@ final class Operations {
                 .orElse(results);
     }
 
+    @SuppressWarnings("deprecation")
     private OutcomeFormat outcomes(Definition definition, Type result) {
         OutcomeFormat all = new OutcomeFormat(
                         definition.name(), codec, result, settings.maxResult(), definition.replayOn())

@@ -41,6 +41,7 @@ public final class BeanClassCheck {
      * Finds the {@code @Idempotent} annotations that have no effect where they are placed in the class or its
      * supertypes, for example on an interface or on an overridden method. Returns the errors.
      */
+    @SuppressWarnings("deprecation")
     static List<Problem> misplacedAnnotations(Class<?> beanClass, Consumer<Problem> warnings) {
         List<Problem> problems = new ArrayList<>();
         Consumer<Problem> errors = problems::add;
@@ -70,6 +71,7 @@ public final class BeanClassCheck {
      * annotation on the interface then only documents them. The implementation of a repository is generated, and does
      * not count.
      */
+    @SuppressWarnings("deprecation")
     private static boolean isRepeatedInBean(Class<?> type, List<Method> methods, Class<?> beanClass) {
         return !InterceptionCheck.isRepository(type)
                 && !methods.isEmpty()
@@ -134,6 +136,7 @@ public final class BeanClassCheck {
                 .toList();
     }
 
+    @SuppressWarnings("deprecation")
     private static boolean isIdempotent(Method method, Class<?> beanClass) {
         return Binding.find(method, beanClass)
                         .filter(found -> isMeant(method, found))
@@ -145,10 +148,12 @@ public final class BeanClassCheck {
         return Modules.load(className, Thread.currentThread().getContextClassLoader());
     }
 
+    @SuppressWarnings("deprecation")
     private static boolean isOnInterface(Method method) {
         return method.getDeclaringClass().isInterface() && Binding.on(method).isPresent();
     }
 
+    @SuppressWarnings("deprecation")
     private List<Problem> problems(BeanMethod method) {
         Binding found = Binding.find(method.method(), method.beanClass()).orElseThrow();
         List<Problem> problems = new ArrayList<>();
@@ -180,6 +185,7 @@ public final class BeanClassCheck {
      * method itself always does. An annotation on the class applies only to the business methods that other beans call.
      * It does not apply to lifecycle callbacks, or to protected methods, which are there for subclasses.
      */
+    @SuppressWarnings("deprecation")
     private static boolean isMeant(Method method, Binding found) {
         boolean interceptable = (method.getModifiers() & (Modifier.PRIVATE | Modifier.PROTECTED | Modifier.STATIC)) == 0
                 && !MethodCheck.isNonBusinessMethod(method);
@@ -192,6 +198,7 @@ public final class BeanClassCheck {
      * Reports an overriding method that has lost the {@code @Idempotent} annotation of the method that it overrides. If
      * the overriding method is idempotent, it is checked separately like any other method.
      */
+    @SuppressWarnings("deprecation")
     private static Optional<Problem> hidden(Method method, Method overriding, Class<?> beanClass) {
         boolean lost = Binding.on(method).isPresent()
                 && Binding.find(overriding, beanClass).isEmpty();

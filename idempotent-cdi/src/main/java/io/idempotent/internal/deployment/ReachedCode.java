@@ -48,6 +48,7 @@ public final class ReachedCode {
      * Returns the members that the selected methods use, directly or through other classes of the application. This
      * implements {@link io.idempotent.spi.Attempts#usedBy}.
      */
+    @SuppressWarnings("deprecation")
     public static Set<Attempts.Member> from(Class<?> type, Predicate<String> methods) {
         return type.getClassLoader() == null ? Set.of() : new ReachedCode(type).from(methods);
     }
@@ -56,6 +57,7 @@ public final class ReachedCode {
      * Returns, for each method of the class, the members and types that the method uses directly. This implements
      * {@link io.idempotent.spi.Attempts#codeOf}.
      */
+    @SuppressWarnings("deprecation")
     public static Map<Attempts.Member, Set<Attempts.Member>> byMethod(Class<?> type) {
         return Optional.ofNullable(type.getClassLoader())
                 .flatMap(loader -> ClassFile.of(type.getName(), loader))
@@ -69,10 +71,12 @@ public final class ReachedCode {
                                 .collect(Collectors.toSet())));
     }
 
+    @SuppressWarnings("deprecation")
     private static Attempts.Member member(ClassFile.Signature signature) {
         return new Attempts.Member(signature.owner(), signature.name(), signature.descriptor());
     }
 
+    @SuppressWarnings("deprecation")
     private Set<Attempts.Member> from(Predicate<String> methods) {
         Set<Attempts.Member> used = new HashSet<>();
         Set<ClassFile.Signature> seen = new HashSet<>();

@@ -72,6 +72,7 @@ public final class SharedOperations {
                 .toList();
     }
 
+    @SuppressWarnings("deprecation")
     private static String nameOf(BeanMethod method) {
         return Definition.nameOf(
                 method.method(),
@@ -112,6 +113,7 @@ public final class SharedOperations {
      * {@code findings}, and returns the errors. The methods must be sorted by their bean classes with
      * {@link #SUPERCLASSES_FIRST}.
      */
+    @SuppressWarnings("deprecation")
     public List<Problem> problems(List<BeanMethod> methods, Findings findings) {
         Map<List<Object>, List<BeanMethod>> operations = new LinkedHashMap<>();
         for (BeanMethod method : methods) {
@@ -159,6 +161,7 @@ public final class SharedOperations {
         return Optional.of(shared);
     }
 
+    @SuppressWarnings("deprecation")
     private static boolean isLock(BeanMethod method) {
         return Binding.find(method.method(), method.beanClass())
                         .orElseThrow()

@@ -248,6 +248,7 @@ final class UninterceptedCalls {
      * Returns whether the class has an idempotent method that takes its key from the arguments. Methods with a key from
      * the HTTP request do not count, because the JAX-RS filter handles their requests however the object was created.
      */
+    @SuppressWarnings("deprecation")
     private boolean looksIdempotent(String className, Class<?> user) {
         return namesAnnotation(className, user)
                 && BeanClassCheck.idempotentMethods(className).stream()
@@ -280,6 +281,7 @@ final class UninterceptedCalls {
      * Returns whether a direct Java call to the method needs the interceptor. With {@code OPTIONAL_HEADER} it does not,
      * because such a call has no key anyway.
      */
+    @SuppressWarnings("deprecation")
     private static boolean needsInterception(BeanMethod idempotent) {
         return !Binding.inRequest(idempotent.method(), idempotent.beanClass())
                 .equals(Optional.of(KeyType.OPTIONAL_HEADER));
@@ -319,6 +321,7 @@ final class UninterceptedCalls {
      * Returns whether the caller invokes the idempotent method through {@code super}, as in {@code super.pay()}. Such a
      * call bypasses any overriding method, and so the interceptors.
      */
+    @SuppressWarnings("deprecation")
     private static boolean callsInherited(Code caller, Class<?> type, Method method) {
         return caller.method().owner().equals(type.getName())
                 && caller.superCalls().stream().anyMatch(called -> isOf(called, method))

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param limit the size of the largest response that is stored, in bytes
  */
+@SuppressWarnings("deprecation")
 public record ResponseResults(AnswerFormat format, int limit) implements AnswerFormat {
 
     /**

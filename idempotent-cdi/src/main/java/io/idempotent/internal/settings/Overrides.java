@@ -26,6 +26,7 @@ public final class Overrides {
      * declares the method. If {@code @Idempotent} is on a subclass that inherits the method, it is that subclass. So
      * two annotated beans that inherit the same method get different operation names.
      */
+    @SuppressWarnings("deprecation")
     public static Class<?> owner(Method method, Binding binding) {
         Class<?> declaring = method.getDeclaringClass();
         return binding.boundClass().filter(declaring::isAssignableFrom).orElse(declaring);
@@ -35,6 +36,7 @@ public final class Overrides {
      * Returns the prefixes of the properties that can override the method's attributes, in order of precedence. A
      * prefix is the property name without the attribute, such as {@code com.acme.Orders/pay/Idempotent/}.
      */
+    @SuppressWarnings("deprecation")
     public static List<String> prefixes(Method method, Binding binding) {
         return Stream.concat(
                         methodPrefixes(method, binding).stream(),
@@ -45,6 +47,7 @@ public final class Overrides {
     }
 
     /** Returns those of the {@link #prefixes} that name the method. */
+    @SuppressWarnings("deprecation")
     public static List<String> methodPrefixes(Method method, Binding binding) {
         return classes(method, binding)
                 .map(type -> type.getName() + "/" + method.getName() + ANNOTATION)
@@ -56,6 +59,7 @@ public final class Overrides {
         return type.getName() + ANNOTATION;
     }
 
+    @SuppressWarnings("deprecation")
     private static Stream<Class<?>> classes(Method method, Binding binding) {
         return Stream.concat(
                         Stream.of(owner(method, binding), method.getDeclaringClass()), binding.boundClass().stream())

@@ -10,7 +10,7 @@ import io.idempotent.internal.state.ResponseState.Response;
 import io.idempotent.internal.state.Transaction.End;
 import io.idempotent.internal.state.TransactionState.Active;
 import io.idempotent.internal.state.TransactionState.Scope;
-import io.idempotent.spi.PendingAnswer.Kind;
+import io.idempotent.spi.PendingAnswer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -138,7 +138,8 @@ public record AttemptState(
                 : next;
     }
 
-    public AttemptState methodReported(Kind status) {
+    @SuppressWarnings("deprecation")
+    public AttemptState methodReported(PendingAnswer.Kind status) {
         return status == method.runs().status() ? this : onMethod(known -> known.reported(status));
     }
 

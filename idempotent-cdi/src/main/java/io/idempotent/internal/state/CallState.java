@@ -4,7 +4,7 @@ package io.idempotent.internal.state;
 
 import java.util.Optional;
 
-import io.idempotent.spi.PendingAnswer.Kind;
+import io.idempotent.spi.PendingAnswer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,7 +25,8 @@ public sealed interface CallState {
      *
      * @param status the kind of HTTP status if the result is an HTTP response, otherwise {@code SUCCESS}
      */
-    record Returned(@Nullable Object result, Kind status) implements CallState {}
+    @SuppressWarnings("deprecation")
+    record Returned(@Nullable Object result, PendingAnswer.Kind status) implements CallState {}
 
     /**
      * The call has thrown an exception.
@@ -34,7 +35,8 @@ public sealed interface CallState {
      * @param timedOut whether the exception is a timeout or a cancellation, after which the work may still be running
      * @param rollsBack whether the library rolls back the method's own transaction because of this exception
      */
-    record Threw(Throwable failure, FailureType type, Kind status, boolean timedOut, boolean rollsBack)
+    @SuppressWarnings("deprecation")
+    record Threw(Throwable failure, FailureType type, PendingAnswer.Kind status, boolean timedOut, boolean rollsBack)
             implements CallState {}
 
     /**

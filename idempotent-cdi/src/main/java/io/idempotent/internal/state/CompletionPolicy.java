@@ -17,7 +17,7 @@ import io.idempotent.internal.state.StoreState.Replied;
 import io.idempotent.internal.state.StoreState.Reply;
 import io.idempotent.internal.state.Transaction.End;
 import io.idempotent.internal.state.TransactionState.Scope;
-import io.idempotent.spi.PendingAnswer.Kind;
+import io.idempotent.spi.PendingAnswer;
 
 /**
  * Decides how an attempt ends, from its state alone. A checked exception can commit and a normal return can roll back,
@@ -71,6 +71,7 @@ public record CompletionPolicy(
      * @param exit the result or exception with which the call has reached the commit point
      * @param canCommit whether the transaction is still able to commit
      */
+    @SuppressWarnings("deprecation")
     public CommitStep atCommitPoint(AttemptState state, CallState exit, boolean canCommit) {
         MethodState method = state.method();
         boolean isOwnResult = exit instanceof CallState.Returned && method instanceof MethodState.Returned;
@@ -82,15 +83,16 @@ public record CompletionPolicy(
         if (!canCommit) {
             // The transaction can no longer commit. The container would roll it back and still return the method's
             // result, so a successful result is replaced by an exception.
-            boolean claimsSuccess = isOwnResult && ((CallState.Returned) exit).status() == Kind.SUCCESS;
+            boolean claimsSuccess = isOwnResult && ((CallState.Returned) exit).status() == PendingAnswer.Kind.SUCCESS;
             return claimsSuccess ? CommitStep.REJECT : CommitStep.NOTHING;
         }
         if (exit instanceof CallState.Threw threw) {
             // If a circuit breaker or a validation kept the method from starting, there is no effect, and the key is
             // released.
             boolean isResult = method.hasStarted() || threw.type().isReplayed();
-            boolean asksForRetry = (threw.status() == Kind.NOT_DONE || threw.status() == Kind.UNAVAILABLE)
-                    && meaning(threw.status(), state) == Meaning.NOT_DONE;
+            boolean asksForRetry =
+                    (threw.status() == PendingAnswer.Kind.NOT_DONE || threw.status() == PendingAnswer.Kind.UNAVAILABLE)
+                            && meaning(threw.status(), state) == Meaning.NOT_DONE;
             return isResult && !asksForRetry ? CommitStep.WRITE_FAILURE : CommitStep.WRITE_RELEASE;
         }
         if (!isOwnResult) {
@@ -131,12 +133,16 @@ public record CompletionPolicy(
                         && !isRedirect(state, threw));
     }
 
-    private boolean rollsBack(Kind status) {
+    @SuppressWarnings("deprecation")
+    private boolean rollsBack(PendingAnswer.Kind status) {
         return onErrorStatus == OnErrorStatus.ROLL_BACK && !reconciles() && asksForRetry(status);
     }
 
-    public static boolean asksForRetry(Kind status) {
-        return status == Kind.NOT_DONE || status == Kind.UNAVAILABLE || status == Kind.ERROR;
+    @SuppressWarnings("deprecation")
+    public static boolean asksForRetry(PendingAnswer.Kind status) {
+        return status == PendingAnswer.Kind.NOT_DONE
+                || status == PendingAnswer.Kind.UNAVAILABLE
+                || status == PendingAnswer.Kind.ERROR;
     }
 
     /**
@@ -158,9 +164,10 @@ public record CompletionPolicy(
     }
 
     /** Returns whether the call has returned a success, and the caller's transaction has then rolled back. */
+    @SuppressWarnings("deprecation")
     public static boolean isUndoneByCaller(AttemptState state) {
         return hasReturnedInSharedTransaction(state)
-                && status(state) == Kind.SUCCESS
+                && status(state) == PendingAnswer.Kind.SUCCESS
                 && state.methodsTransaction().endedAs(End.ROLLED_BACK);
     }
 
@@ -202,6 +209,7 @@ public record CompletionPolicy(
         return transaction.endedAs(End.COMMITTED) ? withResponse(state, afterCommit(state)) : withoutCommit(state);
     }
 
+    @SuppressWarnings("deprecation")
     private Action afterCommit(AttemptState state) {
         Optional<StoreEntry> entry = state.result().latest();
         if (entry.isEmpty()) {
@@ -217,11 +225,12 @@ public record CompletionPolicy(
         boolean returnsToken = isToken
                 && !reconciles()
                 && entry.get().outcome() == Outcome.FAILED_BUT_COMMITTED
-                && state.response().response().is(Kind.NOT_DONE);
+                && state.response().response().is(PendingAnswer.Kind.NOT_DONE);
         return returnsToken ? Action.REVOKE : Action.CONFIRM;
     }
 
     /** Chooses the action if there was no transaction, or the transaction is not known to have committed. */
+    @SuppressWarnings("deprecation")
     private Action withoutCommit(AttemptState state) {
         boolean isAbandoned = state.transaction() instanceof TransactionState.None && isAbandoned(state);
         if (state.result() instanceof ResultState.Unstorable) {
@@ -241,7 +250,9 @@ public record CompletionPolicy(
             return recordsInTransaction || isInDoubt(state) ? release(state) : Action.LET_EXPIRE;
         }
         if (replaysStatuses && !state.result().reachedCommit() && !isNotDone(state)) {
-            return withResponse(state, state.response().response().is(Kind.LISTED) ? Action.COMPLETE : release(state));
+            return withResponse(
+                    state,
+                    state.response().response().is(PendingAnswer.Kind.LISTED) ? Action.COMPLETE : release(state));
         }
         return release(state);
     }
@@ -267,8 +278,9 @@ public record CompletionPolicy(
         return exit instanceof CallState.Threw threw && threw.type() == FailureType.REPLAYED;
     }
 
+    @SuppressWarnings("deprecation")
     private static boolean isRedirect(AttemptState state, CallState.Threw threw) {
-        return state.response().isOfOwnRequest() && threw.status() == Kind.SUCCESS;
+        return state.response().isOfOwnRequest() && threw.status() == PendingAnswer.Kind.SUCCESS;
     }
 
     /**
@@ -288,13 +300,14 @@ public record CompletionPolicy(
      * Chooses the action for an HTTP request that ended without passing the library's interceptor, because the resource
      * method did not run or has no interceptors. Only the response's status then shows what happened.
      */
+    @SuppressWarnings("deprecation")
     private Action withoutInterceptor(AttemptState state, ResponseState.Bypassed bypassed) {
-        Optional<Kind> status = bypassed.response().status();
+        Optional<PendingAnswer.Kind> status = bypassed.response().status();
         if (bypassed.mode() != RequestMode.ALONE) {
             // The method should have been intercepted, but was not. It may have run anyway, because an object that CDI
             // did not create has no interceptors. So a success status is taken to mean that the method had its effect.
-            boolean isResult =
-                    bypassed.response().is(Kind.SUCCESS) || bypassed.response().is(Kind.LISTED);
+            boolean isResult = bypassed.response().is(PendingAnswer.Kind.SUCCESS)
+                    || bypassed.response().is(PendingAnswer.Kind.LISTED);
             return isResult ? Action.COMPLETE : Action.RELEASE;
         }
         if (status.isEmpty()) {
@@ -333,6 +346,7 @@ public record CompletionPolicy(
 
     // The following methods choose what the caller gets.
 
+    @SuppressWarnings("deprecation")
     private static CallerResult callerResult(AttemptState state) {
         Optional<Replied> last = lastReply(state.store());
         if (last.equals(Optional.of(new Replied(Action.COMPLETE, Reply.NOT_OWNER)))) {
@@ -354,7 +368,9 @@ public record CompletionPolicy(
         if (state.call() instanceof CallState.Returned returned && state.method() instanceof MethodState.Returned) {
             boolean isLost = isNotDone(state)
                     ? state.transaction().scope() == Scope.SHARED
-                    : (seemsLost || state.start().seemsLost()) && !isRecovered && returned.status() == Kind.SUCCESS;
+                    : (seemsLost || state.start().seemsLost())
+                            && !isRecovered
+                            && returned.status() == PendingAnswer.Kind.SUCCESS;
             return isLost ? CallerResult.TRANSACTION_LOST : CallerResult.UNCHANGED;
         }
         return CallerResult.UNCHANGED;
@@ -427,7 +443,8 @@ public record CompletionPolicy(
      * of a server error. For such a status, the result therefore depends on the operation's {@code recovery} attribute,
      * and on whether the method had a transaction.
      */
-    private Meaning meaning(Kind status, AttemptState state) {
+    @SuppressWarnings("deprecation")
+    private Meaning meaning(PendingAnswer.Kind status, AttemptState state) {
         return switch (status) {
             case SUCCESS, REFUSAL, LISTED -> Meaning.DONE;
             // An interceptor may have run the method several times. The status describes only the last run, and earlier
@@ -445,6 +462,7 @@ public record CompletionPolicy(
     }
 
     /** Returns whether a call that has returned counts as done, so that a retry would not run the method again. */
+    @SuppressWarnings("deprecation")
     public boolean isDone(AttemptState state) {
         boolean isRolledBack = state.transaction().seemsLost()
                 || state.start().seemsLost()
@@ -452,12 +470,13 @@ public record CompletionPolicy(
         return state.method() instanceof MethodState.Returned
                 && !isNotDone(state)
                 && meaning(status(state), state) == Meaning.DONE
-                && (status(state) == Kind.SUCCESS || !isRolledBack);
+                && (status(state) == PendingAnswer.Kind.SUCCESS || !isRolledBack);
     }
 
-    public static Kind status(AttemptState state) {
+    @SuppressWarnings("deprecation")
+    public static PendingAnswer.Kind status(AttemptState state) {
         return state.response() instanceof ResponseState.Bypassed bypassed
-                ? bypassed.response().status().orElse(Kind.SUCCESS)
+                ? bypassed.response().status().orElse(PendingAnswer.Kind.SUCCESS)
                 : state.method().runs().status();
     }
 

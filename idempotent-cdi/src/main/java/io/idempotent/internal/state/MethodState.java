@@ -2,7 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.state;
 
-import io.idempotent.spi.PendingAnswer.Kind;
+import io.idempotent.spi.PendingAnswer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,8 +47,15 @@ public sealed interface MethodState {
      * @param status the kind of HTTP status that the last run produced
      * @param isNotDone whether the last run called {@code markNotDone()}
      */
-    record Runs(int count, int active, boolean anyReturned, boolean anyTimedOut, Kind status, boolean isNotDone) {
-        static final Runs NONE = new Runs(0, 0, false, false, Kind.SUCCESS, false);
+    @SuppressWarnings("deprecation")
+    record Runs(
+            int count,
+            int active,
+            boolean anyReturned,
+            boolean anyTimedOut,
+            PendingAnswer.Kind status,
+            boolean isNotDone) {
+        static final Runs NONE = new Runs(0, 0, false, false, PendingAnswer.Kind.SUCCESS, false);
 
         private Runs oneEnded(boolean returned, boolean timedOut) {
             return new Runs(
@@ -76,10 +83,16 @@ public sealed interface MethodState {
 
     // Each of the following methods applies one event and returns the next state.
 
+    @SuppressWarnings("deprecation")
     default MethodState started() {
         Runs runs = runs();
         return new Running(new Runs(
-                runs.count() + 1, runs.active() + 1, runs.anyReturned(), runs.anyTimedOut(), Kind.SUCCESS, false));
+                runs.count() + 1,
+                runs.active() + 1,
+                runs.anyReturned(),
+                runs.anyTimedOut(),
+                PendingAnswer.Kind.SUCCESS,
+                false));
     }
 
     default MethodState skipped() {
@@ -102,7 +115,8 @@ public sealed interface MethodState {
         return runs.active() > 0 ? new Running(runs) : new Threw(runs);
     }
 
-    default MethodState reported(Kind status) {
+    @SuppressWarnings("deprecation")
+    default MethodState reported(PendingAnswer.Kind status) {
         Runs runs = runs();
         return with(new Runs(
                 runs.count(), runs.active(), runs.anyReturned(), runs.anyTimedOut(), status, runs.isNotDone()));

@@ -5,7 +5,7 @@ package io.idempotent.internal.state;
 import java.util.Optional;
 
 import io.idempotent.spi.Bytes;
-import io.idempotent.spi.PendingAnswer.Kind;
+import io.idempotent.spi.PendingAnswer;
 
 /**
  * The state of the HTTP response that belongs to an attempt. It is {@link NoRequest} or {@link OfCaller} if the key did
@@ -52,10 +52,11 @@ public sealed interface ResponseState {
      * @param status the kind of the response's status; empty if the request ended without a response
      * @param content the serialized response that duplicates get; empty if there is none to store
      */
-    record Response(Optional<Kind> status, Optional<Bytes> content) {
+    @SuppressWarnings("deprecation")
+    record Response(Optional<PendingAnswer.Kind> status, Optional<Bytes> content) {
         public static final Response NONE = new Response(Optional.empty(), Optional.empty());
 
-        boolean is(Kind kind) {
+        boolean is(PendingAnswer.Kind kind) {
             return status.equals(Optional.of(kind));
         }
     }

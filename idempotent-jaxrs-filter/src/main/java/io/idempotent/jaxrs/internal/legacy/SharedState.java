@@ -26,7 +26,6 @@ import jakarta.interceptor.Interceptors;
 import io.idempotent.jaxrs.internal.platform.Runtimes;
 import io.idempotent.jaxrs.internal.provider.EntityGraph;
 import io.idempotent.spi.Attempts;
-import io.idempotent.spi.Attempts.Member;
 
 /**
  * Finds the thread-locals, request-scoped beans and request properties that a provider or a resource method uses. Calls
@@ -47,16 +46,23 @@ final class SharedState {
             Pattern.compile("(get|is|has)(?!And|Or[A-Z])[A-Z].*\\)([ZIJ]|L" + IMMUTABLE + ";)");
 
     private final BeanContainer container = CDI.current().getBeanContainer();
-    private final Set<Member> members = new HashSet<>();
+
+    @SuppressWarnings("deprecation")
+    private final Set<Attempts.Member> members = new HashSet<>();
+
     private final Map<String, List<Bean<?>>> beans = new HashMap<>();
     private final Class<?> user;
+
+    @SuppressWarnings("deprecation")
     private final Attempts code;
 
+    @SuppressWarnings("deprecation")
     private SharedState(Class<?> user, Attempts code) {
         this.user = user;
         this.code = code;
     }
 
+    @SuppressWarnings("deprecation")
     static SharedState ofProvider(Class<?> type, Attempts code) {
         SharedState state = new SharedState(type, code);
         state.add(type, any -> true);
@@ -67,6 +73,7 @@ final class SharedState {
      * Finds the state that the resource method and its interceptors use. The interceptors are included because a replay
      * skips them too.
      */
+    @SuppressWarnings("deprecation")
     static SharedState ofMethod(Method method, Class<?> type, Attempts code) {
         SharedState state = new SharedState(type, code);
         state.add(type, method.getName()::equals);
@@ -100,8 +107,9 @@ final class SharedState {
                 && Runtimes.applicationClasses(type).findAny().isPresent();
     }
 
+    @SuppressWarnings("deprecation")
     private void add(Class<?> type, Predicate<String> methods) {
-        for (Member member : code.usedBy(type, methods)) {
+        for (Attempts.Member member : code.usedBy(type, methods)) {
             if (members.add(member) && member.descriptor().startsWith("(")) {
                 beans(member.owner()).stream()
                         .flatMap(bean -> implementation(bean).stream())
@@ -157,11 +165,13 @@ final class SharedState {
      * Returns the state that the analyzed code may change. State that it evidently only reads, such as the current
      * user's name, is left out.
      */
+    @SuppressWarnings("deprecation")
     Stream<String> changed() {
         return members.stream().flatMap(member -> state(member).filter(name -> !isRead(member, name)));
     }
 
-    private boolean isRead(Member member, String state) {
+    @SuppressWarnings("deprecation")
+    private boolean isRead(Attempts.Member member, String state) {
         if (member.name().isEmpty()) {
             // The empty name means that the code refers to a bean, and not to one of its fields or methods. If the code
             // also calls methods of that bean, count the reference as a read: each call is judged separately. Without
@@ -180,7 +190,8 @@ final class SharedState {
                         GETTER.matcher(member.name() + member.descriptor()).matches());
     }
 
-    private Stream<String> state(Member member) {
+    @SuppressWarnings("deprecation")
+    private Stream<String> state(Attempts.Member member) {
         if (member.descriptor().matches("L.*ThreadLocal;")) {
             return Stream.of(member.owner() + "#" + member.name());
         }

@@ -17,7 +17,6 @@ import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.core.FeatureContext;
 
 import io.idempotent.spi.RunningRequests;
-import io.idempotent.spi.RunningRequests.Request;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,7 +38,7 @@ public final class ShutdownListener {
      * The bean that tracks the running requests. The field is null until the first request looks the bean up, because
      * CDI may start after Jersey. It is empty if the module does not have the library's beans.
      */
-    @SuppressWarnings("NullableOptional")
+    @SuppressWarnings({"deprecation", "NullableOptional"})
     private volatile @Nullable Optional<RunningRequests> requests;
 
     private ShutdownListener(ClassLoader jersey) throws ReflectiveOperationException {
@@ -70,11 +69,12 @@ public final class ShutdownListener {
     }
 
     /**
-     * Returns the {@link Request} that this listener has registered for the HTTP request, if any. A graceful shutdown
+     * Returns the {@link RunningRequests.Request} that this listener has registered for the HTTP request, if any. A graceful shutdown
      * waits until that {@code Request} has ended. The listener reports the end itself, so code that calls this method
      * need not.
      */
-    public static Optional<Request> requestOf(ContainerRequestContext request) {
+    @SuppressWarnings("deprecation")
+    public static Optional<RunningRequests.Request> requestOf(ContainerRequestContext request) {
         return request.getProperty(PROPERTY) instanceof Listened listened
                 ? Optional.of(listened.request())
                 : Optional.empty();
@@ -88,7 +88,8 @@ public final class ShutdownListener {
     }
 
     /** Holds a request that a shutdown may wait for, and the tasks that must run before that wait ends. */
-    private record Listened(Request request, List<Runnable> tasks) {
+    @SuppressWarnings("deprecation")
+    private record Listened(RunningRequests.Request request, List<Runnable> tasks) {
         void finish() {
             try {
                 tasks.forEach(Runnable::run);
@@ -106,6 +107,7 @@ public final class ShutdownListener {
         return Jersey.owns(request) && requestOf(request).isEmpty();
     }
 
+    @SuppressWarnings("deprecation")
     private @Nullable Object onApplication(Object proxy, Method method, Object[] arguments) {
         if (method.getName().equals("onRequest")) {
             return requests().map(known -> listen(known.begin(), arguments[0])).orElse(null);
@@ -117,7 +119,8 @@ public final class ShutdownListener {
         return null;
     }
 
-    private Object listen(Request request, Object start) {
+    @SuppressWarnings("deprecation")
+    private Object listen(RunningRequests.Request request, Object start) {
         Listened listened = new Listened(request, new CopyOnWriteArrayList<>());
         ((ContainerRequestContext) read(eventRequest, start)).setProperty(PROPERTY, listened);
         return Reflection.proxy(requestListener, withIdentity((proxy, method, arguments) -> {
@@ -131,10 +134,12 @@ public final class ShutdownListener {
         }));
     }
 
+    @SuppressWarnings("deprecation")
     private boolean rejectsNew() {
         return requests().filter(RunningRequests::rejectsNew).isPresent();
     }
 
+    @SuppressWarnings("deprecation")
     private Optional<RunningRequests> requests() {
         Optional<RunningRequests> known = requests;
         if (known == null) {
@@ -144,6 +149,7 @@ public final class ShutdownListener {
         return known;
     }
 
+    @SuppressWarnings("deprecation")
     private static Optional<RunningRequests> lookUp() {
         try {
             Instance<RunningRequests> bean = CDI.current().select(RunningRequests.class);

@@ -17,7 +17,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 import io.idempotent.jaxrs.internal.platform.Runtimes;
-import io.idempotent.spi.Attempts.Member;
+import io.idempotent.spi.Attempts;
 
 /**
  * Follows the calls from selected methods of a class through the application's class files, in any package. It collects
@@ -27,27 +27,37 @@ final class CallGraph {
     private static final int MOST_METHODS = 2000;
 
     /** The methods and fields of the platform (the JDK, the server and its libraries) that the analyzed code uses. */
-    final Set<Member> platform = new HashSet<>();
+    @SuppressWarnings("deprecation")
+    final Set<Attempts.Member> platform = new HashSet<>();
 
     /** The calls whose target code the analysis could not find, for example calls of an interface method. */
-    final Set<Member> unknown = new HashSet<>();
+    @SuppressWarnings("deprecation")
+    final Set<Attempts.Member> unknown = new HashSet<>();
 
     /** The application's methods whose code the analysis has read. */
-    final Set<Member> followed = new HashSet<>();
+    @SuppressWarnings("deprecation")
+    final Set<Attempts.Member> followed = new HashSet<>();
 
     final Set<Field> fields = new HashSet<>();
     final Set<String> testedTypes = new HashSet<>();
     final Class<?> start;
 
-    private final Function<Class<?>, Map<Member, Set<Member>>> files;
-    private final Deque<Member> open = new ArrayDeque<>();
+    @SuppressWarnings("deprecation")
+    private final Function<Class<?>, Map<Attempts.Member, Set<Attempts.Member>>> files;
 
-    CallGraph(Class<?> start, Predicate<Member> entries, Function<Class<?>, Map<Member, Set<Member>>> files) {
+    @SuppressWarnings("deprecation")
+    private final Deque<Attempts.Member> open = new ArrayDeque<>();
+
+    @SuppressWarnings("deprecation")
+    CallGraph(
+            Class<?> start,
+            Predicate<Attempts.Member> entries,
+            Function<Class<?>, Map<Attempts.Member, Set<Attempts.Member>>> files) {
         this.start = start;
         this.files = files;
         enter(start, entries);
         while (!open.isEmpty() && followed.size() < MOST_METHODS) {
-            Member used = open.remove();
+            Attempts.Member used = open.remove();
             try {
                 follow(used);
             } catch (ClassNotFoundException | LinkageError absent) {
@@ -63,20 +73,24 @@ final class CallGraph {
      * Returns whether the analysis could read every class file that it needed, and stayed within its limit on the
      * number of methods to follow.
      */
+    @SuppressWarnings("deprecation")
     boolean isComplete() {
         return unknown.stream().noneMatch(member -> member.name().isEmpty());
     }
 
+    @SuppressWarnings("deprecation")
     private void unreadable(Class<?> type) {
-        unknown.add(new Member(type.getName(), "", ""));
+        unknown.add(new Attempts.Member(type.getName(), "", ""));
     }
 
     /** Returns the fields and methods that the static initializer of a class uses directly. */
-    Set<Member> initializer(Class<?> type) {
-        return files.apply(type).getOrDefault(new Member(type.getName(), "<clinit>", "()V"), Set.of());
+    @SuppressWarnings("deprecation")
+    Set<Attempts.Member> initializer(Class<?> type) {
+        return files.apply(type).getOrDefault(new Attempts.Member(type.getName(), "<clinit>", "()V"), Set.of());
     }
 
-    private void follow(Member used) throws ClassNotFoundException {
+    @SuppressWarnings("deprecation")
+    private void follow(Attempts.Member used) throws ClassNotFoundException {
         if (used.name().isEmpty()) {
             testedTypes.add(used.owner());
         } else if (Runtimes.isOfPlatform(used.owner())) {
@@ -103,7 +117,8 @@ final class CallGraph {
      * Returns whether platform code may call a method: it overrides a platform method, or it is a getter, which a
      * serializer calls.
      */
-    private static boolean isCallback(Class<?> type, Member method) {
+    @SuppressWarnings("deprecation")
+    private static boolean isCallback(Class<?> type, Attempts.Member method) {
         return method.name().matches("(get|is)[A-Z].*")
                 || methods(type)
                         .anyMatch(inherited -> inherited.getName().equals(method.name())
@@ -111,7 +126,8 @@ final class CallGraph {
                                         inherited.getDeclaringClass().getName()));
     }
 
-    private void call(Class<?> owner, Member called) {
+    @SuppressWarnings("deprecation")
+    private void call(Class<?> owner, Attempts.Member called) {
         Optional<Method> target = methods(owner)
                 .filter(method -> method.getName().equals(called.name())
                         && MethodType.methodType(method.getReturnType(), method.getParameterTypes())
@@ -123,7 +139,8 @@ final class CallGraph {
                 unknown.add(called);
             }
         } else if (Runtimes.isOfPlatform(target.get().getDeclaringClass().getName())) {
-            platform.add(new Member(target.get().getDeclaringClass().getName(), called.name(), called.descriptor()));
+            platform.add(new Attempts.Member(
+                    target.get().getDeclaringClass().getName(), called.name(), called.descriptor()));
         } else {
             enter(
                     owner,
@@ -132,9 +149,10 @@ final class CallGraph {
         }
     }
 
-    private void enter(Class<?> owner, Predicate<Member> methods) {
+    @SuppressWarnings("deprecation")
+    private void enter(Class<?> owner, Predicate<Attempts.Member> methods) {
         supertypes(owner).filter(type -> !Runtimes.isOfPlatform(type.getName())).forEach(type -> {
-            Map<Member, Set<Member>> code = files.apply(type);
+            Map<Attempts.Member, Set<Attempts.Member>> code = files.apply(type);
             if (code.isEmpty() && !type.isInterface()) {
                 unreadable(type);
             }

@@ -19,7 +19,6 @@ import io.idempotent.jaxrs.internal.log.Warnings;
 import io.idempotent.jaxrs.internal.platform.Runtimes;
 import io.idempotent.jaxrs.internal.provider.ClassifiedProvider.Trait;
 import io.idempotent.spi.Attempts;
-import io.idempotent.spi.Attempts.Member;
 
 /**
  * Analyzes the class files of an application's JAX-RS providers to find out what each can do to a response, and caches
@@ -27,7 +26,9 @@ import io.idempotent.spi.Attempts.Member;
  * because the resource method does not run. Thread-safe.
  */
 public final class Classifier {
+    @SuppressWarnings("deprecation")
     private final Attempts attempts;
+
     private final Set<String> declared;
     private final Map<Key, ClassifiedProvider> classified = new ConcurrentHashMap<>();
     private final Set<Class<?>> reported = ConcurrentHashMap.newKeySet();
@@ -41,6 +42,7 @@ public final class Classifier {
 
     private record Key(Class<?> type, Role role, Set<String> called) {}
 
+    @SuppressWarnings("deprecation")
     public Classifier(Attempts attempts) {
         this.attempts = attempts;
         this.declared = attempts.repeatableProviders();
@@ -61,10 +63,11 @@ public final class Classifier {
                 .map(type -> classified.computeIfAbsent(new Key(type, role, called), this::read));
     }
 
+    @SuppressWarnings("deprecation")
     private ClassifiedProvider read(Key key) {
         boolean isDeclared = isDeclared(key.type());
         try {
-            Map<Class<?>, Map<Member, Set<Member>>> files = new HashMap<>();
+            Map<Class<?>, Map<Attempts.Member, Set<Attempts.Member>>> files = new HashMap<>();
             CallGraph graph = new CallGraph(
                     key.type(), method -> isEntry(key, method), type -> files.computeIfAbsent(type, attempts::codeOf));
             return new ClassifiedProvider(
@@ -76,7 +79,7 @@ public final class Classifier {
                                     && ThreadLocal.class.isAssignableFrom(field.getType()))
                             .toList(),
                     graph.followed.stream()
-                            .map(Member::name)
+                            .map(Attempts.Member::name)
                             .filter(name -> !name.startsWith("<"))
                             .collect(Collectors.toSet()));
         } catch (LinkageError | TypeNotPresentException unreadable) {
@@ -99,7 +102,8 @@ public final class Classifier {
         return type.getName().replaceFirst("\\$\\$Lambda.*", "");
     }
 
-    private static boolean isEntry(Key key, Member method) {
+    @SuppressWarnings("deprecation")
+    private static boolean isEntry(Key key, Attempts.Member method) {
         return switch (key.role()) {
             case FILTER -> method.descriptor().matches(".*(ContainerResponse|WriterInterceptor|Feature)Context.*");
             case WRITER -> !method.name().matches("readFrom|isReadable");
@@ -107,7 +111,8 @@ public final class Classifier {
         };
     }
 
-    private static boolean isGetter(Class<?> type, Member method) {
+    @SuppressWarnings("deprecation")
+    private static boolean isGetter(Class<?> type, Attempts.Member method) {
         return CallGraph.methods(type)
                 .filter(own -> own.getName().equals(method.name()) && !Modifier.isStatic(own.getModifiers()))
                 .filter(own -> Stream.of(own.getAnnotations())

@@ -18,9 +18,13 @@ import io.idempotent.spi.Binding;
  */
 final class CookieCheck {
     private final Resource resource;
+
+    @SuppressWarnings("deprecation")
     private final Attempts attempts;
+
     private final AtomicBoolean isChecked = new AtomicBoolean();
 
+    @SuppressWarnings("deprecation")
     CookieCheck(Resource resource, Attempts attempts) {
         this.resource = resource;
         this.attempts = attempts;
@@ -51,6 +55,7 @@ final class CookieCheck {
                         + " cookie in a response filter, which also runs for a replay, or return its value in the body");
     }
 
+    @SuppressWarnings("deprecation")
     private boolean isReplayed() {
         return Binding.find(resource.method(), resource.type())
                 .filter(binding -> binding.annotation().whenSucceeded() == WhenSucceeded.REPLAY)

@@ -25,7 +25,10 @@ import org.jspecify.annotations.Nullable;
 final class Duplicate {
     private final RequestFacts facts;
     private final ReplayPolicy policy;
+
+    @SuppressWarnings("deprecation")
     private final Beginning stored;
+
     private final StoredOutcome outcome;
     private final Consumer<Function<ContainerResponseContext, Optional<ResponseHooks>>> onResponse;
 
@@ -50,6 +53,7 @@ final class Duplicate {
      * @param onResponse receives the function that creates the {@link ResponseHooks} when the replay reaches the
      *     response filters
      */
+    @SuppressWarnings("deprecation")
     Duplicate(
             RequestFacts facts,
             Beginning stored,

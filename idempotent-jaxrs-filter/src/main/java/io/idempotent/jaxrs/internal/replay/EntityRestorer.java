@@ -41,8 +41,11 @@ final class EntityRestorer {
     private final Map<String, Type> types = new ConcurrentHashMap<>();
 
     private final Resource resource;
+
+    @SuppressWarnings("deprecation")
     private final Attempts attempts;
 
+    @SuppressWarnings("deprecation")
     EntityRestorer(Resource resource, Attempts attempts) {
         this.resource = resource;
         this.attempts = attempts;
@@ -139,6 +142,7 @@ final class EntityRestorer {
      * resource method's code mentions. This search is needed after a restart, when the method has not returned any
      * entity yet.
      */
+    @SuppressWarnings("deprecation")
     private void find(String tag) {
         Class<?> owner = resource.method().getDeclaringClass();
         Stream.concat(

@@ -48,6 +48,7 @@ record Recipient(String principal, String client, String exact) {
         request.setProperty(ARRIVED_HEADERS, new TreeMap<>(ResponsePath.headersOf(request)));
     }
 
+    @SuppressWarnings("deprecation")
     static Recipient of(
             ContainerRequestContext request, Map<String, List<String>> headers, String operation, Attempts attempts) {
         Optional<String> name = name(request, operation, attempts);
@@ -70,6 +71,7 @@ record Recipient(String principal, String client, String exact) {
      * Returns the caller's name, or "" for an anonymous caller. Returns empty for an authenticated user without a name,
      * who must not be taken for an anonymous caller.
      */
+    @SuppressWarnings("deprecation")
     private static Optional<String> name(ContainerRequestContext request, String operation, Attempts attempts) {
         try {
             Optional<Principal> user =
@@ -84,6 +86,7 @@ record Recipient(String principal, String client, String exact) {
         }
     }
 
+    @SuppressWarnings("deprecation")
     private static String nameOrEmpty(Optional<Principal> user, String operation, Attempts attempts) {
         try {
             return attempts.sender(operation, user);

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * array.
  */
 @ApplicationScoped
+@SuppressWarnings("deprecation")
 public class ReconciledResponses implements AnswerFormat {
     private final AnswerFormat format = new ResultRenderer(
             entity -> List.of(Resource.usual(entity)),

@@ -16,7 +16,10 @@ import org.jspecify.annotations.Nullable;
 /** Holds what is known of a request before its method runs. It is created in a request filter, and read on any thread. */
 final class RequestFacts {
     private final ContainerRequestContext request;
+
+    @SuppressWarnings("deprecation")
     private final KeyedOperation operation;
+
     private final ResponsePipeline pipeline;
     private final ResponsePipeline.Endpoint endpoint;
     private final ReplayPolicy policy;
@@ -31,6 +34,7 @@ final class RequestFacts {
      *
      * @param isAnonymous whether the caller has no name; ignored if the key comes from the method's arguments
      */
+    @SuppressWarnings("deprecation")
     RequestFacts(
             ContainerRequestContext request,
             KeyedOperation operation,
@@ -70,6 +74,7 @@ final class RequestFacts {
         return request;
     }
 
+    @SuppressWarnings("deprecation")
     KeyedOperation operation() {
         return operation;
     }

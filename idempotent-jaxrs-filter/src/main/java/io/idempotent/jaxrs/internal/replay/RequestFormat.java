@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * {@link AnswerFormat} delegates to the request's {@link FirstRequest}, {@link ResultRenderer} and
  * {@link ResponsePath}.
  */
+@SuppressWarnings("deprecation")
 record RequestFormat(FirstRequest first, ResultRenderer renderer, ResponsePath path) implements AnswerFormat {
     @Override
     public boolean awaitsResponse(@Nullable Object outcome) {

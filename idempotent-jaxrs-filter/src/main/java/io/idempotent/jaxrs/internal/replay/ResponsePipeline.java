@@ -57,7 +57,10 @@ public final class ResponsePipeline {
     private static final int OUTERMOST = -1;
 
     private final Resource resource;
+
+    @SuppressWarnings("deprecation")
     private final Attempts attempts;
+
     private final Classifier classifier;
     private final int maxBody;
     private final Optional<Providers> providers;
@@ -86,6 +89,7 @@ public final class ResponsePipeline {
      * @param providers finds the runtime's writers
      * @param configuration the JAX-RS configuration that lists the method's providers
      */
+    @SuppressWarnings("deprecation")
     public ResponsePipeline(
             Resource resource,
             Attempts attempts,
@@ -106,6 +110,7 @@ public final class ResponsePipeline {
         return resource;
     }
 
+    @SuppressWarnings("deprecation")
     Attempts attempts() {
         return attempts;
     }
@@ -149,6 +154,7 @@ public final class ResponsePipeline {
      * @param onBegin receives the attempt before the method runs
      * @param onEnd runs when the request body is not needed any more, so that its buffer can be closed
      */
+    @SuppressWarnings("deprecation")
     public Exchange open(
             ContainerRequestContext request,
             KeyedOperation operation,
@@ -229,6 +235,7 @@ public final class ResponsePipeline {
         }
     }
 
+    @SuppressWarnings("deprecation")
     ResultRenderer renderer(
             ContainerRequestContext request,
             KeyedOperation operation,

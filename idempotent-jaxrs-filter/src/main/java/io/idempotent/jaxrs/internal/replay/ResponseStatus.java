@@ -4,7 +4,7 @@ package io.idempotent.jaxrs.internal.replay;
 
 import java.util.Set;
 
-import io.idempotent.spi.PendingAnswer.Kind;
+import io.idempotent.spi.PendingAnswer;
 
 /**
  * Decides what a response status means for the request's key, for example whether the response is stored or the key is
@@ -43,8 +43,11 @@ public enum ResponseStatus {
      * @param isOutcome whether the response comes from the method's result or from an exception that is configured for
      *     replay; only then is an ordinary 4xx response stored
      */
-    static boolean isStored(Kind kind, boolean isOutcome) {
-        return kind == Kind.SUCCESS || kind == Kind.LISTED || (kind == Kind.REFUSAL && isOutcome);
+    @SuppressWarnings("deprecation")
+    static boolean isStored(PendingAnswer.Kind kind, boolean isOutcome) {
+        return kind == PendingAnswer.Kind.SUCCESS
+                || kind == PendingAnswer.Kind.LISTED
+                || (kind == PendingAnswer.Kind.REFUSAL && isOutcome);
     }
 
     /**
@@ -53,20 +56,21 @@ public enum ResponseStatus {
      * {@code UNAVAILABLE}: the call may have taken effect, and the operation's reconciler, if it has one, must find out
      * whether it did.
      */
-    Kind kind(int status, Set<Integer> replayStatuses) {
+    @SuppressWarnings("deprecation")
+    PendingAnswer.Kind kind(int status, Set<Integer> replayStatuses) {
         if (this == OF_TOKEN && status >= 400) {
-            return status >= 500 ? Kind.UNAVAILABLE : Kind.NOT_DONE;
+            return status >= 500 ? PendingAnswer.Kind.UNAVAILABLE : PendingAnswer.Kind.NOT_DONE;
         }
         if (replayStatuses.contains(status)) {
-            return Kind.LISTED;
+            return PendingAnswer.Kind.LISTED;
         }
         if (status < 400) {
-            return Kind.SUCCESS;
+            return PendingAnswer.Kind.SUCCESS;
         }
         if (status >= 500) {
-            return status == 503 ? Kind.UNAVAILABLE : Kind.ERROR;
+            return status == 503 ? PendingAnswer.Kind.UNAVAILABLE : PendingAnswer.Kind.ERROR;
         }
         boolean isNotDone = NOT_DONE.contains(status) || (status == 400 && this == OF_UNVERIFIED_REQUEST);
-        return isNotDone ? Kind.NOT_DONE : Kind.REFUSAL;
+        return isNotDone ? PendingAnswer.Kind.NOT_DONE : PendingAnswer.Kind.REFUSAL;
     }
 }

@@ -24,9 +24,13 @@ import io.idempotent.spi.Binding;
  */
 public final class SharedResponseCheck {
     private final Resource resource;
+
+    @SuppressWarnings("deprecation")
     private final Attempts attempts;
+
     private final AtomicBoolean isChecked = new AtomicBoolean();
 
+    @SuppressWarnings("deprecation")
     public SharedResponseCheck(Resource resource, Attempts attempts) {
         this.resource = resource;
         this.attempts = attempts;
@@ -65,6 +69,7 @@ public final class SharedResponseCheck {
         }
     }
 
+    @SuppressWarnings("deprecation")
     private Idempotent declared() {
         return Binding.find(resource.method(), resource.type()).orElseThrow().annotation();
     }

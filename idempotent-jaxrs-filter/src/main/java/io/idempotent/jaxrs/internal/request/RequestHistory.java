@@ -35,6 +35,7 @@ import io.idempotent.spi.KeyedOperation;
  * operation name if the key is a token, the HTTP method, the raw path, the raw query and the media type. They are
  * followed by the body as the client sent it. This format must never change.
  */
+@SuppressWarnings("deprecation")
 final class RequestHistory implements EarlierFingerprints {
     private final ContainerRequestContext request;
     private final KeyedOperation operation;
