@@ -29,6 +29,8 @@ public abstract class LazyDatabase {
 
     private final Duration backoff;
     private final LongSupplier ticker;
+
+    @SuppressWarnings("this-escape") // The store calls this object only at its first use.
     private final IdempotencyStore store =
             new DeferredStore(() -> openOrReject().durable());
 

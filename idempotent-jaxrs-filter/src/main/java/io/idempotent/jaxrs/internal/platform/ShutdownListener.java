@@ -69,9 +69,9 @@ public final class ShutdownListener {
     }
 
     /**
-     * Returns the {@link RunningRequests.Request} that this listener has registered for the HTTP request, if any. A graceful shutdown
-     * waits until that {@code Request} has ended. The listener reports the end itself, so code that calls this method
-     * need not.
+     * Returns the {@link RunningRequests.Request} that this listener has registered for the HTTP request, if any. A
+     * graceful shutdown waits until that {@code Request} has ended. The listener reports the end itself, so code that
+     * calls this method need not.
      */
     @SuppressWarnings("deprecation")
     public static Optional<RunningRequests.Request> requestOf(ContainerRequestContext request) {
