@@ -19,6 +19,7 @@ import io.idempotent.jaxrs.Types;
 import io.idempotent.jaxrs.testing.Database;
 import io.idempotent.testing.RedisProcess;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -35,10 +36,20 @@ class EncryptedResponsesTest {
     @TempDir
     Path folder;
 
-    /** Without either, the same search finds the secret. */
+    @Test
+    void response_isReplayed_andStoredEncrypted() throws Exception {
+        assertReplayedAndStored("setting");
+    }
+
+    /** Without the setting and the codec, the same search finds the secret. */
+    @Tag("slow")
     @ParameterizedTest
-    @ValueSource(strings = {"setting", "codec", "neither"})
-    void response_isReplayed_andStoredEncrypted(String by) throws Exception {
+    @ValueSource(strings = {"codec", "neither"})
+    void withoutTheSetting_onlyTheCodecEncrypts(String by) throws Exception {
+        assertReplayedAndStored(by);
+    }
+
+    private void assertReplayedAndStored(String by) throws Exception {
         boolean isEncrypted = !by.equals("neither");
         Thread thread = Thread.currentThread();
         ClassLoader tests = thread.getContextClassLoader();
