@@ -17,6 +17,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -48,7 +49,7 @@ public final class RedisProbe {
                     + " set idempotent.redis.config-file to a Redisson file with clusterServersConfig";
 
     /**
-     * The timeout of the probes before the first reply from Redis. It is long because the client must first load its
+     * The shortest timeout of the probes before the first reply from Redis. It is long because the client must first load its
      * classes and connect.
      */
     private static final Duration FIRST_PROBE_TIMEOUT = Duration.ofSeconds(5);
@@ -99,9 +100,9 @@ public final class RedisProbe {
      *     nor a password
      */
     public void ask() {
-        Duration limit = isKnown.get() ? timeout : FIRST_PROBE_TIMEOUT;
+        Duration limit = isKnown.get() || timeout.compareTo(FIRST_PROBE_TIMEOUT) > 0 ? timeout : FIRST_PROBE_TIMEOUT;
         try {
-            reply().get(limit.toNanos(), TimeUnit.NANOSECONDS);
+            reply(System.nanoTime() + limit.toNanos()).get(limit.toNanos(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException silence) {
             throw new IllegalStateException("no reply within " + limit.toMillis() + " ms", silence);
         } catch (Exception failure) {
@@ -129,14 +130,15 @@ public final class RedisProbe {
      * For a cluster, one reply is enough, because one failed node is no reason to stop using the others. Any other
      * server must reply for every key.
      */
-    private CompletableFuture<?> reply() {
+    private CompletableFuture<?> reply(long until) {
         RScript script = client.getScript(ByteArrayCodec.INSTANCE);
         List<CompletableFuture<Object>> replies = new ArrayList<>();
         for (int tag = 0; tag < KEY_COUNT; tag++) {
             List<Object> name = List.of(keyPrefix + "probe:{" + tag + "}" + UUID.randomUUID());
-            replies.add(RedisSender.retryOnNoScript(
+            Supplier<CompletableFuture<Object>> eval = () -> RedisSender.retryOnNoScript(
                     () -> script.<Object>evalAsync(RScript.Mode.READ_WRITE, SCRIPT, RScript.ReturnType.VALUE, name)
-                            .toCompletableFuture()));
+                            .toCompletableFuture());
+            replies.add(RedisSender.retryWhilePoolIsBusy(eval.get(), eval, until));
         }
         return quorum(replies, client.getConfig().isClusterConfig() ? 1 : KEY_COUNT);
     }

@@ -29,6 +29,7 @@ import org.redisson.api.RScript;
 import org.redisson.api.RedissonClient;
 import org.redisson.client.RedisClient;
 import org.redisson.client.RedisNoScriptException;
+import org.redisson.client.RedisTimeoutException;
 import org.redisson.client.codec.ByteArrayCodec;
 import org.redisson.connection.ConnectionManager;
 import org.redisson.connection.MasterSlaveEntry;
@@ -119,9 +120,24 @@ final class RedisSender implements AutoCloseable {
      */
     CompletableFuture<@Nullable List<?>> awaitOrResend(Step step, CompletableFuture<@Nullable List<?>> sent, long until)
             throws InterruptedException, ExecutionException, TimeoutException {
-        return sent instanceof SharedConnection.PendingStep shared && shared.await(until) == null
-                ? byScript(step)
-                : sent;
+        if (sent instanceof SharedConnection.PendingStep shared) {
+            return shared.await(until) == null ? retryWhilePoolIsBusy(byScript(step), () -> byScript(step), until) : sent;
+        }
+        return retryWhilePoolIsBusy(sent, () -> byScript(step), until);
+    }
+
+    /**
+     * Resends a command that Redisson could not send because all connections of its pool were busy, until the caller's
+     * deadline. Redisson waits for a connection only as long as its retry delays, which are short so that a Redis that
+     * is down is noticed quickly. A slow Redis would otherwise count as down long before the caller's timeout.
+     */
+    static <T extends @Nullable Object> CompletableFuture<T> retryWhilePoolIsBusy(
+            CompletableFuture<T> sent, Supplier<CompletableFuture<T>> resend, long until) {
+        // The exact class is compared, because its subclass means that the command was sent and got no reply.
+        return sent.exceptionallyCompose(
+                failure -> unwrapped(failure).getClass() == RedisTimeoutException.class && until - System.nanoTime() > 0
+                        ? retryWhilePoolIsBusy(resend.get(), resend, until)
+                        : sent);
     }
 
     /**

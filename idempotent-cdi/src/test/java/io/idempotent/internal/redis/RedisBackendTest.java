@@ -19,6 +19,7 @@ import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Hold;
 import io.idempotent.spi.Owner;
 import io.idempotent.spi.Renewal;
+import io.idempotent.testing.Crowd;
 import io.idempotent.testing.Eventually;
 import io.idempotent.testing.LogBook;
 import io.idempotent.testing.RedisProcess;
@@ -33,6 +34,7 @@ import org.redisson.client.DefaultNettyHook;
 import org.redisson.client.RedisClientConfig;
 import org.redisson.config.BaseConfig;
 import org.redisson.config.Config;
+import org.redisson.config.ConstantDelay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -197,6 +199,38 @@ class RedisBackendTest {
                 assertThat(redis.calls("del"))
                         .as("a shared connection begins with a key of its own")
                         .isZero();
+            }
+        }
+    }
+
+    /** One command occupies the only connection for much longer than Redisson waits for a free one. */
+    @Test
+    void busyPool_isWaitedFor_byCallsRenewalsAndProbes() throws Exception {
+        try (RedisProcess redis = RedisProcess.started()) {
+            Map<String, String> values =
+                    Map.of("idempotent.redis.shared-connection", "false", "idempotent.redis.timeout", "PT30S");
+            Settings.Redis settings = SettingsReader.read(name -> Optional.ofNullable(values.get(name)))
+                    .redis();
+            Config config = RedisBackend.config(Samples.settings(redis.address()));
+            config.useSingleServer()
+                    .setConnectionPoolSize(1)
+                    .setConnectionMinimumIdleSize(1)
+                    .setRetryDelay(new ConstantDelay(Duration.ofMillis(10)));
+            try (RedisBackend backend = new RedisBackend(Redisson.create(config), true, settings)) {
+                RedisStore store = backend.store();
+                Hold hold = free();
+                store.acquire(Samples.reservation(hold));
+                redis.command("CLIENT", "PAUSE", "800", "ALL");
+
+                Crowd.once(6, Duration.ofMinutes(1), thread -> {
+                    switch (thread % 3) {
+                        case 0 -> assertThat(acquire(store)).isInstanceOf(Acquisition.Acquired.class);
+                        case 1 ->
+                            assertThat(store.renew(List.of(Samples.renewal(hold))))
+                                    .containsExactly(Renewal.Answer.CONFIRMED);
+                        default -> backend.probe().ask();
+                    }
+                });
             }
         }
     }

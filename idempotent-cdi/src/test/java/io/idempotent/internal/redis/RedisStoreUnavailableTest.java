@@ -46,7 +46,7 @@ class RedisStoreUnavailableTest {
     private static final Map<Logger, Level> LEVELS = new HashMap<>();
 
     private final RedisProcess redis = RedisProcess.started();
-    private final RedisBackend client = RedisBackend.built(Samples.settings(redis.address(), Duration.ofMillis(300)));
+    private final RedisBackend client = RedisBackend.built(Samples.settings(redis.address()));
     private final RedisStore store = new RedisStore(client.client(), RedisStoreContract.PREFIX, Samples.PATIENCE);
     private Hold hold = free();
 
