@@ -42,18 +42,6 @@ import org.jboss.weld.environment.se.WeldContainer;
 public final class Application implements AutoCloseable {
     private final TestDatabase database;
     private final AgroalDataSource source;
-    /** A busy machine may pause for longer than a caller wants to wait for Redis. Some tests leave calls running. */
-    private static final ConfigSource PATIENT = new PropertiesConfigSource(
-            Map.of(
-                    "idempotent.redis.timeout",
-                    "PT5S",
-                    "idempotent.redis.max-durable-timeout",
-                    "PT5S",
-                    "idempotent.shutdown-timeout",
-                    "PT1S"),
-            "patient",
-            900);
-
     private final SmallRyeConfig config;
     private final WeldContainer container;
 
@@ -131,7 +119,7 @@ public final class Application implements AutoCloseable {
             TestDatabase database, AgroalDataSource source, Map<String, String> settings, UnaryOperator<Weld> more) {
         SmallRyeConfig config = new SmallRyeConfigBuilder()
                 .addDefaultInterceptors()
-                .withSources(PATIENT, new PropertiesConfigSource(settings, "test", 1000))
+                .withSources(timeouts(database), new PropertiesConfigSource(settings, "test", 1000))
                 .build();
         register(config);
         try {
@@ -145,6 +133,21 @@ public final class Application implements AutoCloseable {
             source.close();
             throw failed;
         }
+    }
+
+    /**
+     * Returns timeouts that a stall of a busy machine does not reach. A test of a timeout sets its own, or an empty
+     * value for the default. Only the shutdown timeout is short, because some tests leave calls running.
+     */
+    private static ConfigSource timeouts(TestDatabase database) {
+        return new PropertiesConfigSource(
+                Map.of(
+                        "idempotent.redis.timeout", "30s",
+                        "idempotent.redis.max-durable-timeout", "30s",
+                        "idempotent.sql.statement-timeout", database.isPortable() ? "" : "30s",
+                        "idempotent.shutdown-timeout", "1s"),
+                "timeouts",
+                900);
     }
 
     /** In the place of whatever somebody asked for before us: a class loader has one configuration. */

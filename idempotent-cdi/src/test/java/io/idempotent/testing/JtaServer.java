@@ -18,6 +18,9 @@ import jakarta.enterprise.inject.spi.Extension;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import jakarta.transaction.UserTransaction;
 
+import com.arjuna.ats.arjuna.AtomicAction;
+import com.arjuna.ats.arjuna.coordinator.BasicAction;
+import com.arjuna.ats.arjuna.coordinator.TransactionReaper;
 import com.arjuna.ats.jta.TransactionManager;
 import com.arjuna.ats.jta.cdi.TransactionExtension;
 import com.arjuna.ats.jta.cdi.transactional.TransactionalInterceptorMandatory;
@@ -40,10 +43,9 @@ import org.jboss.weld.environment.se.WeldContainer;
  * container whose {@code @Transactional} works. The beans may inject the {@link DataSource}.
  */
 public final class JtaServer implements AutoCloseable {
-    /** Whoever exhausts a pool on purpose has a small one; where the pool is ample a busy machine may take its time. */
-    private static final int AMPLE = 10;
+    /** A busy machine may be slow to open a connection. A test that exhausts a pool calls {@link #limitWait}. */
+    private static final Duration ACQUISITION_TIMEOUT = Duration.ofSeconds(2);
 
-    private static final Duration IMPATIENT = Duration.ofSeconds(2);
     private static final Duration PATIENT = Duration.ofSeconds(30);
 
     private final TestDatabase database;
@@ -68,7 +70,7 @@ public final class JtaServer implements AutoCloseable {
         return start(TestDatabase.H2, 60, beans);
     }
 
-    /** Starts with a pool of a given size, whose callers wait two seconds for a connection. */
+    /** Starts with a pool of a given size. */
     public static JtaServer start(TestDatabase database, int connections, Class<?>... beans) {
         String url = database.newUrl();
         AgroalDataSource source = pool(url, connections);
@@ -123,32 +125,40 @@ public final class JtaServer implements AutoCloseable {
                 factory -> factory.jdbcUrl(CuttingDriver.url(url)).connectionProviderClass(CuttingDriver.class));
     }
 
-    /** The same, whose transactions have an isolation level, and whose callers are patient however few connections there are. */
+    /** The same, whose transactions have an isolation level. */
     public static AgroalDataSource isolatedPool(String url, int connections, TransactionIsolation isolation) {
-        return pool(connections, PATIENT, factory -> factory.jdbcUrl(url).jdbcTransactionIsolation(isolation));
+        return pool(connections, factory -> factory.jdbcUrl(url).jdbcTransactionIsolation(isolation));
     }
 
     /** The same, with the XADataSource of this name. */
     public static AgroalDataSource xaPool(String url, int connections, String provider) {
-        return pool(connections, PATIENT, factory -> factory.jdbcUrl(url).connectionProviderClassName(provider));
+        return pool(connections, factory -> factory.jdbcUrl(url).connectionProviderClassName(provider));
+    }
+
+    /** Sets how long callers wait for a connection from now on, for a step that is meant to exhaust the pool. */
+    public static void limitWait(AgroalDataSource pool, Duration timeout) {
+        pool.getConfiguration().connectionPoolConfiguration().setAcquisitionTimeout(timeout);
+    }
+
+    /**
+     * Makes the calling thread's transaction, if it has one, time out in a second. A short timeout from the start could
+     * expire before a busy machine has reached the step that is meant to time out.
+     */
+    public static void timeOutSoon() {
+        if (BasicAction.Current() instanceof AtomicAction transaction) {
+            TransactionReaper.transactionReaper().remove(transaction);
+            TransactionReaper.transactionReaper().insert(transaction, 1);
+        }
     }
 
     private static AgroalDataSource pool(
             int connections,
-            Function<AgroalConnectionFactoryConfigurationSupplier, AgroalConnectionFactoryConfigurationSupplier>
-                    factory) {
-        return pool(connections, connections < AMPLE ? IMPATIENT : PATIENT, factory);
-    }
-
-    private static AgroalDataSource pool(
-            int connections,
-            Duration patience,
             Function<AgroalConnectionFactoryConfigurationSupplier, AgroalConnectionFactoryConfigurationSupplier>
                     factory) {
         AgroalDataSourceConfigurationSupplier settings = new AgroalDataSourceConfigurationSupplier();
         settings.metricsEnabled();
         settings.connectionPoolConfiguration(pool -> pool.maxSize(connections)
-                .acquisitionTimeout(patience)
+                .acquisitionTimeout(ACQUISITION_TIMEOUT)
                 .transactionIntegration(new NarayanaTransactionIntegration(
                         TransactionManager.transactionManager(), registryOfTheProcess()))
                 .connectionFactoryConfiguration(factory));
@@ -172,7 +182,7 @@ public final class JtaServer implements AutoCloseable {
         return database;
     }
 
-    public DataSource dataSource() {
+    public AgroalDataSource dataSource() {
         return source;
     }
 

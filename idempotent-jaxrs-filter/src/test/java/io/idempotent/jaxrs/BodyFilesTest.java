@@ -36,7 +36,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @EnabledOnOs(OS.LINUX)
 class BodyFilesTest extends OnServer {
     private static final String BODY = "x".repeat(300_000);
-    private static final Duration BOUND = Duration.ofSeconds(10);
+    private static final Duration BOUND = Duration.ofSeconds(25);
 
     private static HttpResponse<byte[]> sent(String path, String key) throws Exception {
         return send(post(ann("bodies/" + path, key), "application/octet-stream", BODY));

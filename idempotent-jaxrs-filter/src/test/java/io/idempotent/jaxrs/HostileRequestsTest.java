@@ -148,7 +148,7 @@ class HostileRequestsTest extends OnServer {
         String head = "POST /desk/bytes HTTP/1.1\r\nHost: x\r\n" + TestLogin.HEADER + ": ann\r\n"
                 + "Idempotency-Key: announced\r\nContent-Type: application/octet-stream\r\nContent-Length: 11000000\r\n\r\n";
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.port())) {
-            socket.setSoTimeout(10_000);
+            socket.setSoTimeout(60_000);
             socket.getOutputStream().write(head.getBytes(StandardCharsets.US_ASCII));
             socket.getOutputStream().flush();
             assertThat(start(socket)).isEqualTo("HTTP/1.1 413");

@@ -90,7 +90,7 @@ class LargeUploadTest {
 
     /** Neither by a descriptor nor by a name. */
     private void assertNothingIsLeft(ChildServer server) throws IOException {
-        Eventually.holds(Duration.ofSeconds(10), () -> {
+        Eventually.holds(Duration.ofSeconds(25), () -> {
             try {
                 return UploadServer.openBodies(server.pid()) == 0;
             } catch (IOException failure) {

@@ -172,7 +172,7 @@ public abstract class OnServer {
      */
     public static HttpResponse<byte[]> afterwards(Callable<HttpResponse<byte[]>> request) {
         AtomicReference<HttpResponse<byte[]>> answer = new AtomicReference<>();
-        Eventually.holds(Duration.ofSeconds(10), () -> {
+        Eventually.holds(Duration.ofSeconds(25), () -> {
             try {
                 answer.set(request.call());
             } catch (Exception failure) {

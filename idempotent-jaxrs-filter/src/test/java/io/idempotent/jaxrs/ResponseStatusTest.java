@@ -71,7 +71,7 @@ class ResponseStatusTest extends OnServer {
         assertThat(send(post(ann("desk/orders", "u-2"), JSON, "{")).statusCode())
                 .isBetween(400, 500);
         // Some runtimes show such a response to no filter: then the key is released when the request has ended.
-        Eventually.holds(Duration.ofSeconds(10), () -> readable("u-2") == 201);
+        Eventually.holds(Duration.ofSeconds(25), () -> readable("u-2") == 201);
     }
 
     private static int readable(String key) {

@@ -68,14 +68,12 @@ public final class RunningServer implements AutoCloseable {
         }
     }
 
-    /** Returns the settings that put Redis in front of the database, with timeouts that are long enough for a busy machine. */
+    /** Returns the settings that put Redis in front of the database. */
     public static Map<String, String> tieredSettings(RedisProcess redis) {
         return Map.of(
                 "idempotent.store", "auto",
                 "idempotent.datasource", "default",
-                "idempotent.redis.address", redis.address(),
-                "idempotent.redis.timeout", "PT5S",
-                "idempotent.redis.max-durable-timeout", "PT5S");
+                "idempotent.redis.address", redis.address());
     }
 
     public static Map<String, String> tieredSettings(RedisProcess redis, Map<String, String> more) {

@@ -58,7 +58,11 @@ final class Backend {
                 "idempotent.sql.auto-commit-reservation",
                 String.valueOf(store == Store.DATABASE_WITH_AUTO_COMMIT),
                 "idempotent.redis.timeout",
-                "PT20S");
+                "30s",
+                "idempotent.redis.max-durable-timeout",
+                "30s",
+                "idempotent.sql.statement-timeout",
+                "30s");
     }
 
     /** The library's view of the pool. */

@@ -121,7 +121,9 @@ final class RedisSender implements AutoCloseable {
     CompletableFuture<@Nullable List<?>> awaitOrResend(Step step, CompletableFuture<@Nullable List<?>> sent, long until)
             throws InterruptedException, ExecutionException, TimeoutException {
         if (sent instanceof SharedConnection.PendingStep shared) {
-            return shared.await(until) == null ? retryWhilePoolIsBusy(byScript(step), () -> byScript(step), until) : sent;
+            return shared.await(until) == null
+                    ? retryWhilePoolIsBusy(byScript(step), () -> byScript(step), until)
+                    : sent;
         }
         return retryWhilePoolIsBusy(sent, () -> byScript(step), until);
     }

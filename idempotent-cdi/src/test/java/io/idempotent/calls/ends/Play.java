@@ -44,13 +44,9 @@ final class Play {
     }
 
     private String alone() throws Exception {
-        if (cell.end() == End.TIME_OUT) {
-            stage.transaction().setTransactionTimeout(1);
-        }
         try {
             return answer();
         } finally {
-            stage.transaction().setTransactionTimeout(0);
             stage.cutNothing();
         }
     }
@@ -66,14 +62,10 @@ final class Play {
 
     /** The outer transaction does what a caller's @Transactional does: checked exceptions commit. */
     private String inOuter() throws Exception {
-        boolean outerTimesOut = cell.end() == End.TIME_OUT && cell.shape().work(true) == Shape.Work.OUTER;
-        stage.transaction().setTransactionTimeout(outerTimesOut ? 1 : 60);
         stage.transaction().begin();
-        stage.transaction().setTransactionTimeout(cell.end() == End.TIME_OUT ? 1 : 0);
         try {
             return outer();
         } finally {
-            stage.transaction().setTransactionTimeout(0);
             stage.cutNothing();
         }
     }

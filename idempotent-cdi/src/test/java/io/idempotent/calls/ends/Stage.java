@@ -19,6 +19,7 @@ import io.idempotent.calls.Steps;
 import io.idempotent.testing.Application;
 import io.idempotent.testing.CommitCuts;
 import io.idempotent.testing.Eventually;
+import io.idempotent.testing.JtaServer;
 import io.idempotent.testing.RedisProcess;
 import io.idempotent.testing.TestDatabase;
 
@@ -103,6 +104,7 @@ final class Stage implements AutoCloseable {
 
     /** The reaper has rolled back when the method writes once more, on the thread that knows nothing of it. */
     private void outliveTheTransaction(String order) throws Exception {
+        JtaServer.timeOutSoon();
         Eventually.holds(
                 PATIENCE, () -> status() == Status.STATUS_ROLLEDBACK || status() == Status.STATUS_NO_TRANSACTION);
         application.bean(Ledger.class).add(late(order));

@@ -128,9 +128,16 @@ public class MonitoringTest {
     void deploy() {
         application = Application.start(
                 Map.of(
-                        "idempotent.datasource", "default",
-                        "idempotent.redis.address", redis.address(),
-                        "idempotent.reconcile.interval", "PT0.1S"),
+                        "idempotent.datasource",
+                        "default",
+                        "idempotent.redis.address",
+                        redis.address(),
+                        "idempotent.reconcile.interval",
+                        "PT0.1S",
+                        ChargeDesk.class.getName() + "/charge/Idempotent/lease",
+                        "30s",
+                        ChargeDesk.class.getName() + "/charge/Idempotent/maximumHold",
+                        "10m"),
                 Server.class,
                 ChargeDesk.class,
                 Channel.class,

@@ -3,7 +3,6 @@
 package io.idempotent.calls.stores;
 
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.Map;
 
 import jakarta.enterprise.context.ApplicationScoped;
@@ -146,15 +145,6 @@ class RedisFailuresTest {
         }
     }
 
-    private OnRedis patient(String... more) {
-        Map<String, String> settings = new HashMap<>(
-                Map.of("idempotent.redis.address", redis.address(), "idempotent.redis.timeout", PATIENCE.toString()));
-        for (int i = 0; i < more.length; i += 2) {
-            settings.put(more[i], more[i + 1]);
-        }
-        return OnRedis.start(settings);
-    }
-
     private void pause(Duration length) {
         redis.command("CLIENT", "PAUSE", "" + length.toMillis(), "ALL");
     }
@@ -163,7 +153,7 @@ class RedisFailuresTest {
     @Test
     void slow_isWaitedFor_whereThereIsNoDatabase() throws Exception {
         redis.start();
-        try (OnRedis on = patient()) {
+        try (OnRedis on = OnRedis.at(redis.address())) {
             on.book(OnRedis.anyOrder());
             pause(Duration.ofMillis(1500));
 
@@ -174,7 +164,13 @@ class RedisFailuresTest {
     @Test
     void hanging_isNotWaitedFor_whereThereIsADatabase() throws Exception {
         redis.start();
-        try (OnRedis on = patient("idempotent.datasource", "default")) {
+        try (OnRedis on = OnRedis.start(Map.of(
+                "idempotent.redis.address",
+                redis.address(),
+                "idempotent.datasource",
+                "default",
+                "idempotent.redis.max-durable-timeout",
+                ""))) {
             on.book(OnRedis.anyOrder());
             pause(PATIENCE.multipliedBy(4));
             long begin = System.nanoTime();
@@ -201,7 +197,10 @@ class RedisFailuresTest {
     void applicationsOwnClient_isUsed_andLeftRunning() throws Exception {
         redis.start();
         Config config = new Config();
-        config.useSingleServer().setAddress(redis.address()).setConnectionMinimumIdleSize(1);
+        config.useSingleServer()
+                .setAddress(redis.address())
+                .setConnectionMinimumIdleSize(1)
+                .setTimeout(Math.toIntExact(PATIENCE.toMillis()));
         RedissonClient client = Redisson.create(config);
         OwnClient.CLIENT.set(client);
         try {

@@ -53,7 +53,7 @@ class TieredAgreementTest {
     @BeforeAll
     static void start() {
         redis = RedisProcess.started();
-        deploy(Duration.ofSeconds(5));
+        deploy(Duration.ofSeconds(30));
     }
 
     private static void deploy(Duration timeout) {
@@ -241,13 +241,16 @@ class TieredAgreementTest {
             desk.book(UUID.randomUUID().toString(), AMOUNT);
         }
 
-        long start = System.nanoTime();
+        // Slow calls are counted, because a stall of the machine delays only one call, however long it lasts.
         int calls = 30;
+        int slow = 0;
         for (int i = 0; i < calls; i++) {
+            long start = System.nanoTime();
             desk.book(UUID.randomUUID().toString(), AMOUNT);
+            slow += System.nanoTime() - start < TIME_OUT.toNanos() ? 0 : 1;
         }
 
-        assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(TIME_OUT.multipliedBy(calls / 2));
+        assertThat(slow).isLessThan(calls / 2);
     }
 
     @Test

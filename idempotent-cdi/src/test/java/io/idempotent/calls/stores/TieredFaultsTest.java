@@ -42,6 +42,10 @@ class TieredFaultsTest {
     private Desk desk;
 
     private void start(String redisAddress) {
+        start(redisAddress, Duration.ofSeconds(30));
+    }
+
+    private void start(String redisAddress, Duration timeout) {
         application = Application.start(
                 Map.of(
                         "idempotent.datasource",
@@ -49,7 +53,7 @@ class TieredFaultsTest {
                         "idempotent.redis.address",
                         redisAddress,
                         "idempotent.redis.timeout",
-                        "PT0.2S"),
+                        timeout.toString()),
                 Desk.class,
                 Ledger.class,
                 Steps.class);
@@ -189,7 +193,7 @@ class TieredFaultsTest {
     @Test
     void redisThatNeverReplies_keepsNoCallWaiting() throws Exception {
         try (DeafServer deaf = DeafServer.listening()) {
-            start(deaf.address());
+            start(deaf.address(), Duration.ofMillis(200));
             long before = System.nanoTime();
             for (int i = 0; i < 200; i++) {
                 String order = anyOrder();

@@ -5,6 +5,7 @@ package io.idempotent.calls.stores;
 import java.sql.Connection;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
@@ -48,6 +49,9 @@ class UnresponsiveStoresTest {
     /** Longer than the leases here. */
     private static final Duration HANGING = Duration.ofSeconds(4);
 
+    private static final Map<String, String> DEFAULT_TIMEOUTS =
+            Map.of("idempotent.redis.timeout", "", "idempotent.redis.max-durable-timeout", "");
+
     private final RedisProcess redis = RedisProcess.started();
     private final String order = OnRedis.anyOrder();
 
@@ -76,16 +80,10 @@ class UnresponsiveStoresTest {
         }
     }
 
-    private Application start(String address, int connections) {
-        Map<String, String> settings = Map.of(
-                "idempotent.datasource",
-                "default",
-                "idempotent.redis.address",
-                address,
-                "idempotent.redis.timeout",
-                "PT0.9S",
-                "idempotent.redis.max-durable-timeout",
-                "PT0.4S");
+    private Application start(String address, int connections, Map<String, String> timeouts) {
+        Map<String, String> settings = new HashMap<>(timeouts);
+        settings.put("idempotent.datasource", "default");
+        settings.put("idempotent.redis.address", address);
         return Application.start(
                 TestDatabase.H2,
                 JtaServer.pool(TestDatabase.H2.newUrl(), connections),
@@ -121,7 +119,7 @@ class UnresponsiveStoresTest {
     @Test
     void redisThatHangs_blocksNoCall_expiresNoLease_andIsLoggedOnce() throws Exception {
         try (LogBook log = LogBook.open();
-                Application application = start(redis.address(), 60)) {
+                Application application = start(redis.address(), 60, DEFAULT_TIMEOUTS)) {
             Till till = application.bean(Till.class);
             till.inRedis(OnRedis.anyOrder());
             during(application, till::durable, () -> {
@@ -160,7 +158,7 @@ class UnresponsiveStoresTest {
     @Test
     void exhaustedConnectionPool_letsNoLeaseExpireInRedis() throws Exception {
         int connections = 4;
-        try (Application application = start(redis.address(), connections)) {
+        try (Application application = start(redis.address(), connections, Map.of())) {
             DataSource source = application.bean(DataSource.class);
             List<Connection> taken = new ArrayList<>();
             Till till = application.bean(Till.class);
@@ -180,7 +178,7 @@ class UnresponsiveStoresTest {
     void wrongPassword_isLoggedAtStartup_withoutIt() throws Exception {
         redis.command("CONFIG", "SET", "requirepass", "right");
         try (LogBook log = LogBook.open();
-                Application application = start("redis://:wrong-secret@127.0.0.1:" + redis.port(), 60)) {
+                Application application = start("redis://:wrong-secret@127.0.0.1:" + redis.port(), 60, Map.of())) {
             assertThat(application.bean(Till.class).durable(order)).isEqualTo(order);
 
             assertThat(log.warnings())

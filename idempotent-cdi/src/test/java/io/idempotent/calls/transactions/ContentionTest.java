@@ -18,6 +18,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 import jakarta.transaction.UserTransaction;
 
+import io.agroal.api.AgroalDataSource;
 import io.idempotent.IdempotencyRecords;
 import io.idempotent.OperationInProgressException;
 import io.idempotent.StoreUnavailableException;
@@ -52,14 +53,12 @@ class ContentionTest {
     TestDatabase database;
 
     private Application start(int connections, Map<String, String> settings) {
-        Application application = Application.start(
-                database,
-                JtaServer.pool(database.newUrl(), connections),
-                settings,
-                Desk.class,
-                Ledger.class,
-                Steps.class,
-                CarefulDesk.class);
+        return start(JtaServer.pool(database.newUrl(), connections), settings);
+    }
+
+    private Application start(AgroalDataSource pool, Map<String, String> settings) {
+        Application application =
+                Application.start(database, pool, settings, Desk.class, Ledger.class, Steps.class, CarefulDesk.class);
         application.execute(Ledger.table(database));
         return application;
     }
@@ -167,8 +166,10 @@ class ContentionTest {
         Map<String, String> settings = Map.of(
                 "idempotent.datasource", "default",
                 "idempotent.sql.max-nested", "2");
+        AgroalDataSource pool = JtaServer.pool(database.newUrl(), 4);
         try (LogBook log = LogBook.open();
-                Application application = start(4, settings)) {
+                Application application = start(pool, settings)) {
+            JtaServer.limitWait(pool, Duration.ofSeconds(2));
             String run = anyOrder();
             Set<Integer> refused = ConcurrentHashMap.newKeySet();
             Crowd.once(64, PATIENCE, thread -> {
@@ -176,6 +177,8 @@ class ContentionTest {
                     refused.add(thread);
                 }
             });
+            JtaServer.limitWait(pool, PATIENCE);
+
             // Only a call whose release got no connection, and logged that, keeps its key until the release is retried.
             IdempotencyRecords records = application.bean(IdempotencyRecords.class);
             assertThat((long) records.running(64).size())

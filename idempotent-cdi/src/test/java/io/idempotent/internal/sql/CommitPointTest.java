@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.sql;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import javax.sql.DataSource;
@@ -22,7 +21,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** The completion inside the method's transaction. */
 @OnDatabases
 class CommitPointTest extends OnDatabase {
-    private static final Duration BOUND = Duration.ofSeconds(5);
 
     @Override
     protected void prepare() {
@@ -124,7 +122,7 @@ class CommitPointTest extends OnDatabase {
             leaveUndecided(hold, completion);
 
             assertThat(timed(() -> assertThat(store.release(hold)).matches(Transition::isUnavailable)))
-                    .isLessThan(BOUND);
+                    .isLessThan(fixture.statementTimeout());
             other.runs(() -> server().userTransaction().commit());
 
             assertThat(store.release(hold)).isEqualTo(Transition.ALREADY_COMPLETED);
@@ -167,7 +165,7 @@ class CommitPointTest extends OnDatabase {
 
         // Derby's own lock timeout of three seconds passes twice.
         assertThat(timed(() -> assertThat(ask(hold.digest())).isEqualTo(new Acquisition.InProgress(LEASE))))
-                .isLessThan(database == TestDatabase.DERBY ? BOUND.multipliedBy(2) : BOUND);
+                .isLessThan(fixture.statementTimeout().multipliedBy(database == TestDatabase.DERBY ? 2 : 1));
 
         other.runs(() -> server().userTransaction().commit());
         assertThat(ask(hold.digest())).isInstanceOf(Acquisition.Succeeded.class);

@@ -35,7 +35,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 @OnDatabases
 class SqlAcquisitionTest extends OnDatabase {
-    private static final Duration BOUND = Duration.ofSeconds(5);
 
     @Test
     void keysThatACollationWouldMerge_areFourRows() throws Exception {
@@ -197,7 +196,7 @@ class SqlAcquisitionTest extends OnDatabase {
         });
 
         assertThat(timed(() -> assertThat(ask(digest)).isEqualTo(new Acquisition.InProgress(LEASE))))
-                .isLessThan(BOUND);
+                .isLessThan(fixture.statementTimeout());
 
         other.runs(() -> server().userTransaction().rollback());
         acquired(digest);

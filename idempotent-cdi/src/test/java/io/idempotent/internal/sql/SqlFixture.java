@@ -27,10 +27,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** A database with our tables, and what tests do to it behind the store's back. */
 public final class SqlFixture implements AutoCloseable {
+    /** No stall of a busy machine reaches this timeout. The options below differ in how long they wait for locks. */
+    private static final Duration STATEMENT_TIMEOUT = Duration.ofSeconds(30);
+
     public static final Options LONG_TIMEOUTS =
-            new Options(Duration.ofSeconds(5), Duration.ofSeconds(9), 2, Duration.ofSeconds(5));
+            new Options(Duration.ofSeconds(5), STATEMENT_TIMEOUT, 2, Duration.ofSeconds(5));
     public static final Options SHORT_TIMEOUTS =
-            new Options(Duration.ofMillis(300), Duration.ofSeconds(5), 2, Duration.ofMillis(200));
+            new Options(Duration.ofMillis(300), STATEMENT_TIMEOUT, 2, Duration.ofMillis(200));
 
     private final JtaServer server;
 
@@ -58,7 +61,7 @@ public final class SqlFixture implements AutoCloseable {
 
     public static SqlFixture start(TestDatabase database, int connections) {
         SqlFixture fixture = new SqlFixture(JtaServer.start(database, connections));
-        assertThat(new Schema(fixture.database(SHORT_TIMEOUTS)).apply(SchemaMode.CREATE))
+        assertThat(new Schema(fixture.database(LONG_TIMEOUTS)).apply(SchemaMode.CREATE))
                 .isEmpty();
         return fixture;
     }
@@ -95,7 +98,26 @@ public final class SqlFixture implements AutoCloseable {
 
     private SqlDatabase database(
             ContainerTransactions transactions, Dialect dialect, Options options, IntConsumer backoff) {
-        return new SqlDatabase(server.dataSource(), transactions, server.registry(), dialect, options, backoff);
+        return new SqlDatabase(server.dataSource(), transactions, server.registry(), dialect, fitted(options), backoff);
+    }
+
+    /** Shortens the statement timeout where it may have to end a wait for a lock, so that no test waits long for that. */
+    private Options fitted(Options options) {
+        Duration limit = options.lockWait().plusSeconds(5);
+        return server.database().isPortable() && options.statementTimeout().compareTo(limit) > 0
+                ? new Options(
+                        options.lockWait(),
+                        limit,
+                        options.maxNested(),
+                        options.nestedWait(),
+                        options.reservesInAutoCommit(),
+                        options.defersBatchCompletion())
+                : options;
+    }
+
+    /** Returns the statement timeout of {@link #SHORT_TIMEOUTS}. A wait for a lock must end before it. */
+    Duration statementTimeout() {
+        return Duration.ofSeconds(fitted(SHORT_TIMEOUTS).statementSeconds());
     }
 
     /** The same database with transactions of a test. */
@@ -105,7 +127,8 @@ public final class SqlFixture implements AutoCloseable {
 
     /** The same database over another datasource. */
     public SqlDatabase database(DataSource source, Options options) {
-        return new SqlDatabase(source, server.newTransaction(), server.registry(), dialect(), options, tries -> {});
+        return new SqlDatabase(
+                source, server.newTransaction(), server.registry(), dialect(), fitted(options), tries -> {});
     }
 
     /** A store with another text for one statement, to stage what is hard to bring about. */

@@ -3,6 +3,7 @@
 package io.idempotent.internal.sql;
 
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
@@ -123,6 +124,7 @@ class TransactionFailureTest extends OnDatabase {
 
             small.server().inTransaction(() -> {
                 small.server().execute("INSERT INTO ledger VALUES (1)");
+                JtaServer.limitWait(small.server().dataSource(), Duration.ofMillis(100));
                 assertThat(nested.acquire(reservation(anyDigest()), KeyHint.NEW))
                         .matches(Acquisition::isUnavailable);
             });

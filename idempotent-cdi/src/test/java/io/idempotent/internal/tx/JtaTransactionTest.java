@@ -134,7 +134,6 @@ class JtaTransactionTest {
     private void timeOut() throws Exception {
         BlockingQueue<End> told = new LinkedBlockingQueue<>();
         BlockingQueue<Thread> by = new LinkedBlockingQueue<>();
-        server.userTransaction().setTransactionTimeout(1);
         server.userTransaction().begin();
         try {
             Transaction unit = transactions.get().orElseThrow();
@@ -143,6 +142,7 @@ class JtaTransactionTest {
                 told.add(end);
             });
 
+            JtaServer.timeOutSoon();
             assertThat(told.poll(240, TimeUnit.SECONDS)).isEqualTo(End.ROLLED_BACK);
             assertThat(by.take()).isNotEqualTo(Thread.currentThread());
             assertThat(unit.isActive()).isFalse();
@@ -150,7 +150,6 @@ class JtaTransactionTest {
             unit.setRollbackOnly();
         } finally {
             server.userTransaction().rollback();
-            server.userTransaction().setTransactionTimeout(0);
         }
         assertThat(told).isEmpty();
     }

@@ -59,8 +59,7 @@ public class CallsThatReturnErrorsTest {
                 Map.of(
                         "idempotent.store", "auto",
                         "idempotent.datasource", "default",
-                        "idempotent.redis.address", redis.address(),
-                        "idempotent.redis.timeout", "PT5S"),
+                        "idempotent.redis.address", redis.address()),
                 Stock.class,
                 Mapper.class);
     }

@@ -272,11 +272,7 @@ class ExactReplayTest implements HiddenFieldCases.Client {
                         "idempotent.datasource",
                         "default",
                         "idempotent.redis.address",
-                        redis.address(),
-                        "idempotent.redis.timeout",
-                        "PT5S",
-                        "idempotent.redis.max-durable-timeout",
-                        "PT5S"),
+                        redis.address()),
                 Stream.concat(
                                 Stream.of(Hiders.class.getClasses()).filter(type -> !type.isAnnotation()),
                                 Stream.of(

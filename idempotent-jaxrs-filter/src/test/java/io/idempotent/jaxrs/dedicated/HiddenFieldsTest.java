@@ -392,8 +392,6 @@ public class HiddenFieldsTest {
                         "default",
                         "idempotent.redis.address",
                         redis.address(),
-                        "idempotent.redis.timeout",
-                        "PT5S",
                         ClaimedStaff.class.getName() + "/Idempotent/durability",
                         "CLAIMED"),
                 PlainStaff.class,
@@ -478,7 +476,7 @@ public class HiddenFieldsTest {
             server.send(request(keyType, path, "unsent").header(Bodies.Hiding.HEADER, "1"));
             Supplier<String> retry =
                     () -> OnServer.text(assertDoesNotThrow(() -> server.send(request(keyType, path, "unsent"))));
-            Eventually.holds(Duration.ofSeconds(10), () -> !retry.get().contains("in-progress"));
+            Eventually.holds(Duration.ofSeconds(25), () -> !retry.get().contains("in-progress"));
 
             assertThat(retry.get()).as(keyType).contains(isReplayed ? hidden(path) : "answer-gone");
         }

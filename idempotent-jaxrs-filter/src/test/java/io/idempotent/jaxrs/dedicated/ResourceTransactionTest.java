@@ -54,8 +54,7 @@ public class ResourceTransactionTest {
                         "idempotent.http.allow-anonymous", "true",
                         "idempotent.store", "auto",
                         "idempotent.datasource", "default",
-                        "idempotent.redis.address", redis.address(),
-                        "idempotent.redis.timeout", "PT5S"),
+                        "idempotent.redis.address", redis.address()),
                 Checkout.class);
         server.bean(Database.class).execute("CREATE TABLE charged(event VARCHAR(40))");
     }

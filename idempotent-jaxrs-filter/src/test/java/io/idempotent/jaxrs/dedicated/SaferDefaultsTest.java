@@ -58,8 +58,7 @@ public class SaferDefaultsTest {
                         "idempotent.http.allow-anonymous", "true",
                         "idempotent.store", "auto",
                         "idempotent.datasource", "default",
-                        "idempotent.redis.address", redis.address(),
-                        "idempotent.redis.timeout", "PT5S"),
+                        "idempotent.redis.address", redis.address()),
                 Invoices.class,
                 Mapper.class);
         server.bean(Database.class).execute("CREATE TABLE paid(event VARCHAR(40))");

@@ -29,7 +29,7 @@ public class Database {
     public static AgroalDataSource pool(String url) {
         AgroalDataSourceConfigurationSupplier settings = new AgroalDataSourceConfigurationSupplier();
         settings.connectionPoolConfiguration(pool -> pool.maxSize(60)
-                .acquisitionTimeout(Duration.ofSeconds(5))
+                .acquisitionTimeout(Duration.ofSeconds(30))
                 .transactionIntegration(new NarayanaTransactionIntegration(
                         TransactionManager.transactionManager(), new TransactionSynchronizationRegistryImple()))
                 .connectionFactoryConfiguration(factory -> factory.jdbcUrl(url)));

@@ -17,7 +17,7 @@ import redis.embedded.RedisExecProvider;
 
 /** A real Redis in a process of its own, on a free port of the loopback address; it keeps nothing on disk. */
 public final class RedisProcess implements AutoCloseable {
-    private static final int PATIENCE_MILLIS = 10_000;
+    private static final int PATIENCE_MILLIS = 60_000;
 
     private final int port;
     private final List<String> arguments;

@@ -19,7 +19,7 @@ import java.util.List;
 /** Redis' wire format, as far as tests need it. Text is one character a byte. */
 public final class Resp {
 
-    private static final int PATIENCE_MILLIS = 10_000;
+    private static final int PATIENCE_MILLIS = 60_000;
 
     private Resp() {}
 

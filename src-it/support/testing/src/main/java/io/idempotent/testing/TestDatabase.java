@@ -142,6 +142,11 @@ public enum TestDatabase {
         this.generatedKey = generatedKey;
     }
 
+    /** Returns whether the portable dialect serves this database. It may need the statement timeout to end a wait for a lock. */
+    public boolean isPortable() {
+        return this == DERBY || this == HSQLDB || this == H2_ORACLE;
+    }
+
     /** Whether {@link MySql} runs under this name. */
     public boolean isMySql() {
         return (this == MARIADB && MySql.replacesMariaDb()) || isExternal("mysql");
