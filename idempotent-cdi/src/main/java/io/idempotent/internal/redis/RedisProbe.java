@@ -132,15 +132,21 @@ public final class RedisProbe {
      */
     private CompletableFuture<?> reply(long until) {
         RScript script = client.getScript(ByteArrayCodec.INSTANCE);
+        boolean isCluster = client.getConfig().isClusterConfig();
         List<CompletableFuture<Object>> replies = new ArrayList<>();
         for (int tag = 0; tag < KEY_COUNT; tag++) {
             List<Object> name = List.of(keyPrefix + "probe:{" + tag + "}" + UUID.randomUUID());
             Supplier<CompletableFuture<Object>> eval = () -> RedisSender.retryOnNoScript(
                     () -> script.<Object>evalAsync(RScript.Mode.READ_WRITE, SCRIPT, RScript.ReturnType.VALUE, name)
                             .toCompletableFuture());
-            replies.add(RedisSender.retryWhilePoolIsBusy(eval.get(), eval, until));
+            CompletableFuture<Object> reply = RedisSender.retryWhilePoolIsBusy(eval.get(), eval, until);
+            // A client that is not connected yet would block this thread for each key, while it tries to connect.
+            if (!isCluster && reply.isCompletedExceptionally()) {
+                return reply;
+            }
+            replies.add(reply);
         }
-        return quorum(replies, client.getConfig().isClusterConfig() ? 1 : KEY_COUNT);
+        return quorum(replies, isCluster ? 1 : KEY_COUNT);
     }
 
     /**

@@ -3,6 +3,7 @@
 package io.idempotent.internal.redis;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicInteger;
 
 import io.idempotent.internal.settings.Settings;
 import io.idempotent.internal.settings.SettingsReader;
@@ -21,6 +23,7 @@ import io.idempotent.spi.Owner;
 import io.idempotent.spi.Renewal;
 import io.idempotent.testing.Crowd;
 import io.idempotent.testing.Eventually;
+import io.idempotent.testing.FaultProxy;
 import io.idempotent.testing.LogBook;
 import io.idempotent.testing.RedisProcess;
 import org.junit.jupiter.api.Tag;
@@ -231,6 +234,28 @@ class RedisBackendTest {
                         default -> backend.probe().ask();
                     }
                 });
+            }
+        }
+    }
+
+    /** Each attempt to connect blocks the thread that deploys the application. */
+    @Test
+    void probeThatCannotConnect_doesNotTryAgainForEachKey() {
+        AtomicInteger connections = new AtomicInteger();
+        try (RedisProcess redis = RedisProcess.started();
+                FaultProxy closing = FaultProxy.before(redis, () -> new FaultProxy.Link() {
+                    @Override
+                    public byte[] request(InputStream client) throws IOException {
+                        connections.incrementAndGet();
+                        throw new FaultProxy.Reset();
+                    }
+                })) {
+            Settings.Redis settings = Samples.settings(closing.address());
+            Config config = RedisBackend.config(settings);
+            config.useSingleServer().setTimeout(100).setRetryAttempts(0).setConnectionMinimumIdleSize(1);
+            try (RedisBackend backend = new RedisBackend(Redisson.create(config), true, settings)) {
+                assertThatThrownBy(backend.probe()::ask).isInstanceOf(IllegalStateException.class);
+                assertThat(connections).as("the probe has eight keys").hasValueLessThan(8);
             }
         }
     }
