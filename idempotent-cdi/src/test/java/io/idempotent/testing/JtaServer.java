@@ -44,9 +44,7 @@ import org.jboss.weld.environment.se.WeldContainer;
  */
 public final class JtaServer implements AutoCloseable {
     /** A busy machine may be slow to open a connection. A test that exhausts a pool calls {@link #limitWait}. */
-    private static final Duration ACQUISITION_TIMEOUT = Duration.ofSeconds(2);
-
-    private static final Duration PATIENT = Duration.ofSeconds(30);
+    private static final Duration ACQUISITION_TIMEOUT = Duration.ofSeconds(30);
 
     private final TestDatabase database;
     private final String url;

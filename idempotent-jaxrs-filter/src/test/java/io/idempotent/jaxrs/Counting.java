@@ -2,12 +2,13 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.jaxrs;
 
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.spi.CDI;
@@ -15,6 +16,7 @@ import jakarta.inject.Inject;
 import jakarta.transaction.SystemException;
 import jakarta.transaction.Transactional;
 import jakarta.ws.rs.BadRequestException;
+import jakarta.ws.rs.HeaderParam;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
@@ -46,7 +48,7 @@ import io.idempotent.spi.Verdict;
 public class Counting {
     static volatile CountDownLatch work = new CountDownLatch(0);
 
-    private final AtomicBoolean forgets = new AtomicBoolean(true);
+    private final Set<String> forgotten = ConcurrentHashMap.newKeySet();
 
     @Inject
     Database database;
@@ -273,13 +275,13 @@ public class Counting {
         ForkJoinPool.commonPool().execute(() -> answer.resume(afterWork()));
     }
 
-    /** Forgets its first request. */
+    /** Forgets the first request with each key. */
     @POST
     @Path("forgotten")
     @Idempotent(type = KeyType.HEADER, durability = Durability.VOLATILE, lease = "PT1S", maximumHold = "PT2S")
-    public void forgotten(String body, @Suspended AsyncResponse answer) {
+    public void forgotten(String body, @HeaderParam("Idempotency-Key") String key, @Suspended AsyncResponse answer) {
         Response response = run(201);
-        if (forgets.getAndSet(false)) {
+        if (forgotten.add(key)) {
             answer.setTimeout(200, TimeUnit.MILLISECONDS);
         } else {
             answer.resume(response);

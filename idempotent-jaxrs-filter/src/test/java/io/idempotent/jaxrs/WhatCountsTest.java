@@ -183,12 +183,21 @@ class WhatCountsTest extends OnServer {
     @Test
     @Tag("slow")
     void requestThatIsNeverResumed_endsWithTheMaximumHold() throws Exception {
-        HttpResponse<byte[]> first = sent("forgotten", "forgotten");
-        HttpResponse<byte[]> during = sent("forgotten", "forgotten");
-        HttpResponse<byte[]> later = afterwards(() -> sent("forgotten", "forgotten"));
+        record Round(String key, HttpResponse<byte[]> first, HttpResponse<byte[]> during) {}
+        // A duplicate that a busy machine delays beyond the lease may rightly run, so such a round is repeated.
+        Round round = null;
+        for (int tries = 0; round == null; tries++) {
+            assertThat(tries).as("rounds that outlasted the lease").isLessThan(60);
+            String key = "forgotten-" + tries;
+            long leaseEnds = System.nanoTime() + TimeUnit.SECONDS.toNanos(1);
+            Round sent = new Round(key, sent("forgotten", key), sent("forgotten", key));
+            round = System.nanoTime() - leaseEnds < 0 ? sent : null;
+        }
+        String key = round.key();
+        HttpResponse<byte[]> later = afterwards(() -> sent("forgotten", key));
 
-        assertThat(first.statusCode()).isEqualTo(503);
-        assertThat(problem(during)).isEqualTo("in-progress");
+        assertThat(round.first().statusCode()).isEqualTo(503);
+        assertThat(problem(round.during())).isEqualTo("in-progress");
         assertThat(later.statusCode()).isEqualTo(201);
         assertThat(isReplay(later)).isFalse();
     }
