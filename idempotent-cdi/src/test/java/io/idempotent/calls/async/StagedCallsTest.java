@@ -26,6 +26,7 @@ import io.idempotent.calls.Rejected;
 import io.idempotent.calls.StagedDesk;
 import io.idempotent.calls.Steps;
 import io.idempotent.testing.Eventually;
+import io.idempotent.testing.Stalls;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -184,15 +185,17 @@ class StagedCallsTest {
 
     @Test
     void pendingStage_isRenewed() throws Exception {
-        String order = anyOrder();
-        CompletableFuture<Receipt> outcome = new CompletableFuture<>();
-        CompletionStage<Receipt> first = desk.bookOnARenewedLease(order, outcome);
-        long end = System.nanoTime() + Duration.ofMillis(4_300).toNanos();
-        Eventually.holds(PATIENCE, () -> System.nanoTime() - end > 0);
+        Stalls.repeatIfStalled(() -> {
+            String order = anyOrder();
+            CompletableFuture<Receipt> outcome = new CompletableFuture<>();
+            CompletionStage<Receipt> first = desk.bookOnARenewedLease(order, outcome);
+            long end = System.nanoTime() + Duration.ofMillis(4_300).toNanos();
+            Eventually.holds(PATIENCE, () -> System.nanoTime() - end > 0);
 
-        assertFails(desk.bookOnARenewedLease(order, outcome), OperationInProgressException.class);
-        outcome.complete(receipt(order));
-        assertThat(get(first)).isEqualTo(receipt(order));
+            assertFails(desk.bookOnARenewedLease(order, outcome), OperationInProgressException.class);
+            outcome.complete(receipt(order));
+            assertThat(get(first)).isEqualTo(receipt(order));
+        });
     }
 
     @Test

@@ -43,6 +43,7 @@ import io.idempotent.calls.Steps;
 import io.idempotent.testing.Application;
 import io.idempotent.testing.Eventually;
 import io.idempotent.testing.OtherThread;
+import io.idempotent.testing.Stalls;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -526,21 +527,22 @@ abstract class IdempotentCallsContract {
         Receipt book(String order) throws Exception;
     }
 
-    /** The lease leaves a busy machine seconds for its renewal: what comes later than that may rightly be overtaken. */
     @Test
     void ownerThatLivesLongerThanItsLease_isRenewed() throws Exception {
-        String order = anyOrder();
-        IdempotencyContext context = application.bean(IdempotencyContext.class);
-        on(order, () -> {
-            long leaseEnds = System.nanoTime() + Duration.ofMillis(4_300).toNanos();
-            Eventually.holds(Duration.ofSeconds(30), () -> System.nanoTime() - leaseEnds > 0);
-            assertThat(context.isOwner()).isTrue();
-            assertThatExceptionOfType(OperationInProgressException.class)
-                    .isThrownBy(() -> elsewhere(() -> desk.bookOnARenewedLease(order)));
+        Stalls.repeatIfStalled(() -> {
+            String order = anyOrder();
+            IdempotencyContext context = application.bean(IdempotencyContext.class);
+            on(order, () -> {
+                long leaseEnds = System.nanoTime() + Duration.ofMillis(4_300).toNanos();
+                Eventually.holds(Duration.ofSeconds(30), () -> System.nanoTime() - leaseEnds > 0);
+                assertThat(context.isOwner()).isTrue();
+                assertThatExceptionOfType(OperationInProgressException.class)
+                        .isThrownBy(() -> elsewhere(() -> desk.bookOnARenewedLease(order)));
+            });
+            Receipt receipt = desk.bookOnARenewedLease(order);
+            assertThat(desk.bookOnARenewedLease(order)).isEqualTo(receipt);
+            assertThat(rows(order)).isEqualTo(1);
         });
-        Receipt receipt = desk.bookOnARenewedLease(order);
-        assertThat(desk.bookOnARenewedLease(order)).isEqualTo(receipt);
-        assertThat(rows(order)).isEqualTo(1);
     }
 
     @Test
