@@ -22,7 +22,7 @@ import org.jboss.weld.environment.se.Weld;
 final class DurableApplication implements AutoCloseable {
     /** {@link ScalePart} runs the purge itself, to know when it begins and ends. */
     private static final Map<String, String> SETTINGS = Map.of(
-            "idempotent.datasource", "default", "idempotent.defaults", "1.1", "idempotent.sql.purge-interval", "PT24H");
+            "idempotent.datasource", "default", "idempotent.defaults", "1.2", "idempotent.sql.purge-interval", "PT24H");
 
     private final AgroalDataSource pool;
     private final SeContainer container;
