@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * for a key in a header.
  */
 @Priority(ResponsePipeline.INNERMOST)
+@SuppressWarnings("deprecation") // The types that connect the two jars are deprecated only for applications.
 final class ArgumentKeyFilter implements ContainerRequestFilter {
     /**
      * The rule that decides which response statuses are stored. It is the rule for unverified requests, under which a
@@ -43,11 +44,9 @@ final class ArgumentKeyFilter implements ContainerRequestFilter {
      * Caches the beans that were looked up for the method's first request. {@code ofResults} holds the operation if it
      * stores the object that the method returns. {@code operation} holds it if it stores HTTP responses.
      */
-    @SuppressWarnings("deprecation")
     private record Beans(
             Optional<KeyedOperation> ofResults, Optional<KeyedOperation> operation, CurrentRequest present) {}
 
-    @SuppressWarnings("deprecation")
     private Beans beans() {
         Beans known = beans;
         if (known == null) {
@@ -63,7 +62,6 @@ final class ArgumentKeyFilter implements ContainerRequestFilter {
     }
 
     @Override
-    @SuppressWarnings("deprecation")
     public void filter(ContainerRequestContext request) {
         Beans known = beans();
         known.ofResults()
@@ -72,7 +70,6 @@ final class ArgumentKeyFilter implements ContainerRequestFilter {
                         request, operation, STATUSES, false, pending -> begun(pending, known), () -> {})));
     }
 
-    @SuppressWarnings("deprecation")
     private void begun(PendingAnswer pending, Beans known) {
         if (known.operation().isPresent()) {
             known.present().begins();

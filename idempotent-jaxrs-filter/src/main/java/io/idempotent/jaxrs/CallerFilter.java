@@ -19,16 +19,14 @@ import io.idempotent.spi.Attempts;
  * the filters that can move a request to another thread.
  */
 @Priority(ResponsePipeline.INNERMOST - 3)
+@SuppressWarnings("deprecation") // The types that connect the two jars are deprecated only for applications.
 final class CallerFilter implements ContainerRequestFilter {
-    @SuppressWarnings("deprecation")
     private final Attempts attempts;
 
-    @SuppressWarnings("deprecation")
     private CallerFilter(Attempts attempts) {
         this.attempts = attempts;
     }
 
-    @SuppressWarnings("deprecation")
     static void register(Attempts attempts, FeatureContext context) {
         if (!context.getConfiguration().isRegistered(CallerFilter.class)) {
             context.register(new CallerFilter(attempts));

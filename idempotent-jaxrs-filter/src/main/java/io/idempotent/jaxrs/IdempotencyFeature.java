@@ -41,6 +41,7 @@ import org.jspecify.annotations.Nullable;
 @Provider
 @ApplicationScoped
 @LeavesEntity
+@SuppressWarnings("deprecation") // The types that connect the two jars are deprecated only for applications.
 public class IdempotencyFeature implements DynamicFeature {
     @Context
     volatile @Nullable Providers providers;
@@ -57,7 +58,6 @@ public class IdempotencyFeature implements DynamicFeature {
     }
 
     @Override
-    @SuppressWarnings("deprecation")
     public void configure(ResourceInfo info, FeatureContext context) {
         if (context.getConfiguration().isRegistered(IdempotentRequestFilter.class)
                 || context.getConfiguration().isRegistered(ArgumentKeyFilter.class)) {
@@ -87,7 +87,6 @@ public class IdempotencyFeature implements DynamicFeature {
         }
     }
 
-    @SuppressWarnings("deprecation")
     private void withRequestKey(Resource resource, ComparisonCheck check, FeatureContext context) {
         HttpSettings settings = attempts().settings();
         KeySource source = KeySource.of(resource, settings);
@@ -110,7 +109,6 @@ public class IdempotencyFeature implements DynamicFeature {
         return pipeline;
     }
 
-    @SuppressWarnings("deprecation")
     private static Attempts attempts() {
         return CDI.current().select(Attempts.class).get();
     }
@@ -119,7 +117,6 @@ public class IdempotencyFeature implements DynamicFeature {
      * Returns empty for a module that has no CDI, and only sees the library because both are in one EAR. Such a module
      * makes no idempotent calls, so it needs no filters.
      */
-    @SuppressWarnings("deprecation")
     private static Optional<Attempts> visibleAttempts() {
         Instance<Attempts> attempts;
         try {

@@ -35,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  * its beans up, which works on every server.
  */
 @Priority(ResponsePipeline.INNERMOST)
+@SuppressWarnings("deprecation") // The types that connect the two jars are deprecated only for applications.
 final class IdempotentRequestFilter implements ContainerRequestFilter {
     private final ResponsePipeline pipeline;
     private final KeySource source;
@@ -54,7 +55,6 @@ final class IdempotentRequestFilter implements ContainerRequestFilter {
      * Caches the beans that were looked up for the method's first request. {@code operation} is empty if the library's
      * CDI interceptor does not apply to the method, and the filter then does nothing.
      */
-    @SuppressWarnings("deprecation")
     private record Beans(Optional<KeyedOperation> operation, RequestReader requests, CurrentRequest present) {
 
         static Beans of(Resource resource) {
@@ -80,7 +80,6 @@ final class IdempotentRequestFilter implements ContainerRequestFilter {
         EventLoopRequest.returnAfter(request, () -> decide(request));
     }
 
-    @SuppressWarnings("deprecation")
     private void decide(ContainerRequestContext request) throws IOException {
         Beans known = beans();
         if (known.operation().isEmpty()) {
@@ -107,7 +106,6 @@ final class IdempotentRequestFilter implements ContainerRequestFilter {
         }
     }
 
-    @SuppressWarnings("deprecation")
     private void begin(
             ContainerRequestContext request, KeyedOperation operation, RequestReader.BufferedRequest read, Beans known)
             throws IOException {
@@ -137,7 +135,6 @@ final class IdempotentRequestFilter implements ContainerRequestFilter {
         }
     }
 
-    @SuppressWarnings("deprecation")
     private ResponseStatus statuses(KeyedOperation operation, RequestReader.BufferedRequest read) {
         if (operation.type() == KeyType.TOKEN) {
             return ResponseStatus.OF_TOKEN;

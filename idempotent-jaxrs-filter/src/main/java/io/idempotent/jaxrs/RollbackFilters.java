@@ -20,6 +20,7 @@ import io.idempotent.spi.Attempts;
  * rolled the transaction back. This applies whether or not the resource method is idempotent itself. Because these
  * filters catch that case, the inner call may return an error status instead of throwing an exception.
  */
+@SuppressWarnings("deprecation") // The types that connect the two jars are deprecated only for applications.
 final class RollbackFilters {
     /**
      * The name of the request property that holds the rollback check, a task that throws if an idempotent call has
@@ -30,7 +31,6 @@ final class RollbackFilters {
 
     private RollbackFilters() {}
 
-    @SuppressWarnings("deprecation")
     static void register(Resource resource, Attempts attempts, FeatureContext context) {
         if (attempts.isTransactional(resource.method(), resource.type())
                 && !context.getConfiguration().isRegistered(BeforeMethod.class)) {
@@ -45,10 +45,8 @@ final class RollbackFilters {
      */
     @Priority(ResponsePipeline.INNERMOST - 2)
     private static final class BeforeMethod implements ContainerRequestFilter {
-        @SuppressWarnings("deprecation")
         private final Attempts attempts;
 
-        @SuppressWarnings("deprecation")
         BeforeMethod(Attempts attempts) {
             this.attempts = attempts;
         }

@@ -29,13 +29,13 @@ import org.jspecify.annotations.Nullable;
  * the end of a request, the end of the request scope is used instead.
  */
 @Priority(0)
+@SuppressWarnings("deprecation") // The types that connect the two jars are deprecated only for applications.
 final class RunningRequestFilter implements ContainerRequestFilter {
     private static final String PROPERTY = RunningRequestFilter.class.getName();
 
     private final String name;
     private volatile @Nullable Beans beans;
 
-    @SuppressWarnings("deprecation")
     private record Beans(RunningRequests requests, CurrentRequest present) {}
 
     private RunningRequestFilter(Resource resource) {
@@ -44,7 +44,6 @@ final class RunningRequestFilter implements ContainerRequestFilter {
                 + resource.method().getName();
     }
 
-    @SuppressWarnings("deprecation")
     static void register(Resource resource, FeatureContext context) {
         if (Binding.find(resource.method(), resource.type()).isEmpty()) {
             return;
@@ -60,7 +59,6 @@ final class RunningRequestFilter implements ContainerRequestFilter {
         ShutdownListener.requestOf(request).orElseGet(() -> begin(request)).markIdempotent(name);
     }
 
-    @SuppressWarnings("deprecation")
     private RunningRequests.Request begin(ContainerRequestContext request) {
         Beans known = beans;
         if (known == null) {
@@ -112,7 +110,6 @@ final class RunningRequestFilter implements ContainerRequestFilter {
             }
         }
 
-        @SuppressWarnings("deprecation")
         private static void end(@Nullable Object property) {
             if (property instanceof RunningRequests.Request running) {
                 running.end();

@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * Runs the idempotent calls that serve HTTP requests. Usually a JAX-RS filter begins the attempt, the interceptor of
  * the resource method continues it, and the attempt ends when the response is known.
  */
+@SuppressWarnings("deprecation") // The types that connect the two jars are deprecated only for applications.
 public final class HttpDriver {
     private final Supplier<Optional<Transaction>> transactions;
     private final Gate gate;
@@ -55,7 +56,6 @@ public final class HttpDriver {
      *
      * @throws IdempotencyException if the call is rejected
      */
-    @SuppressWarnings("deprecation")
     public Beginning begin(Call call, RequestMode mode) {
         return begin(call, mode, caller(call.operation()));
     }
@@ -77,7 +77,6 @@ public final class HttpDriver {
      * @param caller what {@link #caller} returned
      * @param begun receives the attempt before the method runs
      */
-    @SuppressWarnings("deprecation")
     public @Nullable Object call(
             Call call, ServedRequest request, Caller caller, Consumer<RequestAttempt> begun, Invocation invocation)
             throws Exception {
@@ -112,7 +111,6 @@ public final class HttpDriver {
         return operation.isAsync() ? async : sync;
     }
 
-    @SuppressWarnings("deprecation")
     private Beginning begin(Call call, RequestMode mode, Caller caller) {
         long begin = events.begin();
         Gate.Decision decision = gate.admitRequest(call, begin);
@@ -126,7 +124,6 @@ public final class HttpDriver {
         return Beginning.begun(new RequestAttempt(run.attempt(), recorder, mode, caller));
     }
 
-    @SuppressWarnings("deprecation")
     private Beginning replayed(Call call, Bytes outcome, long begin) {
         try {
             Beginning stored = call.operation().outcomes().beginning(outcome);

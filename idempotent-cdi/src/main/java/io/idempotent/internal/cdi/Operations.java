@@ -52,6 +52,7 @@ import io.idempotent.spi.ResultCodec;
  * and checked at startup, or else at its first call, because some servers hide resource classes during deployment.
  * Thread-safe.
  */
+@SuppressWarnings("deprecation") // The types that connect the two jars are deprecated only for applications.
 final class Operations {
     private static final String NOT_TRANSACTIONAL =
             "can run outside of a transaction, so a crash can leave its outcome unknown. Choose the transaction"
@@ -64,7 +65,6 @@ final class Operations {
     private final ResultCodec codec;
     private final CallFactory callFactory;
 
-    @SuppressWarnings("deprecation")
     private final Optional<AnswerFormat> responses;
 
     private final DeploymentContext context;
@@ -205,7 +205,6 @@ final class Operations {
         return definition;
     }
 
-    @SuppressWarnings("deprecation")
     private Definition checked(BeanMethod asked, DeploymentContext against, List<Problem> problems) {
         Method method = asked.method();
         String place = Problem.place(method);
@@ -358,7 +357,6 @@ final class Operations {
         return operation;
     }
 
-    @SuppressWarnings("deprecation")
     private OutcomeFormat outcomes(BeanMethod method, Definition definition) {
         OutcomeFormat results = outcomes(definition, method.result());
         return responses
@@ -370,7 +368,6 @@ final class Operations {
                 .orElse(results);
     }
 
-    @SuppressWarnings("deprecation")
     private OutcomeFormat outcomes(Definition definition, Type result) {
         OutcomeFormat all = new OutcomeFormat(
                         definition.name(), codec, result, settings.maxResult(), definition.replayOn())

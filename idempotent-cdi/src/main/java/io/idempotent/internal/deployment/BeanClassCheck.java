@@ -19,6 +19,7 @@ import io.idempotent.internal.types.DeclaredTypes;
 import io.idempotent.spi.Binding;
 
 /** Checks all idempotent methods of bean classes, inherited ones and those of interfaces included. */
+@SuppressWarnings("deprecation") // The types that connect the two jars are deprecated only for applications.
 public final class BeanClassCheck {
     private final DeploymentContext context;
 
@@ -41,7 +42,6 @@ public final class BeanClassCheck {
      * Finds the {@code @Idempotent} annotations that have no effect where they are placed in the class or its
      * supertypes, for example on an interface or on an overridden method. Returns the errors.
      */
-    @SuppressWarnings("deprecation")
     static List<Problem> misplacedAnnotations(Class<?> beanClass, Consumer<Problem> warnings) {
         List<Problem> problems = new ArrayList<>();
         Consumer<Problem> errors = problems::add;
@@ -71,7 +71,6 @@ public final class BeanClassCheck {
      * annotation on the interface then only documents them. The implementation of a repository is generated, and does
      * not count.
      */
-    @SuppressWarnings("deprecation")
     private static boolean isRepeatedInBean(Class<?> type, List<Method> methods, Class<?> beanClass) {
         return !InterceptionCheck.isRepository(type)
                 && !methods.isEmpty()
@@ -136,7 +135,6 @@ public final class BeanClassCheck {
                 .toList();
     }
 
-    @SuppressWarnings("deprecation")
     private static boolean isIdempotent(Method method, Class<?> beanClass) {
         return Binding.find(method, beanClass)
                         .filter(found -> isMeant(method, found))
@@ -148,12 +146,10 @@ public final class BeanClassCheck {
         return Modules.load(className, Thread.currentThread().getContextClassLoader());
     }
 
-    @SuppressWarnings("deprecation")
     private static boolean isOnInterface(Method method) {
         return method.getDeclaringClass().isInterface() && Binding.on(method).isPresent();
     }
 
-    @SuppressWarnings("deprecation")
     private List<Problem> problems(BeanMethod method) {
         Binding found = Binding.find(method.method(), method.beanClass()).orElseThrow();
         List<Problem> problems = new ArrayList<>();
@@ -185,7 +181,6 @@ public final class BeanClassCheck {
      * method itself always does. An annotation on the class applies only to the business methods that other beans call.
      * It does not apply to lifecycle callbacks, or to protected methods, which are there for subclasses.
      */
-    @SuppressWarnings("deprecation")
     private static boolean isMeant(Method method, Binding found) {
         boolean interceptable = (method.getModifiers() & (Modifier.PRIVATE | Modifier.PROTECTED | Modifier.STATIC)) == 0
                 && !MethodCheck.isNonBusinessMethod(method);
@@ -198,7 +193,6 @@ public final class BeanClassCheck {
      * Reports an overriding method that has lost the {@code @Idempotent} annotation of the method that it overrides. If
      * the overriding method is idempotent, it is checked separately like any other method.
      */
-    @SuppressWarnings("deprecation")
     private static Optional<Problem> hidden(Method method, Method overriding, Class<?> beanClass) {
         boolean lost = Binding.on(method).isPresent()
                 && Binding.find(overriding, beanClass).isEmpty();

@@ -20,6 +20,7 @@ import io.idempotent.spi.Attempts;
  * Reads class files to find the code that a class reaches through its calls. Only calls into the application's own
  * classes are followed, which are recognized by having the same root package as the starting class.
  */
+@SuppressWarnings("deprecation") // The types that connect the two jars are deprecated only for applications.
 public final class ReachedCode {
     private static final int MOST_METHODS = 5000;
 
@@ -48,7 +49,6 @@ public final class ReachedCode {
      * Returns the members that the selected methods use, directly or through other classes of the application. This
      * implements {@link io.idempotent.spi.Attempts#usedBy}.
      */
-    @SuppressWarnings("deprecation")
     public static Set<Attempts.Member> from(Class<?> type, Predicate<String> methods) {
         return type.getClassLoader() == null ? Set.of() : new ReachedCode(type).from(methods);
     }
@@ -57,7 +57,6 @@ public final class ReachedCode {
      * Returns, for each method of the class, the members and types that the method uses directly. This implements
      * {@link io.idempotent.spi.Attempts#codeOf}.
      */
-    @SuppressWarnings("deprecation")
     public static Map<Attempts.Member, Set<Attempts.Member>> byMethod(Class<?> type) {
         return Optional.ofNullable(type.getClassLoader())
                 .flatMap(loader -> ClassFile.of(type.getName(), loader))
@@ -71,12 +70,10 @@ public final class ReachedCode {
                                 .collect(Collectors.toSet())));
     }
 
-    @SuppressWarnings("deprecation")
     private static Attempts.Member member(ClassFile.Signature signature) {
         return new Attempts.Member(signature.owner(), signature.name(), signature.descriptor());
     }
 
-    @SuppressWarnings("deprecation")
     private Set<Attempts.Member> from(Predicate<String> methods) {
         Set<Attempts.Member> used = new HashSet<>();
         Set<ClassFile.Signature> seen = new HashSet<>();

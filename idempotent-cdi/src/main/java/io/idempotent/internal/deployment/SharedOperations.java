@@ -41,6 +41,7 @@ import io.idempotent.spi.Binding;
  * Finds beans that inherit an idempotent method from another bean, and so share its operation name. Records are
  * identified by operation name and key, so calls to these beans would replay each other's results.
  */
+@SuppressWarnings("deprecation") // The types that connect the two jars are deprecated only for applications.
 public final class SharedOperations {
     /** Sorts each bean class after its superclasses, whatever the order in which the container discovered them. */
     public static final Comparator<Class<?>> SUPERCLASSES_FIRST = Comparator.<Class<?>>comparingInt(
@@ -72,7 +73,6 @@ public final class SharedOperations {
                 .toList();
     }
 
-    @SuppressWarnings("deprecation")
     private static String nameOf(BeanMethod method) {
         return Definition.nameOf(
                 method.method(),
@@ -113,7 +113,6 @@ public final class SharedOperations {
      * {@code findings}, and returns the errors. The methods must be sorted by their bean classes with
      * {@link #SUPERCLASSES_FIRST}.
      */
-    @SuppressWarnings("deprecation")
     public List<Problem> problems(List<BeanMethod> methods, Findings findings) {
         Map<List<Object>, List<BeanMethod>> operations = new LinkedHashMap<>();
         for (BeanMethod method : methods) {
@@ -161,7 +160,6 @@ public final class SharedOperations {
         return Optional.of(shared);
     }
 
-    @SuppressWarnings("deprecation")
     private static boolean isLock(BeanMethod method) {
         return Binding.find(method.method(), method.beanClass())
                         .orElseThrow()

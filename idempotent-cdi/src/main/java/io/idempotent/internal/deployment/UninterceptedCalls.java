@@ -62,6 +62,7 @@ import io.idempotent.spi.Binding;
  * <p>No code of the library runs in such a call, so only this check can report it. A call that is certainly there, and
  * that no idempotent method of the calling class encloses, is an error. Anything else is a warning.
  */
+@SuppressWarnings("deprecation") // The types that connect the two jars are deprecated only for applications.
 final class UninterceptedCalls {
     private static final Set<String> FACTORIES =
             Set.of("jakarta.enterprise.inject.spi.InterceptionFactory", Quarkus.INTERCEPTION_PROXY);
@@ -248,7 +249,6 @@ final class UninterceptedCalls {
      * Returns whether the class has an idempotent method that takes its key from the arguments. Methods with a key from
      * the HTTP request do not count, because the JAX-RS filter handles their requests however the object was created.
      */
-    @SuppressWarnings("deprecation")
     private boolean looksIdempotent(String className, Class<?> user) {
         return namesAnnotation(className, user)
                 && BeanClassCheck.idempotentMethods(className).stream()
@@ -281,7 +281,6 @@ final class UninterceptedCalls {
      * Returns whether a direct Java call to the method needs the interceptor. With {@code OPTIONAL_HEADER} it does not,
      * because such a call has no key anyway.
      */
-    @SuppressWarnings("deprecation")
     private static boolean needsInterception(BeanMethod idempotent) {
         return !Binding.inRequest(idempotent.method(), idempotent.beanClass())
                 .equals(Optional.of(KeyType.OPTIONAL_HEADER));
@@ -321,7 +320,6 @@ final class UninterceptedCalls {
      * Returns whether the caller invokes the idempotent method through {@code super}, as in {@code super.pay()}. Such a
      * call bypasses any overriding method, and so the interceptors.
      */
-    @SuppressWarnings("deprecation")
     private static boolean callsInherited(Code caller, Class<?> type, Method method) {
         return caller.method().owner().equals(type.getName())
                 && caller.superCalls().stream().anyMatch(called -> isOf(called, method))

@@ -36,6 +36,7 @@ import org.jspecify.annotations.Nullable;
  * Serializes and replays the outcomes of one operation. Each outcome is stored in an <em>envelope</em>, whose header
  * has the format version and the {@link OutcomeKind}.
  */
+@SuppressWarnings("deprecation") // The types that connect the two jars are deprecated only for applications.
 public final class OutcomeFormat {
     /** At most this many causes of a codec's failure are reported, because causes can form a cycle. */
     private static final int MAX_CAUSES = 10;
@@ -51,18 +52,15 @@ public final class OutcomeFormat {
     private final RoundTripCheck roundTrip;
     private final boolean isReplayed;
 
-    @SuppressWarnings("deprecation")
     private final Optional<AnswerFormat> responses;
 
     private final Set<Integer> replayStatuses;
 
-    @SuppressWarnings("deprecation")
     private final Optional<AnswerFormat> statusReader;
 
     private final Supplier<Bytes> trace;
     private final BiConsumer<Message, String> warnings;
 
-    @SuppressWarnings("deprecation")
     private final Optional<ServedRequest> request;
 
     /**
@@ -97,7 +95,6 @@ public final class OutcomeFormat {
         this.request = Optional.empty();
     }
 
-    @SuppressWarnings("deprecation")
     private OutcomeFormat(
             OutcomeFormat other,
             boolean isReplayed,
@@ -140,7 +137,6 @@ public final class OutcomeFormat {
      * @param statuses the error statuses that are replayed
      * @return the format
      */
-    @SuppressWarnings("deprecation")
     public OutcomeFormat withResponses(AnswerFormat format, Set<Integer> statuses) {
         return new OutcomeFormat(
                 this, isReplayed, Optional.of(format), statuses, statusReader, trace, warnings, request);
@@ -158,7 +154,6 @@ public final class OutcomeFormat {
     }
 
     /** Returns a format that reads the HTTP status of results, even if they are not stored as responses. */
-    @SuppressWarnings("deprecation")
     public OutcomeFormat withStatuses(Optional<AnswerFormat> reader) {
         return new OutcomeFormat(this, isReplayed, responses, replayStatuses, reader, trace, warnings, request);
     }
@@ -175,7 +170,6 @@ public final class OutcomeFormat {
      * Returns a copy of this format for a call that serves the given HTTP request. It is for an attempt that ends with
      * the method and its transaction, without waiting for the response to be sent.
      */
-    @SuppressWarnings("deprecation")
     public OutcomeFormat serving(ServedRequest served) {
         return new OutcomeFormat(
                 this,
@@ -192,7 +186,6 @@ public final class OutcomeFormat {
      * Returns the {@link AnswerFormat} that serializes the call's HTTP response, or empty if the call's outcome does
      * not become an HTTP response.
      */
-    @SuppressWarnings("deprecation")
     public Optional<AnswerFormat> http() {
         return request.map(ServedRequest::format).or(() -> responses);
     }
@@ -201,7 +194,6 @@ public final class OutcomeFormat {
      * Returns the HTTP request that was passed to {@link #serving}, or empty if this format was not created by that
      * method.
      */
-    @SuppressWarnings("deprecation")
     public Optional<ServedRequest> request() {
         return request;
     }
@@ -217,7 +209,6 @@ public final class OutcomeFormat {
         return untilSent(result, () -> unfiltered(result));
     }
 
-    @SuppressWarnings("deprecation")
     private Bytes untilSent(@Nullable Object outcome, Supplier<Bytes> unfiltered) {
         Optional<AnswerFormat> http = http();
         if (!isReplayed || http.isEmpty()) {
@@ -255,7 +246,6 @@ public final class OutcomeFormat {
                 .orElseGet(() -> answered(response));
     }
 
-    @SuppressWarnings("deprecation")
     private Bytes unfiltered(@Nullable Object result) {
         if (!isReplayed && kind(result) != PendingAnswer.Kind.SUCCESS) {
             return rejected();
@@ -272,7 +262,6 @@ public final class OutcomeFormat {
         return responses.isPresent() ? replaceable(result) : storedOrWithheld(result);
     }
 
-    @SuppressWarnings("deprecation")
     private boolean isWithheld(@Nullable Object result) {
         return result != null && request.filter(ServedRequest::withholdsResult).isPresent();
     }
@@ -426,7 +415,6 @@ public final class OutcomeFormat {
      * Classifies a result by its HTTP status. The classification decides whether the call is recorded as done, or its
      * key is released for a retry. A result without a status is a success.
      */
-    @SuppressWarnings("deprecation")
     public PendingAnswer.Kind kind(@Nullable Object result) {
         if (result == null) {
             return PendingAnswer.Kind.SUCCESS;
@@ -454,7 +442,6 @@ public final class OutcomeFormat {
      * the exception has an HTTP status that means that nothing was done, the call can be retried even if its
      * transaction commits.
      */
-    @SuppressWarnings("deprecation")
     public PendingAnswer.Kind kindOfFailure(Throwable failure) {
         return isRejection(failure) ? PendingAnswer.Kind.LISTED : kind(failure);
     }
@@ -474,7 +461,6 @@ public final class OutcomeFormat {
     }
 
     /** Returns the format that renders results as responses, or empty if results are stored as they are. */
-    @SuppressWarnings("deprecation")
     public Optional<AnswerFormat> responseFormat() {
         return responses;
     }
@@ -586,7 +572,6 @@ public final class OutcomeFormat {
      * @throws Exception the first call's exception, if {@code replayOn} lists it; or an {@code IdempotencyException} if
      *     nothing can be replayed
      */
-    @SuppressWarnings("deprecation")
     @Nullable
     public Object replay(Bytes outcome) throws Exception {
         if (request.isEmpty()) {
@@ -632,7 +617,6 @@ public final class OutcomeFormat {
      * @return the stored response, result or exception from which the duplicate's response is built
      * @throws io.idempotent.IdempotencyException if the outcome cannot be replayed
      */
-    @SuppressWarnings("deprecation")
     public Beginning beginning(Bytes outcome) {
         return switch (OutcomeKind.of(outcome)) {
             case NOTHING -> Beginning.ended(() -> null);
@@ -647,7 +631,6 @@ public final class OutcomeFormat {
         };
     }
 
-    @SuppressWarnings("deprecation")
     private Beginning beginning(FilteredOutcome outcome) {
         if (outcome.response().length() > 0) {
             if (outcome.rule() != Rule.TIMED && OutcomeKind.of(outcome.response()) == OutcomeKind.GONE) {
@@ -678,19 +661,16 @@ public final class OutcomeFormat {
         return FilteredOutcome.read(outcome).orElseThrow(() -> IdempotencyException.of(Refusal.ANSWER_GONE, operation));
     }
 
-    @SuppressWarnings("deprecation")
     private Object response(byte[] content) {
         return responses
                 .flatMap(format -> format.read(Bytes.of(content)).map(response -> format.as(response, type)))
                 .orElseThrow(() -> IdempotencyException.of(Refusal.ANSWER_GONE, operation));
     }
 
-    @SuppressWarnings("deprecation")
     private static Beginning given(Object result) {
         return Beginning.ended(() -> result);
     }
 
-    @SuppressWarnings("deprecation")
     private static Beginning rejected(Exception rejection) {
         return Beginning.ended(() -> {
             throw rejection;

@@ -13,6 +13,7 @@ import io.idempotent.spi.Binding;
  * Builds the names of the configuration properties that override attributes of {@code @Idempotent}. As in MicroProfile
  * Fault Tolerance, a name has the form {@code <class>/<method>/Idempotent/<attribute>}.
  */
+@SuppressWarnings("deprecation") // The types that connect the two jars are deprecated only for applications.
 public final class Overrides {
     /** The attribute that overrides {@code @IdempotencyDatasource}. It is also the key of the builder's option. */
     public static final String DATASOURCE = "datasource";
@@ -26,7 +27,6 @@ public final class Overrides {
      * declares the method. If {@code @Idempotent} is on a subclass that inherits the method, it is that subclass. So
      * two annotated beans that inherit the same method get different operation names.
      */
-    @SuppressWarnings("deprecation")
     public static Class<?> owner(Method method, Binding binding) {
         Class<?> declaring = method.getDeclaringClass();
         return binding.boundClass().filter(declaring::isAssignableFrom).orElse(declaring);
@@ -36,7 +36,6 @@ public final class Overrides {
      * Returns the prefixes of the properties that can override the method's attributes, in order of precedence. A
      * prefix is the property name without the attribute, such as {@code com.acme.Orders/pay/Idempotent/}.
      */
-    @SuppressWarnings("deprecation")
     public static List<String> prefixes(Method method, Binding binding) {
         return Stream.concat(
                         methodPrefixes(method, binding).stream(),
@@ -47,7 +46,6 @@ public final class Overrides {
     }
 
     /** Returns those of the {@link #prefixes} that name the method. */
-    @SuppressWarnings("deprecation")
     public static List<String> methodPrefixes(Method method, Binding binding) {
         return classes(method, binding)
                 .map(type -> type.getName() + "/" + method.getName() + ANNOTATION)
@@ -59,7 +57,6 @@ public final class Overrides {
         return type.getName() + ANNOTATION;
     }
 
-    @SuppressWarnings("deprecation")
     private static Stream<Class<?>> classes(Method method, Binding binding) {
         return Stream.concat(
                         Stream.of(owner(method, binding), method.getDeclaringClass()), binding.boundClass().stream())

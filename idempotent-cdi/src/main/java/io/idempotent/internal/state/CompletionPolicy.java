@@ -49,6 +49,7 @@ import io.idempotent.spi.PendingAnswer;
  * @param isToken whether the key is a one-time token
  * @param onErrorStatus whether a returned error status rolls back
  */
+@SuppressWarnings("deprecation") // The types that connect the two jars are deprecated only for applications.
 public record CompletionPolicy(
         Recovery recovery,
         boolean recordsInTransaction,
@@ -71,7 +72,6 @@ public record CompletionPolicy(
      * @param exit the result or exception with which the call has reached the commit point
      * @param canCommit whether the transaction is still able to commit
      */
-    @SuppressWarnings("deprecation")
     public CommitStep atCommitPoint(AttemptState state, CallState exit, boolean canCommit) {
         MethodState method = state.method();
         boolean isOwnResult = exit instanceof CallState.Returned && method instanceof MethodState.Returned;
@@ -133,12 +133,10 @@ public record CompletionPolicy(
                         && !isRedirect(state, threw));
     }
 
-    @SuppressWarnings("deprecation")
     private boolean rollsBack(PendingAnswer.Kind status) {
         return onErrorStatus == OnErrorStatus.ROLL_BACK && !reconciles() && asksForRetry(status);
     }
 
-    @SuppressWarnings("deprecation")
     public static boolean asksForRetry(PendingAnswer.Kind status) {
         return status == PendingAnswer.Kind.NOT_DONE
                 || status == PendingAnswer.Kind.UNAVAILABLE
@@ -164,7 +162,6 @@ public record CompletionPolicy(
     }
 
     /** Returns whether the call has returned a success, and the caller's transaction has then rolled back. */
-    @SuppressWarnings("deprecation")
     public static boolean isUndoneByCaller(AttemptState state) {
         return hasReturnedInSharedTransaction(state)
                 && status(state) == PendingAnswer.Kind.SUCCESS
@@ -209,7 +206,6 @@ public record CompletionPolicy(
         return transaction.endedAs(End.COMMITTED) ? withResponse(state, afterCommit(state)) : withoutCommit(state);
     }
 
-    @SuppressWarnings("deprecation")
     private Action afterCommit(AttemptState state) {
         Optional<StoreEntry> entry = state.result().latest();
         if (entry.isEmpty()) {
@@ -230,7 +226,6 @@ public record CompletionPolicy(
     }
 
     /** Chooses the action if there was no transaction, or the transaction is not known to have committed. */
-    @SuppressWarnings("deprecation")
     private Action withoutCommit(AttemptState state) {
         boolean isAbandoned = state.transaction() instanceof TransactionState.None && isAbandoned(state);
         if (state.result() instanceof ResultState.Unstorable) {
@@ -278,7 +273,6 @@ public record CompletionPolicy(
         return exit instanceof CallState.Threw threw && threw.type() == FailureType.REPLAYED;
     }
 
-    @SuppressWarnings("deprecation")
     private static boolean isRedirect(AttemptState state, CallState.Threw threw) {
         return state.response().isOfOwnRequest() && threw.status() == PendingAnswer.Kind.SUCCESS;
     }
@@ -300,7 +294,6 @@ public record CompletionPolicy(
      * Chooses the action for an HTTP request that ended without passing the library's interceptor, because the resource
      * method did not run or has no interceptors. Only the response's status then shows what happened.
      */
-    @SuppressWarnings("deprecation")
     private Action withoutInterceptor(AttemptState state, ResponseState.Bypassed bypassed) {
         Optional<PendingAnswer.Kind> status = bypassed.response().status();
         if (bypassed.mode() != RequestMode.ALONE) {
@@ -346,7 +339,6 @@ public record CompletionPolicy(
 
     // The following methods choose what the caller gets.
 
-    @SuppressWarnings("deprecation")
     private static CallerResult callerResult(AttemptState state) {
         Optional<Replied> last = lastReply(state.store());
         if (last.equals(Optional.of(new Replied(Action.COMPLETE, Reply.NOT_OWNER)))) {
@@ -443,7 +435,6 @@ public record CompletionPolicy(
      * of a server error. For such a status, the result therefore depends on the operation's {@code recovery} attribute,
      * and on whether the method had a transaction.
      */
-    @SuppressWarnings("deprecation")
     private Meaning meaning(PendingAnswer.Kind status, AttemptState state) {
         return switch (status) {
             case SUCCESS, REFUSAL, LISTED -> Meaning.DONE;
@@ -462,7 +453,6 @@ public record CompletionPolicy(
     }
 
     /** Returns whether a call that has returned counts as done, so that a retry would not run the method again. */
-    @SuppressWarnings("deprecation")
     public boolean isDone(AttemptState state) {
         boolean isRolledBack = state.transaction().seemsLost()
                 || state.start().seemsLost()
@@ -473,7 +463,6 @@ public record CompletionPolicy(
                 && (status(state) == PendingAnswer.Kind.SUCCESS || !isRolledBack);
     }
 
-    @SuppressWarnings("deprecation")
     public static PendingAnswer.Kind status(AttemptState state) {
         return state.response() instanceof ResponseState.Bypassed bypassed
                 ? bypassed.response().status().orElse(PendingAnswer.Kind.SUCCESS)

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
  * Describes what is known about the application's method itself, as opposed to the call through its interceptors. An
  * interceptor such as {@code @Retry} can run the method several times, or not at all.
  */
+@SuppressWarnings("deprecation") // The types that connect the two jars are deprecated only for applications.
 public sealed interface MethodState {
 
     /** The method has not started, but may still start. */
@@ -47,7 +48,6 @@ public sealed interface MethodState {
      * @param status the kind of HTTP status that the last run produced
      * @param isNotDone whether the last run called {@code markNotDone()}
      */
-    @SuppressWarnings("deprecation")
     record Runs(
             int count,
             int active,
@@ -83,7 +83,6 @@ public sealed interface MethodState {
 
     // Each of the following methods applies one event and returns the next state.
 
-    @SuppressWarnings("deprecation")
     default MethodState started() {
         Runs runs = runs();
         return new Running(new Runs(
@@ -115,7 +114,6 @@ public sealed interface MethodState {
         return runs.active() > 0 ? new Running(runs) : new Threw(runs);
     }
 
-    @SuppressWarnings("deprecation")
     default MethodState reported(PendingAnswer.Kind status) {
         Runs runs = runs();
         return with(new Runs(

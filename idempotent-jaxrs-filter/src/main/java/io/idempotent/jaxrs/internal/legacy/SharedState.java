@@ -31,6 +31,7 @@ import io.idempotent.spi.Attempts;
  * Finds the thread-locals, request-scoped beans and request properties that a provider or a resource method uses. Calls
  * through a bean's interface are followed into the bean's class. Each piece of state is identified by a string.
  */
+@SuppressWarnings("deprecation") // The types that connect the two jars are deprecated only for applications.
 final class SharedState {
     private static final Set<String> REQUEST_PROPERTIES =
             Set.of("getProperty", "setProperty", "getAttribute", "setAttribute");
@@ -47,22 +48,18 @@ final class SharedState {
 
     private final BeanContainer container = CDI.current().getBeanContainer();
 
-    @SuppressWarnings("deprecation")
     private final Set<Attempts.Member> members = new HashSet<>();
 
     private final Map<String, List<Bean<?>>> beans = new HashMap<>();
     private final Class<?> user;
 
-    @SuppressWarnings("deprecation")
     private final Attempts code;
 
-    @SuppressWarnings("deprecation")
     private SharedState(Class<?> user, Attempts code) {
         this.user = user;
         this.code = code;
     }
 
-    @SuppressWarnings("deprecation")
     static SharedState ofProvider(Class<?> type, Attempts code) {
         SharedState state = new SharedState(type, code);
         state.add(type, any -> true);
@@ -73,7 +70,6 @@ final class SharedState {
      * Finds the state that the resource method and its interceptors use. The interceptors are included because a replay
      * skips them too.
      */
-    @SuppressWarnings("deprecation")
     static SharedState ofMethod(Method method, Class<?> type, Attempts code) {
         SharedState state = new SharedState(type, code);
         state.add(type, method.getName()::equals);
@@ -107,7 +103,6 @@ final class SharedState {
                 && Runtimes.applicationClasses(type).findAny().isPresent();
     }
 
-    @SuppressWarnings("deprecation")
     private void add(Class<?> type, Predicate<String> methods) {
         for (Attempts.Member member : code.usedBy(type, methods)) {
             if (members.add(member) && member.descriptor().startsWith("(")) {
@@ -165,12 +160,10 @@ final class SharedState {
      * Returns the state that the analyzed code may change. State that it evidently only reads, such as the current
      * user's name, is left out.
      */
-    @SuppressWarnings("deprecation")
     Stream<String> changed() {
         return members.stream().flatMap(member -> state(member).filter(name -> !isRead(member, name)));
     }
 
-    @SuppressWarnings("deprecation")
     private boolean isRead(Attempts.Member member, String state) {
         if (member.name().isEmpty()) {
             // The empty name means that the code refers to a bean, and not to one of its fields or methods. If the code
@@ -190,7 +183,6 @@ final class SharedState {
                         GETTER.matcher(member.name() + member.descriptor()).matches());
     }
 
-    @SuppressWarnings("deprecation")
     private Stream<String> state(Attempts.Member member) {
         if (member.descriptor().matches("L.*ThreadLocal;")) {
             return Stream.of(member.owner() + "#" + member.name());

@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * {@code ApplicationEventListener}. Thread-safe.
  */
 @Workaround(product = "Jersey", versions = "3.1", test = "ShutdownIT#glassFish")
+@SuppressWarnings("deprecation") // The types that connect the two jars are deprecated only for applications.
 public final class ShutdownListener {
     private static final String PROPERTY = "io.idempotent.jaxrs.running";
     private static final String SERVER = "org.glassfish.jersey.server.";
@@ -73,7 +74,6 @@ public final class ShutdownListener {
      * graceful shutdown waits until that {@code Request} has ended. The listener reports the end itself, so code that
      * calls this method need not.
      */
-    @SuppressWarnings("deprecation")
     public static Optional<RunningRequests.Request> requestOf(ContainerRequestContext request) {
         return request.getProperty(PROPERTY) instanceof Listened listened
                 ? Optional.of(listened.request())
@@ -88,7 +88,6 @@ public final class ShutdownListener {
     }
 
     /** Holds a request that a shutdown may wait for, and the tasks that must run before that wait ends. */
-    @SuppressWarnings("deprecation")
     private record Listened(RunningRequests.Request request, List<Runnable> tasks) {
         void finish() {
             try {
@@ -107,7 +106,6 @@ public final class ShutdownListener {
         return Jersey.owns(request) && requestOf(request).isEmpty();
     }
 
-    @SuppressWarnings("deprecation")
     private @Nullable Object onApplication(Object proxy, Method method, Object[] arguments) {
         if (method.getName().equals("onRequest")) {
             return requests().map(known -> listen(known.begin(), arguments[0])).orElse(null);
@@ -119,7 +117,6 @@ public final class ShutdownListener {
         return null;
     }
 
-    @SuppressWarnings("deprecation")
     private Object listen(RunningRequests.Request request, Object start) {
         Listened listened = new Listened(request, new CopyOnWriteArrayList<>());
         ((ContainerRequestContext) read(eventRequest, start)).setProperty(PROPERTY, listened);
@@ -134,12 +131,10 @@ public final class ShutdownListener {
         }));
     }
 
-    @SuppressWarnings("deprecation")
     private boolean rejectsNew() {
         return requests().filter(RunningRequests::rejectsNew).isPresent();
     }
 
-    @SuppressWarnings("deprecation")
     private Optional<RunningRequests> requests() {
         Optional<RunningRequests> known = requests;
         if (known == null) {
@@ -149,7 +144,6 @@ public final class ShutdownListener {
         return known;
     }
 
-    @SuppressWarnings("deprecation")
     private static Optional<RunningRequests> lookUp() {
         try {
             Instance<RunningRequests> bean = CDI.current().select(RunningRequests.class);

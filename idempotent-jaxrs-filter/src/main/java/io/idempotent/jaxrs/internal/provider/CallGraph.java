@@ -23,32 +23,27 @@ import io.idempotent.spi.Attempts;
  * Follows the calls from selected methods of a class through the application's class files, in any package. It collects
  * the fields that this code uses, its calls into the platform, and the calls that cannot be followed.
  */
+@SuppressWarnings("deprecation") // The types that connect the two jars are deprecated only for applications.
 final class CallGraph {
     private static final int MOST_METHODS = 2000;
 
     /** The methods and fields of the platform (the JDK, the server and its libraries) that the analyzed code uses. */
-    @SuppressWarnings("deprecation")
     final Set<Attempts.Member> platform = new HashSet<>();
 
     /** The calls whose target code the analysis could not find, for example calls of an interface method. */
-    @SuppressWarnings("deprecation")
     final Set<Attempts.Member> unknown = new HashSet<>();
 
     /** The application's methods whose code the analysis has read. */
-    @SuppressWarnings("deprecation")
     final Set<Attempts.Member> followed = new HashSet<>();
 
     final Set<Field> fields = new HashSet<>();
     final Set<String> testedTypes = new HashSet<>();
     final Class<?> start;
 
-    @SuppressWarnings("deprecation")
     private final Function<Class<?>, Map<Attempts.Member, Set<Attempts.Member>>> files;
 
-    @SuppressWarnings("deprecation")
     private final Deque<Attempts.Member> open = new ArrayDeque<>();
 
-    @SuppressWarnings("deprecation")
     CallGraph(
             Class<?> start,
             Predicate<Attempts.Member> entries,
@@ -73,23 +68,19 @@ final class CallGraph {
      * Returns whether the analysis could read every class file that it needed, and stayed within its limit on the
      * number of methods to follow.
      */
-    @SuppressWarnings("deprecation")
     boolean isComplete() {
         return unknown.stream().noneMatch(member -> member.name().isEmpty());
     }
 
-    @SuppressWarnings("deprecation")
     private void unreadable(Class<?> type) {
         unknown.add(new Attempts.Member(type.getName(), "", ""));
     }
 
     /** Returns the fields and methods that the static initializer of a class uses directly. */
-    @SuppressWarnings("deprecation")
     Set<Attempts.Member> initializer(Class<?> type) {
         return files.apply(type).getOrDefault(new Attempts.Member(type.getName(), "<clinit>", "()V"), Set.of());
     }
 
-    @SuppressWarnings("deprecation")
     private void follow(Attempts.Member used) throws ClassNotFoundException {
         if (used.name().isEmpty()) {
             testedTypes.add(used.owner());
@@ -117,7 +108,6 @@ final class CallGraph {
      * Returns whether platform code may call a method: it overrides a platform method, or it is a getter, which a
      * serializer calls.
      */
-    @SuppressWarnings("deprecation")
     private static boolean isCallback(Class<?> type, Attempts.Member method) {
         return method.name().matches("(get|is)[A-Z].*")
                 || methods(type)
@@ -126,7 +116,6 @@ final class CallGraph {
                                         inherited.getDeclaringClass().getName()));
     }
 
-    @SuppressWarnings("deprecation")
     private void call(Class<?> owner, Attempts.Member called) {
         Optional<Method> target = methods(owner)
                 .filter(method -> method.getName().equals(called.name())
@@ -149,7 +138,6 @@ final class CallGraph {
         }
     }
 
-    @SuppressWarnings("deprecation")
     private void enter(Class<?> owner, Predicate<Attempts.Member> methods) {
         supertypes(owner).filter(type -> !Runtimes.isOfPlatform(type.getName())).forEach(type -> {
             Map<Attempts.Member, Set<Attempts.Member>> code = files.apply(type);

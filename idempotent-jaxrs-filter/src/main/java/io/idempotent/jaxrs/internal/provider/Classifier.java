@@ -25,8 +25,8 @@ import io.idempotent.spi.Attempts;
  * the results. It logs a warning for each opaque provider: one that may hide less data from the client in a replay,
  * because the resource method does not run. Thread-safe.
  */
+@SuppressWarnings("deprecation") // The types that connect the two jars are deprecated only for applications.
 public final class Classifier {
-    @SuppressWarnings("deprecation")
     private final Attempts attempts;
 
     private final Set<String> declared;
@@ -42,7 +42,6 @@ public final class Classifier {
 
     private record Key(Class<?> type, Role role, Set<String> called) {}
 
-    @SuppressWarnings("deprecation")
     public Classifier(Attempts attempts) {
         this.attempts = attempts;
         this.declared = attempts.repeatableProviders();
@@ -63,7 +62,6 @@ public final class Classifier {
                 .map(type -> classified.computeIfAbsent(new Key(type, role, called), this::read));
     }
 
-    @SuppressWarnings("deprecation")
     private ClassifiedProvider read(Key key) {
         boolean isDeclared = isDeclared(key.type());
         try {
@@ -102,7 +100,6 @@ public final class Classifier {
         return type.getName().replaceFirst("\\$\\$Lambda.*", "");
     }
 
-    @SuppressWarnings("deprecation")
     private static boolean isEntry(Key key, Attempts.Member method) {
         return switch (key.role()) {
             case FILTER -> method.descriptor().matches(".*(ContainerResponse|WriterInterceptor|Feature)Context.*");
@@ -111,7 +108,6 @@ public final class Classifier {
         };
     }
 
-    @SuppressWarnings("deprecation")
     private static boolean isGetter(Class<?> type, Attempts.Member method) {
         return CallGraph.methods(type)
                 .filter(own -> own.getName().equals(method.name()) && !Modifier.isStatic(own.getModifiers()))

@@ -13,6 +13,7 @@ import io.idempotent.spi.Attempts;
  * Derives from a {@link CallGraph} what the code of a provider or serializer can do. Any call that is not listed as
  * harmless is assumed to be unsafe.
  */
+@SuppressWarnings("deprecation") // The types that connect the two jars are deprecated only for applications.
 record ProviderCode(CallGraph code) {
     /**
      * Matches the context types through which a provider reaches the response. The unescaped dots in this and the
@@ -48,7 +49,6 @@ record ProviderCode(CallGraph code) {
         return passesResponseOn() || replacesEntity() || choosesView() || calls(RESPONSE_CONTEXT + "#getEntity");
     }
 
-    @SuppressWarnings("deprecation")
     private boolean passesContextOn() {
         return !code.isComplete()
                 || calls(".*#getServerRequestContext")
@@ -61,7 +61,6 @@ record ProviderCode(CallGraph code) {
      * Returns whether the provider may pass the response or its entity to code that the analysis cannot follow. Passing
      * any {@code Object} to such code counts, because that object could be the entity.
      */
-    @SuppressWarnings("deprecation")
     boolean passesResponseOn() {
         return passesContextOn()
                 || code.unknown.stream()
@@ -82,7 +81,6 @@ record ProviderCode(CallGraph code) {
      * replay must then give the provider an object that equals the original entity, and not just maps and lists parsed
      * from the stored JSON.
      */
-    @SuppressWarnings("deprecation")
     boolean inspectsEntity() {
         boolean looksInside = !code.unknown.isEmpty()
                 || code.testedTypes.stream().anyMatch(type -> !type.matches(STATELESS + "|\\[B|java.io.\\w+"))
@@ -122,7 +120,6 @@ record ProviderCode(CallGraph code) {
      * {@link #readsState}, this method does not count the object's own fields. It is used for an entity's getters, for
      * which reading the entity's own fields is harmless.
      */
-    @SuppressWarnings("deprecation")
     boolean readsStaticState() {
         return !code.isComplete()
                 || calls(LOOKUP)
@@ -164,7 +161,6 @@ record ProviderCode(CallGraph code) {
      * Returns whether a static field is an immutable collection of simple values, judging by its class's static
      * initializer. The field is not read, because that would initialize its class early.
      */
-    @SuppressWarnings("deprecation")
     private boolean isImmutableCollection(Field field) {
         return Modifier.isStatic(field.getModifiers())
                 && field.getGenericType().getTypeName().matches("java.util.(List|Set|Map)<((" + VALUE + ")(, )?)+>")
@@ -179,7 +175,6 @@ record ProviderCode(CallGraph code) {
                 .anyMatch(Pattern.compile(pattern).asMatchPredicate());
     }
 
-    @SuppressWarnings("deprecation")
     private static String text(Attempts.Member member) {
         return member.owner() + "#" + member.name();
     }

@@ -16,15 +16,14 @@ import io.idempotent.spi.Binding;
  * Warns with IDEMPOTENT-485 if a resource method sets a cookie. Cookies are never stored, so a replay of the response
  * lacks the cookie. The warning is logged once for each method. Thread-safe.
  */
+@SuppressWarnings("deprecation") // The types that connect the two jars are deprecated only for applications.
 final class CookieCheck {
     private final Resource resource;
 
-    @SuppressWarnings("deprecation")
     private final Attempts attempts;
 
     private final AtomicBoolean isChecked = new AtomicBoolean();
 
-    @SuppressWarnings("deprecation")
     CookieCheck(Resource resource, Attempts attempts) {
         this.resource = resource;
         this.attempts = attempts;
@@ -55,7 +54,6 @@ final class CookieCheck {
                         + " cookie in a response filter, which also runs for a replay, or return its value in the body");
     }
 
-    @SuppressWarnings("deprecation")
     private boolean isReplayed() {
         return Binding.find(resource.method(), resource.type())
                 .filter(binding -> binding.annotation().whenSucceeded() == WhenSucceeded.REPLAY)

@@ -36,16 +36,15 @@ import org.jspecify.annotations.Nullable;
  * The candidates are the method's declared type, the types that the method has returned on this node, and the types
  * that its code mentions. Thread-safe.
  */
+@SuppressWarnings("deprecation") // The types that connect the two jars are deprecated only for applications.
 final class EntityRestorer {
     /** The entity types that are known on this node, by the digest of their name. */
     private final Map<String, Type> types = new ConcurrentHashMap<>();
 
     private final Resource resource;
 
-    @SuppressWarnings("deprecation")
     private final Attempts attempts;
 
-    @SuppressWarnings("deprecation")
     EntityRestorer(Resource resource, Attempts attempts) {
         this.resource = resource;
         this.attempts = attempts;
@@ -142,7 +141,6 @@ final class EntityRestorer {
      * resource method's code mentions. This search is needed after a restart, when the method has not returned any
      * entity yet.
      */
-    @SuppressWarnings("deprecation")
     private void find(String tag) {
         Class<?> owner = resource.method().getDeclaringClass();
         Stream.concat(

@@ -25,6 +25,7 @@ import io.idempotent.spi.Attempts;
  * @param client the tag that tells anonymous callers apart by their query and most of their headers
  * @param exact the tag that tells anonymous callers apart by their path, their query and all their headers
  */
+@SuppressWarnings("deprecation") // The types that connect the two jars are deprecated only for applications.
 record Recipient(String principal, String client, String exact) {
     /**
      * Matches the names of headers that change between retries or negotiate the format. Unless
@@ -48,7 +49,6 @@ record Recipient(String principal, String client, String exact) {
         request.setProperty(ARRIVED_HEADERS, new TreeMap<>(ResponsePath.headersOf(request)));
     }
 
-    @SuppressWarnings("deprecation")
     static Recipient of(
             ContainerRequestContext request, Map<String, List<String>> headers, String operation, Attempts attempts) {
         Optional<String> name = name(request, operation, attempts);
@@ -71,7 +71,6 @@ record Recipient(String principal, String client, String exact) {
      * Returns the caller's name, or "" for an anonymous caller. Returns empty for an authenticated user without a name,
      * who must not be taken for an anonymous caller.
      */
-    @SuppressWarnings("deprecation")
     private static Optional<String> name(ContainerRequestContext request, String operation, Attempts attempts) {
         try {
             Optional<Principal> user =
@@ -86,7 +85,6 @@ record Recipient(String principal, String client, String exact) {
         }
     }
 
-    @SuppressWarnings("deprecation")
     private static String nameOrEmpty(Optional<Principal> user, String operation, Attempts attempts) {
         try {
             return attempts.sender(operation, user);

@@ -14,10 +14,10 @@ import io.idempotent.spi.KeyedOperation;
 import org.jspecify.annotations.Nullable;
 
 /** Holds what is known of a request before its method runs. It is created in a request filter, and read on any thread. */
+@SuppressWarnings("deprecation") // The types that connect the two jars are deprecated only for applications.
 final class RequestFacts {
     private final ContainerRequestContext request;
 
-    @SuppressWarnings("deprecation")
     private final KeyedOperation operation;
 
     private final ResponsePipeline pipeline;
@@ -34,7 +34,6 @@ final class RequestFacts {
      *
      * @param isAnonymous whether the caller has no name; ignored if the key comes from the method's arguments
      */
-    @SuppressWarnings("deprecation")
     RequestFacts(
             ContainerRequestContext request,
             KeyedOperation operation,
@@ -74,7 +73,6 @@ final class RequestFacts {
         return request;
     }
 
-    @SuppressWarnings("deprecation")
     KeyedOperation operation() {
         return operation;
     }

@@ -44,6 +44,7 @@ import org.jspecify.annotations.Nullable;
  * {@link Exchange}, which is stored as a request property. A request-scoped bean would not work, because that scope is
  * not active if another thread sends the response. Thread-safe.
  */
+@SuppressWarnings("deprecation") // The types that connect the two jars are deprecated only for applications.
 public final class ResponsePipeline {
     /** The name of the request property that holds the {@link Exchange}. */
     public static final String PROPERTY = "io.idempotent.jaxrs.answer";
@@ -58,7 +59,6 @@ public final class ResponsePipeline {
 
     private final Resource resource;
 
-    @SuppressWarnings("deprecation")
     private final Attempts attempts;
 
     private final Classifier classifier;
@@ -89,7 +89,6 @@ public final class ResponsePipeline {
      * @param providers finds the runtime's writers
      * @param configuration the JAX-RS configuration that lists the method's providers
      */
-    @SuppressWarnings("deprecation")
     public ResponsePipeline(
             Resource resource,
             Attempts attempts,
@@ -110,7 +109,6 @@ public final class ResponsePipeline {
         return resource;
     }
 
-    @SuppressWarnings("deprecation")
     Attempts attempts() {
         return attempts;
     }
@@ -154,7 +152,6 @@ public final class ResponsePipeline {
      * @param onBegin receives the attempt before the method runs
      * @param onEnd runs when the request body is not needed any more, so that its buffer can be closed
      */
-    @SuppressWarnings("deprecation")
     public Exchange open(
             ContainerRequestContext request,
             KeyedOperation operation,
@@ -235,7 +232,6 @@ public final class ResponsePipeline {
         }
     }
 
-    @SuppressWarnings("deprecation")
     ResultRenderer renderer(
             ContainerRequestContext request,
             KeyedOperation operation,

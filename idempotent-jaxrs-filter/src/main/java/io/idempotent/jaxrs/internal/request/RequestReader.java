@@ -28,8 +28,8 @@ import io.idempotent.spi.KeyedRequest;
 
 /** Reads the key, the caller and the fingerprint of an idempotent request. It does not look up the key in a store. */
 @ApplicationScoped
+@SuppressWarnings("deprecation") // The types that connect the two jars are deprecated only for applications.
 public class RequestReader {
-    @SuppressWarnings("deprecation")
     private final Optional<Attempts> attempts;
 
     private final Optional<Tokens> tokens;
@@ -41,7 +41,6 @@ public class RequestReader {
     }
 
     @Inject
-    @SuppressWarnings("deprecation")
     public RequestReader(Attempts attempts, Tokens tokens) {
         this.attempts = Optional.of(attempts);
         this.tokens = Optional.of(tokens);
@@ -53,7 +52,6 @@ public class RequestReader {
      * @param request the key, caller and fingerprint that the idempotency protocol needs
      * @param body the buffered body, which can be read again and must then be closed
      */
-    @SuppressWarnings("deprecation")
     public record BufferedRequest(KeyedRequest request, SpooledBody body) {}
 
     /**
@@ -67,7 +65,6 @@ public class RequestReader {
      * @param operation the operation that the request calls
      * @return the request's data; empty if the key is optional and the request has none
      */
-    @SuppressWarnings("deprecation")
     public Optional<BufferedRequest> read(
             ContainerRequestContext request,
             Resource resource,
@@ -121,7 +118,6 @@ public class RequestReader {
         }
     }
 
-    @SuppressWarnings("deprecation")
     private SpooledBody body(ContainerRequestContext request, Resource resource, KeyedOperation operation)
             throws IOException {
         long limit = attempts.orElseThrow().settings().maxRequestBody();
@@ -144,7 +140,6 @@ public class RequestReader {
         }
     }
 
-    @SuppressWarnings("deprecation")
     private static RequestFingerprint fingerprint(
             ContainerRequestContext request, KeyedOperation operation, RequestContent content, SpooledBody body)
             throws IOException {
@@ -161,7 +156,6 @@ public class RequestReader {
         }
     }
 
-    @SuppressWarnings("deprecation")
     private static IdempotencyException tooLarge(KeyedOperation operation) {
         return IdempotencyException.of(Refusal.REQUEST_TOO_LARGE, operation.name());
     }
