@@ -129,7 +129,7 @@ final class RedisSender implements AutoCloseable {
     }
 
     /**
-     * Resends a command that Redisson could not send because all connections of its pool were busy, until the caller's
+     * Resends a command that Redisson could not send because its pool had no connection ready, until the caller's
      * deadline. Redisson waits for a connection only as long as its retry delays, which are short so that a Redis that
      * is down is noticed quickly. A slow Redis would otherwise count as down long before the caller's timeout.
      */

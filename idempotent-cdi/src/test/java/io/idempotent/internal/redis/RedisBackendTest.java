@@ -206,7 +206,7 @@ class RedisBackendTest {
         }
     }
 
-    /** One command occupies the only connection for much longer than Redisson waits for a free one. */
+    /** The pool must open connections, and Redis accepts them much later than Redisson waits for one. */
     @Test
     void busyPool_isWaitedFor_byCallsRenewalsAndProbes() throws Exception {
         try (RedisProcess redis = RedisProcess.started()) {
@@ -216,7 +216,6 @@ class RedisBackendTest {
                     .redis();
             Config config = RedisBackend.config(Samples.settings(redis.address()));
             config.useSingleServer()
-                    .setConnectionPoolSize(1)
                     .setConnectionMinimumIdleSize(1)
                     .setRetryDelay(new ConstantDelay(Duration.ofMillis(10)));
             try (RedisBackend backend = new RedisBackend(Redisson.create(config), true, settings)) {
