@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.it.crash;
 
+import io.idempotent.testing.Soak;
 import java.nio.file.Path;
 
 import io.idempotent.it.crash.node.CommitPointVariant;
@@ -28,7 +29,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class CrashIT {
     private static final int NOTIFICATIONS = 100;
-    private static final int TIMES = 5;
+    private static final int TIMES = Soak.length(3, 5);
 
     private final Report report = new Report(Path.of(System.getProperty("crash.report")));
     private final Cluster cluster = Cluster.start();

@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.it.matrix;
 
+import io.idempotent.it.Covering;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -14,6 +15,7 @@ import java.util.Random;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
@@ -31,7 +33,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
  * regular expressions for deployments and cases. {@code -Dguarantee.seed} chooses other samples, orders and faults.
  */
 final class GuaranteeRun {
+    /** In place of a number of cases: every pair of values, or with {@code -Dsoak} every case. */
     static final int ALL = Integer.MAX_VALUE;
+
 
     private static final Predicate<String> POOL = chosen("guarantee.pool");
     private static final Predicate<String> ONLY = chosen("guarantee.only");
@@ -139,13 +143,17 @@ final class GuaranteeRun {
                 .isEmpty();
     }
 
+    private static <T> List<T> sample(List<T> shuffled, int most, Function<T, List<?>> pairs) {
+        return most == ALL ? Covering.sample(shuffled, pairs) : shuffled.stream().limit(most).toList();
+    }
+
     private List<String> rollbacks(Http http, boolean hasSaferDefaults, Mappers mappers, int most) throws Exception {
         List<Rollback> rollbacks = new ArrayList<>(Rollback.all());
         rollbacks.removeIf(rollback ->
                 !ONLY.test(rollback.toString()) || (rollback.needsEjbs() && limits.contains(ServerLimit.NO_EJBS)));
         rollbacks.removeIf(rollback -> !hasSaferDefaults && rollback.needsSaferDefaults());
         Collections.shuffle(rollbacks, randomOfRollbacks);
-        List<Rollback> sample = rollbacks.stream().limit(most).toList();
+        List<Rollback> sample = sample(rollbacks, most, it -> Covering.pairs(it.endpoint(), it.callee(), it.ending()));
         cases += sample.size();
         return new Histories(http, mappers).breaches(sample);
     }
@@ -160,8 +168,7 @@ final class GuaranteeRun {
         ExecutorService senders = Executors.newFixedThreadPool(SENDERS);
         try {
             Map<Route, Future<List<String>>> results = new LinkedHashMap<>();
-            routes.stream()
-                    .limit(most)
+            sample(routes, most, it -> Covering.pairs(it.caller(), it.call(), it.writes()))
                     .forEach(route ->
                             results.put(route, senders.submit(new RoutedEvent(http, route, branches, random)::check)));
             cases += results.size();

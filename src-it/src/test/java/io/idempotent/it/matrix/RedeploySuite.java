@@ -15,7 +15,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** The suite for a server on which applications come and go. */
 abstract class RedeploySuite extends ServerSuite {
-    private static final int TIMES = Soak.length(3, 20);
+    private static final int TIMES = Soak.length(2, 20);
     /** Longer than the longest timer of which a scheduler may keep a cancelled task. */
     private static final Duration CLEANING_LIMIT = Duration.ofSeconds(150);
 

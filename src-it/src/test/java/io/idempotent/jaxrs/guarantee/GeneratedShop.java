@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.jaxrs.guarantee;
 
+import io.idempotent.it.Covering;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +19,7 @@ import io.idempotent.jaxrs.guarantee.Combination.Store;
 import io.idempotent.testing.Page;
 import io.idempotent.testing.RedisProcess;
 
-/** The application of {@code GuaranteeTest} for a real server, with every pair of values for its stores. */
+/** The application of {@code GuaranteeTest} for a real server, with every value in every {@code Boundary}. With {@code -Dsoak}, it has every pair of values for its stores. */
 public final class GeneratedShop {
     private static final Pattern ONLY = Pattern.compile(System.getProperty("guarantee.only", ""));
 
@@ -30,11 +31,16 @@ public final class GeneratedShop {
     public GeneratedShop(boolean hasRedis) {
         store = hasRedis ? Store.DATABASE_AND_REDIS : Store.DATABASE;
         rules = hasRedis ? Rules.LEVEL_1_1 : Rules.LEVEL_1_0;
-        combinations = Combinations.pairwise(
+        List<Combination> pairwise = Combinations.pairwise(
                         it -> it.rules() == rules && (it.store() == store || (hasRedis && it.store() == Store.REDIS)))
                 .stream()
                 .filter(it -> ONLY.matcher(it.toString()).find())
                 .toList();
+        combinations = Covering.sample(pairwise, GeneratedShop::valuesInBoundary);
+    }
+
+    private static List<?> valuesInBoundary(Combination combination) {
+        return combination.values().stream().map(value -> List.of(combination.boundary(), value)).toList();
     }
 
     /** Compiles the application into a directory, and returns its settings. */
