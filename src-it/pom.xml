@@ -23,6 +23,7 @@
     <its.groups>!slow &amp; !matrix</its.groups>
     <its.included>**/*IT.java</its.included>
     <its.excluded>**/crash/*IT.java</its.excluded>
+    <its.parallelism>2</its.parallelism>
     <crash.variant>all</crash.variant>
 
     <!-- Servers -->
@@ -378,15 +379,16 @@
           <argLine>"@${build.files}/test-jvm.options" "-Djava.util.logging.config.file=${build.files}/test-logging.properties"</argLine>
           <trimStackTrace>false</trimStackTrace>
           <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
-          <!-- Servers start, and tests wait, beside each other. -->
+          <!-- Servers start, and tests wait, beside each other. The longest classes have an @Order, so that they start early. -->
           <properties>
             <configurationParameters>
               junit.jupiter.execution.parallel.enabled = true
               junit.jupiter.execution.parallel.mode.default = same_thread
               junit.jupiter.execution.parallel.mode.classes.default = concurrent
               junit.jupiter.execution.parallel.config.strategy = fixed
-              junit.jupiter.execution.parallel.config.fixed.parallelism = 2
-              junit.jupiter.execution.parallel.config.fixed.max-pool-size = 2
+              junit.jupiter.execution.parallel.config.fixed.parallelism = ${its.parallelism}
+              junit.jupiter.execution.parallel.config.fixed.max-pool-size = ${its.parallelism}
+              junit.jupiter.testclass.order.default = org.junit.jupiter.api.ClassOrderer$OrderAnnotation
             </configurationParameters>
           </properties>
           <systemPropertyVariables>
@@ -491,6 +493,8 @@
         <tests.groups>matrix</tests.groups>
         <tests.tier/>
         <its.groups>matrix</its.groups>
+        <!-- One class more than two cores can serve, because one of them is usually waiting for a timer or a lease. -->
+        <its.parallelism>3</its.parallelism>
       </properties>
       <!-- Only the order of the build: their programs are found in their directories. -->
       <dependencies>

@@ -175,7 +175,7 @@ class CallbackIT {
     void outbox_isEmptied() throws Exception {
         guarded(Payment.fresh());
 
-        boolean emptied = Patience.of(Duration.ofSeconds(20))
+        boolean emptied = Patience.of(Duration.ofMinutes(2))
                 .until(() -> desk.outbox(Method.GUARDED).getInt("waiting") == 0
                         && desk.outbox(Method.GUARDED).getInt("delivered") == paymentsInTheBooks());
 

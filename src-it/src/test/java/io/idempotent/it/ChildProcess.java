@@ -55,6 +55,10 @@ public final class ChildProcess implements AutoCloseable {
         return process.pid();
     }
 
+    public ProcessHandle handle() {
+        return process.toHandle();
+    }
+
     void awaitEnd() throws InterruptedException {
         process.waitFor();
     }

@@ -2,12 +2,13 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.it;
 
-import io.idempotent.testing.Soak;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+
+import io.idempotent.testing.Soak;
 
 /** Shortens a generated test without leaving out any of the features that its cases have. */
 public final class Covering {

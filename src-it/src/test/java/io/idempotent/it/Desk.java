@@ -30,7 +30,7 @@ public final class Desk {
     private static final String CLERK =
             "Basic " + Base64.getEncoder().encodeToString("clerk:desk".getBytes(StandardCharsets.UTF_8));
 
-    private static final Duration PATIENT = Duration.ofSeconds(30);
+    private static final Duration PATIENT = Duration.ofMinutes(2);
 
     private final HttpClient client =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();

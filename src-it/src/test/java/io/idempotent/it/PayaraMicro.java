@@ -19,7 +19,7 @@ import io.idempotent.testing.Loopback;
 
 /** Payara Micro on loopback with one WAR at its root, and with its own database, which begins empty. */
 public final class PayaraMicro implements AutoCloseable {
-    private static final Duration START_LIMIT = Duration.ofMinutes(4);
+    private static final Duration START_LIMIT = Duration.ofMinutes(6);
     private static final Duration LOOK_LIMIT = Duration.ofSeconds(5);
 
     /** {@code --deploy WAR --contextroot /} */
@@ -99,6 +99,10 @@ public final class PayaraMicro implements AutoCloseable {
         return process.pid();
     }
 
+    public ProcessHandle handle() {
+        return process.handle();
+    }
+
     /** Ends the server without a farewell. */
     public void kill() {
         process.kill();
@@ -140,6 +144,7 @@ public final class PayaraMicro implements AutoCloseable {
                 String.valueOf(port),
                 // Not with --nocluster, which starts Hazelcast after all, on every address of the machine.
                 "--nohazelcast",
+                "--disablephonehome",
                 "--prebootcommandfile",
                 written(directory.resolve("preboot.txt"), LISTEN_ON_LOOPBACK)));
         command.addAll(1, ServerJvm.OPTIONS);

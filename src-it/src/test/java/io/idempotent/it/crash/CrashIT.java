@@ -2,11 +2,11 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.it.crash;
 
-import io.idempotent.testing.Soak;
 import java.nio.file.Path;
 
 import io.idempotent.it.crash.node.CommitPointVariant;
 import io.idempotent.it.crash.node.Point;
+import io.idempotent.testing.Soak;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.MethodOrderer;

@@ -35,18 +35,37 @@ final class Overlay {
 
     private Overlay() {}
 
-    /** The sample with a Redisson client of its own, and with an operation that has its effect elsewhere. */
+    /** The directory of the jars that the server gets instead of the WAR, where it would scan them at each start. */
+    private static final String SERVER_LIBRARIES = "libraries";
+
+    /**
+     * The sample with a Redisson client of its own, and with an operation that has its effect elsewhere. Redisson's jars
+     * move to a directory beside the WAR, which {@link #database} gives to the server.
+     */
     static Path war(Path sample, Path target) {
         try {
             Files.copy(sample, target, StandardCopyOption.REPLACE_EXISTING);
             try (FileSystem war = FileSystems.newFileSystem(target)) {
                 SampleLibraries.removeUnused(war);
+                moveThirdPartyJars(war, target.resolveSibling(SERVER_LIBRARIES));
                 copy(StagedRedis.class, war.getPath("WEB-INF", "classes"));
                 copy(RemoteDesk.class, war.getPath("WEB-INF", "classes"));
             }
             return target;
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
+        }
+    }
+
+    private static void moveThirdPartyJars(FileSystem war, Path directory) throws IOException {
+        Files.createDirectories(directory);
+        try (Stream<Path> jars = Files.list(war.getPath(LIBRARIES))) {
+            for (Path jar : jars.toList()) {
+                String name = jar.getFileName().toString();
+                if (!name.startsWith("idempotent-")) {
+                    Files.move(jar, directory.resolve(name));
+                }
+            }
         }
     }
 
@@ -114,7 +133,7 @@ final class Overlay {
                     .formatted(StagedDatabase.class.getName(), DATABASE));
             return List.of(
                     "--addlibs",
-                    driver + ":" + sourceOf(PGSimpleDataSource.class),
+                    driver + ":" + sourceOf(PGSimpleDataSource.class) + ":" + directory.resolve(SERVER_LIBRARIES),
                     "--postbootcommandfile",
                     commands.toString());
         } catch (IOException failed) {

@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.it.matrix;
 
-import io.idempotent.it.Covering;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,6 +18,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
+import io.idempotent.it.Covering;
 import io.idempotent.it.matrix.Histories.Mappers;
 import io.idempotent.it.scenarios.callers.Rollback;
 import io.idempotent.it.scenarios.callers.Route;
@@ -35,7 +35,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 final class GuaranteeRun {
     /** In place of a number of cases: every pair of values, or with {@code -Dsoak} every case. */
     static final int ALL = Integer.MAX_VALUE;
-
 
     private static final Predicate<String> POOL = chosen("guarantee.pool");
     private static final Predicate<String> ONLY = chosen("guarantee.only");
@@ -144,7 +143,9 @@ final class GuaranteeRun {
     }
 
     private static <T> List<T> sample(List<T> shuffled, int most, Function<T, List<?>> pairs) {
-        return most == ALL ? Covering.sample(shuffled, pairs) : shuffled.stream().limit(most).toList();
+        return most == ALL
+                ? Covering.sample(shuffled, pairs)
+                : shuffled.stream().limit(most).toList();
     }
 
     private List<String> rollbacks(Http http, boolean hasSaferDefaults, Mappers mappers, int most) throws Exception {

@@ -7,13 +7,20 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.spi.ToolProvider;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
+import io.idempotent.it.ClassArchive;
+import io.idempotent.it.ServerJvm;
 
 /** The scenarios in a Helidon application, which is a class path. */
 final class HelidonServer extends ServerProcess {
     private static final String LIBRARIES = "runtimes/helidon/target/libraries";
+    private static final Map<String, Path> JARS = new ConcurrentHashMap<>();
 
     private final List<Path> further;
 
@@ -28,24 +35,37 @@ final class HelidonServer extends ServerProcess {
     }
 
     @Override
+    Optional<ClassArchive> classArchive() {
+        return further.isEmpty() ? Optional.of(ClassArchive.of("helidon", jdk().home())) : Optional.empty();
+    }
+
+    @Override
     ProcessBuilder program(List<Deployment> deployments) throws IOException {
-        ProcessBuilder program = new ProcessBuilder(
-                jdk().home().resolve("bin/java").toString(),
-                "-Xmx512m",
-                "-XX:TieredStopAtLevel=1",
-                "-XX:+UseSerialGC",
-                "-cp",
-                classPath(),
-                "io.helidon.Main");
+        ProcessBuilder program =
+                new ProcessBuilder(jdk().home().resolve("bin/java").toString(), "-cp", classPath(), "io.helidon.Main");
+        program.command().addAll(1, ServerJvm.OPTIONS);
         program.environment().put("SERVER_PORT", String.valueOf(port()));
         return program;
     }
 
+    /** A class archive allows no directory on the class path, and needs the same jars in each process. */
+    private static Path packed(String directory) {
+        return JARS.computeIfAbsent(directory, name -> {
+            Path jar = Installed.directory("helidon-" + name + ".jar");
+            String files = Installed.program("runtimes/helidon/target/" + name).toString();
+            int status = ToolProvider.findFirst("jar")
+                    .orElseThrow()
+                    .run(System.out, System.err, "--create", "--file", jar.toString(), "-C", files, ".");
+            if (status != 0) {
+                throw new IllegalStateException("Cannot pack " + files);
+            }
+            return jar;
+        });
+    }
+
     private String classPath() throws IOException {
         try (Stream<Path> libraries = Files.list(Installed.program(LIBRARIES))) {
-            Stream<Path> own = Stream.of(
-                    Installed.program("runtimes/helidon/target/classes"),
-                    Installed.program("runtimes/helidon/target/index"));
+            Stream<Path> own = Stream.of("classes", "index").map(HelidonServer::packed);
             return Stream.of(own, libraries.sorted(), further.stream())
                     .flatMap(jars -> jars)
                     .map(Path::toString)

@@ -30,6 +30,7 @@ import io.idempotent.it.scenarios.Database;
 import io.idempotent.it.scenarios.ShutdownResource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -40,6 +41,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * have only a lower bound, so a slow machine changes nothing.
  */
 @Tag("matrix")
+@Order(2)
 class IntervalJobsIT {
 
     private static final long PERIOD_LESS_TOLERANCE_MILLIS = 1800;

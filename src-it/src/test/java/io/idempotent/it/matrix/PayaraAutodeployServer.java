@@ -6,7 +6,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
+import io.idempotent.it.ClassArchive;
 import io.idempotent.it.PayaraMicro;
 
 /** Payara Micro with its applications in the autodeploy directory, so that they can be undeployed. */
@@ -18,6 +20,11 @@ final class PayaraAutodeployServer extends DroppingServer {
     @Override
     boolean hasJersey() {
         return true;
+    }
+
+    @Override
+    Optional<ClassArchive> classArchive() {
+        return Optional.of(ClassArchive.of("payara-micro", jdk().home()));
     }
 
     @Override

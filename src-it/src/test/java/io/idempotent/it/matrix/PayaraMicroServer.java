@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
+import io.idempotent.it.ClassArchive;
 import io.idempotent.it.PayaraMicro;
 
 /** Payara Micro, which is one jar. */
@@ -23,6 +24,13 @@ final class PayaraMicroServer extends ServerProcess {
     @Override
     boolean hasJersey() {
         return true;
+    }
+
+    @Override
+    Optional<ClassArchive> classArchive() {
+        return jar.endsWith("payara-micro.jar")
+                ? Optional.of(ClassArchive.of("payara-micro", jdk().home()))
+                : Optional.empty();
     }
 
     @Override

@@ -6,6 +6,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
+import io.idempotent.it.ClassArchive;
+import io.idempotent.it.ServerJvm;
+
 /** The scenarios, built into a Quarkus application. */
 final class QuarkusServer extends ServerProcess {
     private final String module;
@@ -30,15 +33,16 @@ final class QuarkusServer extends ServerProcess {
     }
 
     @Override
+    Optional<ClassArchive> classArchive() {
+        return module.equals("quarkus") ? Optional.of(ClassArchive.of(module, jdk().home())) : Optional.empty();
+    }
+
+    @Override
     ProcessBuilder program(List<Deployment> deployments) {
         Path jar = Installed.program(built(module)).resolve("quarkus-run.jar");
-        ProcessBuilder program = new ProcessBuilder(
-                jdk().home().resolve("bin/java").toString(),
-                "-Xmx512m",
-                "-XX:TieredStopAtLevel=1",
-                "-XX:+UseSerialGC",
-                "-jar",
-                jar.toString());
+        ProcessBuilder program =
+                new ProcessBuilder(jdk().home().resolve("bin/java").toString(), "-jar", jar.toString());
+        program.command().addAll(1, ServerJvm.OPTIONS);
         program.environment().put("QUARKUS_HTTP_PORT", String.valueOf(port()));
         return program;
     }

@@ -11,6 +11,7 @@ import io.idempotent.it.matrix.Histories.Mappers;
 import io.idempotent.it.scenarios.callers.Route;
 import io.idempotent.testing.RedisProcess;
 import io.idempotent.testing.Soak;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
@@ -25,8 +26,9 @@ import static io.idempotent.testing.TestDatabase.MARIADB;
 import static io.idempotent.testing.TestDatabase.POSTGRESQL;
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** The generated test of the guarantee inside real servers: in full on Payara 6 and WildFly, and a sample on the others. */
+/** The generated test of the guarantee inside real servers: every value on Payara 6 and WildFly, and a random sample on the others. */
 @Tag("matrix")
+@Order(3)
 @Execution(ExecutionMode.CONCURRENT)
 class ServerGuaranteeIT {
     private static final int SAMPLE = 60;

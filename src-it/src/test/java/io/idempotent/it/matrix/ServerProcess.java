@@ -21,6 +21,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 import io.idempotent.it.ChildProcess;
+import io.idempotent.it.ClassArchive;
 import io.idempotent.it.EmptyDirectory;
 import io.idempotent.it.Patience;
 import io.idempotent.testing.Loopback;
@@ -41,6 +42,7 @@ abstract class ServerProcess implements ServerUnderTest {
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final List<Pool> pools = new ArrayList<>();
     private Optional<ChildProcess> process = Optional.empty();
+    private Optional<ClassArchive.Recording> recording = Optional.empty();
 
     ServerProcess(String name, String version, Optional<Jdk> jdk) {
         this.name = name;
@@ -62,6 +64,11 @@ abstract class ServerProcess implements ServerUnderTest {
 
     /** How the server is called; its files are prepared here, too. */
     abstract ProcessBuilder program(List<Deployment> deployments) throws IOException;
+
+    /** The archive of a program that starts often. Its command must begin with {@code java}, and have no agent. */
+    Optional<ClassArchive> classArchive() {
+        return Optional.empty();
+    }
 
     /** Files of the server's own in which it logs, beside what it prints. */
     List<Path> logs() {
@@ -118,6 +125,13 @@ abstract class ServerProcess implements ServerUnderTest {
         try {
             EmptyDirectory.at(directory);
             ProcessBuilder program = program(deployments).directory(directory.toFile());
+            classArchive().ifPresent(archive -> {
+                recording = archive.record();
+                program.command()
+                        .addAll(
+                                1,
+                                recording.map(ClassArchive.Recording::options).orElseGet(archive::options));
+            });
             program.environment().put("JAVA_HOME", jdk().home().toString());
             program.environment().putAll(environment);
             process = Optional.of(ChildProcess.start(program, printed()));
@@ -147,7 +161,12 @@ abstract class ServerProcess implements ServerUnderTest {
 
     @Override
     public final void close() {
-        process.ifPresent(ChildProcess::close);
+        process.ifPresent(started -> {
+            try (started) {
+                recording.ifPresent(own -> own.finish(started.handle()));
+                recording = Optional.empty();
+            }
+        });
     }
 
     final void awaitAnswer(Deployment deployment) {

@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.jaxrs.guarantee;
 
-import io.idempotent.it.Covering;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +13,7 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
+import io.idempotent.it.Covering;
 import io.idempotent.jaxrs.guarantee.Combination.Rules;
 import io.idempotent.jaxrs.guarantee.Combination.Store;
 import io.idempotent.testing.Page;
@@ -40,7 +40,9 @@ public final class GeneratedShop {
     }
 
     private static List<?> valuesInBoundary(Combination combination) {
-        return combination.values().stream().map(value -> List.of(combination.boundary(), value)).toList();
+        return combination.values().stream()
+                .map(value -> List.of(combination.boundary(), value))
+                .toList();
     }
 
     /** Compiles the application into a directory, and returns its settings. */
