@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * A class data sharing archive, which saves a quarter of a server's start. One process records its classes, and writes
+ * A class data sharing archive, which saves about a fifth of a server's start. One process records its classes, and writes
  * them when it exits. Later processes of the same test run map these classes, which are already parsed and verified.
  * The JVM still loads and verifies each class whose bytes differ, and it ignores an archive that does not fit.
  */

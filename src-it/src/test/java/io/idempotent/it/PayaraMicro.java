@@ -99,10 +99,6 @@ public final class PayaraMicro implements AutoCloseable {
         return process.pid();
     }
 
-    public ProcessHandle handle() {
-        return process.handle();
-    }
-
     /** Ends the server without a farewell. */
     public void kill() {
         process.kill();

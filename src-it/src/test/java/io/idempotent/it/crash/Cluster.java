@@ -64,7 +64,6 @@ final class Cluster implements AutoCloseable {
                     "api/ledger",
                     directory,
                     Overlay.database(directory));
-            Node.recordClasses(installed, environment());
             return List.of(
                     opened(Node.start("a", installed, environment())),
                     opened(Node.start("b", installed, environment())));

@@ -13,9 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Supplier;
 
-import io.idempotent.it.ClassArchive;
 import io.idempotent.it.Patience;
 import io.idempotent.it.PayaraMicro;
 
@@ -23,22 +21,18 @@ import io.idempotent.it.PayaraMicro;
 final class Node implements AutoCloseable {
     private static final Duration DRAIN_LIMIT = Duration.ofSeconds(30);
 
-    private static final ClassArchive CLASSES = ClassArchive.of("crash-node", Path.of(System.getProperty("java.home")));
-
     private final String name;
     private final Installed installed;
     private final Map<String, String> environment;
-    private final Supplier<List<String>> archive;
     private final AtomicInteger underWay = new AtomicInteger();
     private int starts;
     private volatile PayaraMicro server;
     private volatile boolean inRotation;
 
-    private Node(String name, Installed installed, Map<String, String> environment, Supplier<List<String>> archive) {
+    private Node(String name, Installed installed, Map<String, String> environment) {
         this.name = name;
         this.installed = installed;
         this.environment = environment;
-        this.archive = archive;
         this.server = launch();
         this.inRotation = true;
     }
@@ -55,29 +49,19 @@ final class Node implements AutoCloseable {
     record Installed(Path jar, Path war, String readyPath, Path directory, List<String> arguments) {}
 
     static Node start(String name, Installed installed, Map<String, String> environment) {
-        return new Node(name, installed, environment, CLASSES::options);
-    }
-
-    /** Starts and stops a node that writes the class archive for all later starts. A killed node cannot write it. */
-    static void recordClasses(Installed installed, Map<String, String> environment) {
-        CLASSES.record().ifPresent(recording -> {
-            try (Node node = new Node("recording", installed, environment, recording::options)) {
-                recording.finish(node.server.handle());
-            }
-        });
+        Map<String, String> own = new HashMap<>(environment);
+        own.put("CRASH_NODE", name);
+        // Nodes start twenty times, and the servers of the matrix verify the same classes.
+        own.put("JDK_JAVA_OPTIONS", "-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote");
+        return new Node(name, installed, own);
     }
 
     private PayaraMicro launch() {
         starts++;
-        Map<String, String> own = new HashMap<>(environment);
-        own.put("CRASH_NODE", name);
-        // Nodes start twenty times, and the servers of the matrix verify the same classes.
-        StringBuilder options = new StringBuilder("-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote");
-        archive.get().forEach(option -> options.append(" \"").append(option).append('"'));
-        own.put("JDK_JAVA_OPTIONS", options.toString());
         try {
             Path home = Files.createDirectories(installed.directory.resolve(name + starts));
-            return PayaraMicro.start(installed.jar, installed.war, home, installed.readyPath, own, installed.arguments);
+            return PayaraMicro.start(
+                    installed.jar, installed.war, home, installed.readyPath, environment, installed.arguments);
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }
