@@ -26,6 +26,8 @@ jobs:
             arguments: -Dsoak -Pmatrix -Dit.test=WildFlyIT,OpenLibertyIT verify
           - name: pools
             arguments: -Dsoak -Pmatrix -Dit.test=ServerGuaranteeIT verify
+          - name: crashes
+            arguments: -Dsoak -Pcrash -pl src-it -am verify
           - name: fuzzing
             arguments: -Pfuzz -Dfuzz.seconds=600 -pl idempotent-jaxrs-filter -am test
           - name: mutations

@@ -27,7 +27,7 @@ enum SaferDefault {
     MAX_WAITING_CALLS(
             "1.1",
             "idempotent.max-waiting-calls",
-            "256",
+            256,
             "auto",
             "Waiting duplicates take only a share of the server's threads"),
     REJECT_REUSED_CHILD_KEYS(
@@ -74,14 +74,14 @@ enum SaferDefault {
 
     /** Describes a boolean setting that the level turns on. */
     SaferDefault(String level, String setting, String effect) {
-        this(level, setting, "false", "true", effect);
+        this(level, setting, false, true, effect);
     }
 
-    SaferDefault(String level, String setting, String olderValue, String saferValue, String effect) {
+    SaferDefault(String level, String setting, Object olderValue, Object saferValue, String effect) {
         this.level = level;
         this.setting = setting;
-        this.olderValue = olderValue;
-        this.saferValue = saferValue;
+        this.olderValue = olderValue.toString();
+        this.saferValue = saferValue.toString();
         this.effect = effect;
     }
 
