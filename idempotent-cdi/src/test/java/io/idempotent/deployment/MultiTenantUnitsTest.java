@@ -24,6 +24,7 @@ import io.idempotent.testing.LogBook;
 import org.eclipse.persistence.annotations.Multitenant;
 import org.hibernate.annotations.TenantId;
 import org.hibernate.context.spi.CurrentTenantIdentifierResolver;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Deployment warns if JPA separates tenants and the library does not. */
+@Tag("slow")
 class MultiTenantUnitsTest {
     private static final String DESCRIPTOR = "META-INF/persistence.xml";
     private static final String QUARKUS = "quarkus.hibernate-orm.multitenant";

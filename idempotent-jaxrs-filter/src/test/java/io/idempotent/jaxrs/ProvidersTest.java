@@ -17,6 +17,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** What servers ask of a provider before they take it; the one that runs these tests asks less than others. */
 @Tag("one-runtime")
+@Tag("slow")
 class ProvidersTest {
 
     @Test

@@ -16,6 +16,7 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 
 import io.idempotent.testing.Eventually;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -28,6 +29,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * A method that is intercepted responds as it would without the interceptor, each time, also when Redis has lost the
  * response.
  */
+@Tag("slow")
 class SameResponseTest extends OnServer {
 
     private static HttpResponse<byte[]> sent(String verb, String path, String key, String layer) throws Exception {

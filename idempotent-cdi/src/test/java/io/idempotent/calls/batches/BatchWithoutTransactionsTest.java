@@ -16,6 +16,7 @@ import io.idempotent.Idempotency;
 import io.idempotent.IdempotentOperation;
 import io.idempotent.internal.tx.ContainerTransactions;
 import io.idempotent.testing.Application;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static io.idempotent.CallResult.Status.FAILED;
@@ -24,6 +25,7 @@ import static io.idempotent.CallResult.Status.REPLAYED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** A runtime without a transaction manager ignores {@link Transactional}, so nothing can roll back. */
+@Tag("slow")
 class BatchWithoutTransactionsTest {
     static final class NoTransactions implements Extension {
         void ignore(@Observes ProcessAnnotatedType<ContainerTransactions> type) {

@@ -16,6 +16,7 @@ import io.idempotent.calls.Ledger;
 import io.idempotent.testing.Application;
 import io.idempotent.testing.Eventually;
 import io.idempotent.testing.LogBook;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -23,6 +24,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 /** MariaDB, MySQL and H2 commit before DDL. An item whose callback never ran must not count as done afterwards. */
+@Tag("slow")
 class CallsInBatchesTest {
     @Test
     void redeliveryOfAFailedBatch_booksItsItems() throws Exception {

@@ -38,6 +38,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /** Wherever the annotation stands, the method is idempotent; where it cannot be read, the method does not run. */
+@Tag("slow")
 class PlacementTest {
     private static final Map<String, String> MEMORY = Map.of("idempotent.store", "memory");
 
@@ -56,7 +57,6 @@ class PlacementTest {
 
     @ParameterizedTest
     @MethodSource("placements")
-    @Tag("slow")
     void annotationInAnyPlace_isIntercepted(Class<? extends Placements.Counting> type) {
         try (Application application = Application.start(MEMORY, type)) {
             Placements.Counting bean = application.bean(type);

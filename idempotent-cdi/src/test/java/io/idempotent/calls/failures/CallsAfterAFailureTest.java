@@ -10,12 +10,14 @@ import io.idempotent.Idempotent;
 import io.idempotent.Refusal;
 import io.idempotent.WhenSucceeded;
 import io.idempotent.calls.OnStore;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** A consumer acknowledges "already succeeded". A call that failed must not be reported so. */
+@Tag("slow")
 class CallsAfterAFailureTest {
     static class AccountClosed extends Exception {
         private static final long serialVersionUID = 1L;

@@ -28,6 +28,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 /** An event is booked by one release and delivered again to the next, whose code was tidied. */
+@Tag("slow")
 class NextReleaseTest {
     private static final AtomicInteger RUNS = new AtomicInteger();
     private static final String ID = "5f0c1a52-7b1e-4c7a-9a40-2d3f6e8b9c11";
@@ -141,7 +142,6 @@ class NextReleaseTest {
     }
 
     @Test
-    @Tag("slow")
     void operationThatWasGivenAName_isWarnedOf() {
         release(Unnamed.class, desk -> desk.book(ID));
 
@@ -152,7 +152,6 @@ class NextReleaseTest {
     }
 
     @Test
-    @Tag("slow")
     void operationThatLostItsName_isWarnedOf_untilItsRecordsExpire() {
         release(Named.class, desk -> desk.book(ID));
 
@@ -167,7 +166,6 @@ class NextReleaseTest {
     }
 
     @Test
-    @Tag("slow")
     void warning_canBeSuppressedForOneOperationOrForAll() {
         release(Unnamed.class, desk -> desk.book(ID));
         release(Named.class, desk -> desk.book(ID));
@@ -180,7 +178,6 @@ class NextReleaseTest {
     }
 
     @Test
-    @Tag("slow")
     void programmaticOperationsAndSecrets_raiseNoAlarm() {
         release(Named.class, "", application -> {
             for (String name : List.of("import", "orders#import", "shop.orders#import")) {
@@ -198,7 +195,6 @@ class NextReleaseTest {
     }
 
     @Test
-    @Tag("slow")
     void operationThatWasGivenItsOldName_knowsItsCalls() {
         release(Unnamed.class, desk -> desk.book(ID));
         assertThat(release(NamedAsBefore.class, desk -> desk.book(ID))).isEmpty();
@@ -206,7 +202,6 @@ class NextReleaseTest {
     }
 
     @Test
-    @Tag("slow")
     void idThatBecameAUuid_isTheSameKey_ifItCountsByItsText() {
         release(Named.class, desk -> desk.book(ID));
         release(ByUuid.class, desk -> desk.book(UUID.fromString(ID)));
@@ -214,7 +209,6 @@ class NextReleaseTest {
     }
 
     @Test
-    @Tag("slow")
     void payloadThatIsComparedFromNowOn_doesNotRejectEarlierEvents() {
         release(Named.class, desk -> desk.book(ID));
         release(Comparing.class, desk -> desk.book(ID, new Payment("O-1", BigDecimal.TEN)));
@@ -222,7 +216,6 @@ class NextReleaseTest {
     }
 
     @Test
-    @Tag("slow")
     void payloadWithANewComponentThatIsEmpty_isTheSamePayload() {
         release(Comparing.class, desk -> desk.book(ID, new Payment("O-1", BigDecimal.TEN)));
         release(Comparing.class, desk -> desk.book(ID, new PaymentWithANote("O-1", BigDecimal.TEN, null)));
@@ -230,7 +223,6 @@ class NextReleaseTest {
     }
 
     @Test
-    @Tag("slow")
     void payloadWithItsComponentsInAnotherOrder_isTheSamePayload() {
         release(Comparing.class, desk -> desk.book(ID, new Payment("O-1", BigDecimal.TEN)));
         release(Comparing.class, desk -> desk.book(ID, new PaymentReordered(BigDecimal.TEN, "O-1")));

@@ -47,6 +47,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** The library neither creates nor rejects tables before the application's own migrations have run. */
+@Tag("slow")
 class MigrationsFirstTest {
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 

@@ -45,6 +45,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** What is left of us after the application has gone: no thread, and no end of a call that nobody recorded. */
+@Tag("slow")
 class UndeployTest {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
@@ -108,7 +109,6 @@ class UndeployTest {
 
     @ParameterizedTest
     @CsvSource({"1.0, PT1M", "1.1, ''"})
-    @Tag("slow")
     void shutdown_waitsForRunningCalls(String defaults, String timeout) throws Exception {
         CompletableFuture<Receipt> outcome = new CompletableFuture<>();
         CompletableFuture<Receipt> result;
@@ -234,7 +234,6 @@ class UndeployTest {
 
     @Test
     @SuppressWarnings("try") // The application is there to be closed.
-    @Tag("slow")
     void callsWhileTheApplicationStartsAndStops_areDeduplicated_andLeaveNoThread() throws Exception {
         Set<Thread> before = ours();
         try (OnRedis on = OnRedis.start(Map.of("idempotent.datasource", "default"), Shutter.class, Keeper.class)) {

@@ -40,6 +40,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /** What Redis and the database agree on, sentence by sentence, with a real Redis that is emptied, filled and cut off. */
+@Tag("slow")
 class TieredAgreementTest {
     private static final String BREAKS_A_STORE = "breaks-a-store";
     private static final BigDecimal AMOUNT = BigDecimal.TEN;

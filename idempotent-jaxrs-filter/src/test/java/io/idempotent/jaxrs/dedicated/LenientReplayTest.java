@@ -3,11 +3,13 @@
 package io.idempotent.jaxrs.dedicated;
 
 import com.shop.Payroll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** With the defaults of 1.0, working programs keep their replays behind an opaque provider. */
+@Tag("slow")
 class LenientReplayTest extends OpaqueProvidersContract {
     LenientReplayTest() {
         super("1.0");

@@ -5,6 +5,7 @@ package io.idempotent.jaxrs.dedicated;
 import java.util.concurrent.atomic.AtomicReference;
 
 import net.gateway.Filters;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -12,6 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** With the defaults of 1.1, only a sent response is replayed behind an opaque provider. */
+@Tag("slow")
 class StrictReplayTest extends OpaqueProvidersContract {
     StrictReplayTest() {
         super("1.1");

@@ -41,6 +41,7 @@ class StageIT extends WithBrowser {
     }
 
     @Test
+    @Tag("slow")
     void whatIsDoneToBothMethods_isSeenInTheBooks(Installation installation) throws Exception {
         for (Method method : List.of(Method.UNGUARDED, Method.GUARDED)) {
             PaymentChannel channel = new PaymentChannel(installation.desk(), method, PLAN);

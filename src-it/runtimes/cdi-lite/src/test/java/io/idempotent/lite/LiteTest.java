@@ -15,6 +15,7 @@ import javax.tools.ToolProvider;
 import jakarta.enterprise.context.ApplicationScoped;
 
 import io.idempotent.Idempotent;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -22,6 +23,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 /** The same jar on CDI Lite: a good program is built, and deduplicates when it runs; a wrong one is not built. */
+@Tag("slow")
 class LiteTest {
     private static final Map<String, String> MEMORY = Map.of("idempotent.store", "memory");
 
