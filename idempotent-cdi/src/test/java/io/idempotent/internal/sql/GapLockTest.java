@@ -2,8 +2,13 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.sql;
 
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
+import java.sql.Connection;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicBoolean;
+import javax.sql.DataSource;
 
 import io.idempotent.internal.sql.admin.SqlAdmin;
 import io.idempotent.spi.Acquisition;
@@ -17,6 +22,7 @@ import io.idempotent.testing.OnDatabases;
 import io.idempotent.testing.TestDatabase;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.ThrowingConsumer;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -121,6 +127,41 @@ class GapLockTest extends OnDatabase {
 
         assertThat(claimed(NEIGHBOUR)).isInstanceOf(Acquisition.InProgress.class);
         assertThat(ask(NEIGHBOUR)).isInstanceOf(Acquisition.InProgress.class);
+    }
+
+    /** The claim's insert meets the first call's lock. That call rolls back before the claim asks who holds the lock. */
+    @Test
+    void keyWhoseLockHasJustEnded_isClaimed() throws Exception {
+        claims(NEIGHBOUR, Acquisition.Acquired.class);
+        AtomicBoolean hasRolledBack = new AtomicBoolean();
+        DataSource source = beforeEachStatement(DataSource.class, server().dataSource(), sql -> {
+            if (sql.contains("NOWAIT") && !hasRolledBack.getAndSet(true)) {
+                other.runs(() -> server().userTransaction().rollback());
+            }
+        });
+        SqlStore duplicate = new SqlStore(fixture.database(source, SqlFixture.SHORT_TIMEOUTS));
+
+        server().inTransactionThatRollsBack(() -> assertThat(duplicate.claim(reservation(NEIGHBOUR), keep("gone")))
+                .isInstanceOf(Acquisition.Acquired.class));
+        assertThat(hasRolledBack).isTrue();
+    }
+
+    /** Wraps a datasource and its connections, so that a task gets the text of each statement before it is prepared. */
+    private static <T> T beforeEachStatement(Class<T> type, T real, ThrowingConsumer<String> task) {
+        return type.cast(Proxy.newProxyInstance(
+                GapLockTest.class.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
+                    if (method.getName().equals("prepareStatement")) {
+                        task.accept((String) arguments[0]);
+                    }
+                    try {
+                        Object result = method.invoke(real, arguments);
+                        return method.getName().equals("getConnection")
+                                ? beforeEachStatement(Connection.class, (Connection) result, task)
+                                : result;
+                    } catch (InvocationTargetException failed) {
+                        throw failed.getCause();
+                    }
+                }));
     }
 
     /** As of a call that has returned within a transaction of its caller's, which may call another one apart from it. */

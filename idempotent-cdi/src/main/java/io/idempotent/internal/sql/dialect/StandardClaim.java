@@ -81,6 +81,13 @@ class StandardClaim {
         boolean tookOver = false;
         for (int round = 0; round < ROUNDS; round++) {
             Insert insert = round == 0 ? first : insert();
+            if (insert == Insert.LOCKED) {
+                if (dialect.isLockedByCall(session, digest)) {
+                    return claim.foundLocked(session);
+                }
+                // The lock may have belonged to a call that has rolled back since the insert. The key is then free.
+                insert = insert();
+            }
             if (insert == Insert.DONE) {
                 return new Acquisition.Acquired(claim.reservation().hold(), tookOver);
             }
