@@ -23,6 +23,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** The page of the demonstration, as a visitor uses it. */
 @ExtendWith(SharedInstallation.class)
 @ResourceLock(SharedInstallation.NAME)
+@Tag("matrix")
 class StageIT extends WithBrowser {
     private static final Plan PLAN = new Plan("page", ARE_PICTURES_WANTED ? 200 : 20, 5);
 
@@ -41,7 +42,6 @@ class StageIT extends WithBrowser {
     }
 
     @Test
-    @Tag("slow")
     void whatIsDoneToBothMethods_isSeenInTheBooks(Installation installation) throws Exception {
         for (Method method : List.of(Method.UNGUARDED, Method.GUARDED)) {
             PaymentChannel channel = new PaymentChannel(installation.desk(), method, PLAN);
@@ -73,7 +73,6 @@ class StageIT extends WithBrowser {
 
     /** It starts the server a second time. */
     @Test
-    @Tag("matrix")
     void chargeDuringWhichTheServerIsKilled_isInDoubt_andNotRetried() {
         stage.invite();
 

@@ -78,11 +78,30 @@ public class IntervalTimer {
     @Interceptor
     @Priority(Interceptor.Priority.PLATFORM_BEFORE)
     public static class Delay {
+        private static volatile long previousTick;
+        private static volatile boolean hasCollected;
+
         @AroundTimeout
         Object delay(InvocationContext timeout) throws Exception {
-            Thread.sleep(System.currentTimeMillis() / 2000 % 2 * 900);
+            if (hasCollected || !timeout.getMethod().getName().equals("collect")) {
+                Thread.sleep(System.currentTimeMillis() / 2000 % 2 * 900);
+            } else if (isPunctual()) {
+                hasCollected = true;
+            } else {
+                return null;
+            }
             CALLED_AT.set(System.currentTimeMillis());
             return timeout.proceed();
+        }
+
+        /**
+         * Returns whether this tick comes one interval after the previous one. The first ticks wait for the deployment,
+         * and can be later than the half interval that the guarantee allows. So the job begins with a punctual tick.
+         */
+        private static boolean isPunctual() {
+            long previous = previousTick;
+            previousTick = System.currentTimeMillis();
+            return Math.abs(previousTick - previous - 2000) < 200;
         }
     }
 
