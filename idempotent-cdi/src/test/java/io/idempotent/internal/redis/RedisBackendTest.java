@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import io.idempotent.internal.settings.Settings;
@@ -33,11 +34,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.redisson.Redisson;
+import org.redisson.api.RFuture;
 import org.redisson.client.DefaultNettyHook;
 import org.redisson.client.RedisClientConfig;
 import org.redisson.config.BaseConfig;
 import org.redisson.config.Config;
-import org.redisson.config.ConstantDelay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -206,33 +207,55 @@ class RedisBackendTest {
         }
     }
 
-    /** The pool must open connections, and Redis accepts them much later than Redisson waits for one. */
-    @Test
-    void busyPool_isWaitedFor_byCallsRenewalsAndProbes() throws Exception {
+    /**
+     * The pool must open connections, and Redis accepts them only after Redisson has given up waiting. No short delay is
+     * running then. If one ended during a write, Redisson would cancel that write and hold back the connection's next reply.
+     */
+    @ParameterizedTest
+    @CsvSource({"call, 1", "renewal, 1", "probe, 8"})
+    void busyPool_isWaitedFor(String request, int commands) throws Exception {
         try (RedisProcess redis = RedisProcess.started()) {
             Map<String, String> values =
                     Map.of("idempotent.redis.shared-connection", "false", "idempotent.redis.timeout", "PT30S");
             Settings.Redis settings = SettingsReader.read(name -> Optional.ofNullable(values.get(name)))
                     .redis();
+            Semaphore shortDelays = new Semaphore(0);
+            Semaphore longDelays = new Semaphore(0);
             Config config = RedisBackend.config(Samples.settings(redis.address()));
             config.useSingleServer()
                     .setConnectionMinimumIdleSize(1)
-                    .setRetryDelay(new ConstantDelay(Duration.ofMillis(10)));
+                    .setConnectionPoolSize(64)
+                    .setRetryDelay(attempt -> {
+                        if (shortDelays.tryAcquire()) {
+                            return Duration.ofMillis(10);
+                        }
+                        longDelays.release();
+                        return Duration.ofMinutes(1);
+                    });
             try (RedisBackend backend = new RedisBackend(Redisson.create(config), true, settings)) {
                 RedisStore store = backend.store();
                 Hold hold = free();
-                store.acquire(Samples.reservation(hold));
-                redis.command("CLIENT", "PAUSE", "800", "ALL");
+                assertThat(store.acquire(Samples.reservation(hold))).isInstanceOf(Acquisition.Acquired.class);
+                redis.freeze();
+                RFuture<Boolean> onTheOnlyConnection = backend.client().getBucket("other").isExistsAsync();
+                longDelays.drainPermits();
+                // Redisson gives up on a command after three delays.
+                shortDelays.release(3 * commands);
 
-                Crowd.once(6, Duration.ofMinutes(1), thread -> {
-                    switch (thread % 3) {
-                        case 0 -> assertThat(acquire(store)).isInstanceOf(Acquisition.Acquired.class);
-                        case 1 ->
-                            assertThat(store.renew(List.of(Samples.renewal(hold))))
-                                    .containsExactly(Renewal.Answer.CONFIRMED);
-                        default -> backend.probe().ask();
+                Crowd.once(2, Duration.ofMinutes(1), thread -> {
+                    if (thread == 0) {
+                        longDelays.acquire(commands);
+                        redis.thaw();
+                    } else if (request.equals("call")) {
+                        assertThat(acquire(store)).isInstanceOf(Acquisition.Acquired.class);
+                    } else if (request.equals("renewal")) {
+                        assertThat(store.renew(List.of(Samples.renewal(hold))))
+                                .containsExactly(Renewal.Answer.CONFIRMED);
+                    } else {
+                        backend.probe().ask();
                     }
                 });
+                assertThat(onTheOnlyConnection.get()).isFalse();
             }
         }
     }
