@@ -137,8 +137,8 @@ final class GuaranteeRun {
                 + Duration.ofNanos(System.nanoTime() - begin).toSeconds() + " seconds");
         assertThat(cases).isPositive();
         assertThat(breaches)
-                .withFailMessage(
-                        () -> breaches.size() + " of " + cases + " cases fail:\n" + String.join("\n", breaches))
+                .withFailMessage(() -> breaches.size() + " of " + cases + " cases fail. " + server.likelyCause() + "\n"
+                        + String.join("\n", breaches))
                 .isEmpty();
     }
 

@@ -77,6 +77,8 @@ final class GuaranteeWar {
         datasource = server.provide(pool);
         dialect = pool.url().startsWith("jdbc:postgresql:") ? "PostgreSQL" : "MySQL";
         settings.put("idempotent.datasource", datasource);
+        // Several servers share the machine and the database server.
+        settings.put("idempotent.sql.statement-timeout", "PT30S");
         // WildFly shows an application a driver only on request.
         text(
                 "META-INF/MANIFEST.MF",

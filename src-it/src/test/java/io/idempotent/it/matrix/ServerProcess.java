@@ -31,7 +31,8 @@ abstract class ServerProcess implements ServerUnderTest {
     private static final Duration START_LIMIT = Duration.ofMinutes(6);
     private static final Duration LOOK_LIMIT = Duration.ofSeconds(5);
     private static final Pattern CAUSE = Pattern.compile(
-            "IDEMPOTENT-2(02|60|61)|Address already in use|OutOfMemoryError|Exception while loading the app :(?! CDI deployment failure)");
+            "IDEMPOTENT-2(02|60|61)|Address already in use|OutOfMemoryError|Exception while loading the app :(?! CDI deployment failure)"
+                    + "|Exception while (preparing|deploying) the app|Autodeploy failed");
 
     private final String name;
     private final String version;
@@ -196,8 +197,11 @@ abstract class ServerProcess implements ServerUnderTest {
         return process.map(ChildProcess::isAlive).orElse(false);
     }
 
-    /** For the report, which shows one line. */
-    private String likelyCause() {
+    /**
+     * Returns the log's lines about a failed start or deployment, as one line for the report. GlassFish repeats a failed
+     * deployment by itself, and the application then responds, but with a closed {@code EntityManagerFactory}.
+     */
+    final String likelyCause() {
         return log().lines()
                 .filter(line -> CAUSE.matcher(line).find())
                 .map(line -> line.substring(0, Math.min(line.length(), 300)).strip())

@@ -24,6 +24,10 @@ final class MariaDb {
             "--bind-address=127.0.0.1",
             "--max-connections=400",
             "--innodb-buffer-pool-size=64M",
+            // On a busy machine, a driver that is still loading its classes may need more than the default of ten
+            // seconds.
+            "--connect-timeout=120",
+            "--innodb-flush-method=nosync",
             "--innodb-flush-log-at-trx-commit=0",
             "--innodb-doublewrite=0");
 
@@ -52,6 +56,7 @@ final class MariaDb {
             settings.addArg("--skip-grant-tables");
             settings.addArg("--innodb-log-file-size=16M");
             settings.addArg("--skip-name-resolve");
+            settings.addArg("--debug-no-sync");
             settings.addArg("--skip-ssl"); // a certificate of its own costs seconds at the start
             if (System.getProperty("user.name").equals("root")) {
                 settings.addArg("--user=root"); // it refuses to run as root by accident
