@@ -14,6 +14,7 @@ import io.idempotent.testing.Loopback;
 /** GlassFish with a domain of its own, whose default datasource is its own Derby, in the same process instead of on the network. */
 final class GlassFishServer extends DroppingServer {
     private static final String HTTP_PORT = "8080";
+    private static final String JMS_PORT = "7676";
     private static final List<String> OTHER_PORTS = List.of("8181", "4848", "3700", "3820", "3920", "8686");
 
     private static final String POOL = """
@@ -86,7 +87,10 @@ final class GlassFishServer extends DroppingServer {
                 .replace("port=\"" + HTTP_PORT + '"', "port=\"" + port() + '"')
                 // The default of five threads cannot hold all requests of the shutdown test.
                 .replaceFirst("<thread-pool name=\"http-thread-pool\"", "$0 max-thread-pool-size=\"20\"")
-                .replace("telnet.port=6666", "telnet.port=" + Loopback.freePort());
+                .replace("telnet.port=6666", "telnet.port=" + Loopback.freePort())
+                // GlassFish opens the JMS port on all addresses if its host is "localhost".
+                .replace("default_JMS_host\" host=\"localhost", "default_JMS_host\" host=\"" + Loopback.HOST)
+                .replace("value=\"" + JMS_PORT + '"', "value=\"" + Loopback.freePort() + '"');
         for (String other : OTHER_PORTS) {
             changed = changed.replace("port=\"" + other + '"', "port=\"" + Loopback.freePort() + '"');
         }

@@ -14,7 +14,6 @@ import io.idempotent.testing.Loopback;
 /** WildFly's full profile, with a base directory of its own. */
 final class WildFlyServer extends DroppingServer {
     private static final String CONFIGURATION = "standalone-full.xml";
-    private static final int HTTP_PORT = 8080;
 
     private final String distribution;
 
@@ -42,7 +41,9 @@ final class WildFlyServer extends DroppingServer {
                 "-bmanagement",
                 Loopback.HOST,
                 "-Djboss.server.base.dir=" + base(),
-                "-Djboss.socket.binding.port-offset=" + (port() - HTTP_PORT));
+                "-Djboss.http.port=" + port(),
+                "-Djboss.https.port=" + Loopback.freePort(),
+                "-Djboss.management.http.port=" + Loopback.freePort());
         program.environment().put("JBOSS_HOME", home.toString());
         program.environment()
                 .put(
@@ -89,11 +90,12 @@ final class WildFlyServer extends DroppingServer {
         return directory().resolve("standalone");
     }
 
-    /** Scans for deployments twice a second instead of every five, and adds the pools and MicroProfile OpenAPI. */
+    /** Adds the pools and MicroProfile OpenAPI, moves IIOP to a free port, and scans for deployments twice a second. */
     private void configure(Path configuration) throws IOException {
         for (Pool pool : ownPools()) {
             replace(configuration, "<drivers>", definition(pool) + "<drivers>");
         }
+        replace(configuration, "port=\"3528\"", "port=\"" + Loopback.freePort() + '"');
         replace(configuration, "scan-interval=\"5000\"", "scan-interval=\"500\"");
         replace(
                 configuration,
