@@ -237,7 +237,8 @@ class RedisBackendTest {
                 Hold hold = free();
                 assertThat(store.acquire(Samples.reservation(hold))).isInstanceOf(Acquisition.Acquired.class);
                 redis.freeze();
-                RFuture<Boolean> onTheOnlyConnection = backend.client().getBucket("other").isExistsAsync();
+                RFuture<Boolean> onTheOnlyConnection =
+                        backend.client().getBucket("other").isExistsAsync();
                 longDelays.drainPermits();
                 // Redisson gives up on a command after three delays.
                 shortDelays.release(3 * commands);
