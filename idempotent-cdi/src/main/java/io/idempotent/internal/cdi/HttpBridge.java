@@ -49,7 +49,6 @@ public class HttpBridge implements Attempts {
     private final RequestState state;
     private volatile @Nullable HttpSettings settings;
     private volatile @Nullable Findings findings;
-    private volatile @Nullable Boolean rejectsSuccessAfterRollback;
 
     /**
      * True once any transactional resource method has received a request. Until then, idempotent calls skip a lookup in
@@ -102,23 +101,10 @@ public class HttpBridge implements Attempts {
     public Runnable watchTransaction() {
         hasTransactionalRequests = true;
         try {
-            return state.collectJoinedCalls(rejectsSuccessAfterRollback())::beforeSuccess;
+            return state.collectJoinedCalls(runtime.settings().rejectsSuccessAfterRollback())::beforeSuccess;
         } catch (ContextNotActiveException noRequestScope) {
             return Attempts.super.watchTransaction();
         }
-    }
-
-    /**
-     * Returns {@code idempotent.http.reject-success-after-rollback}. The value is cached, because every request of a
-     * transactional resource method needs it.
-     */
-    private boolean rejectsSuccessAfterRollback() {
-        Boolean known = rejectsSuccessAfterRollback;
-        if (known == null) {
-            known = runtime.application().settings().rejectsSuccessAfterRollback();
-            rejectsSuccessAfterRollback = known;
-        }
-        return known;
     }
 
     /**
@@ -145,17 +131,17 @@ public class HttpBridge implements Attempts {
 
     @Override
     public boolean isReplayExact() {
-        return runtime.application().settings().replays().isExact();
+        return runtime.settings().replays().isExact();
     }
 
     @Override
     public boolean isReplayStrict() {
-        return runtime.application().settings().replays().isStrict();
+        return runtime.settings().replays().isStrict();
     }
 
     @Override
     public Set<String> repeatableProviders() {
-        return runtime.application().settings().replays().repeatableProviders();
+        return runtime.settings().replays().repeatableProviders();
     }
 
     /** Returns whether the class is a CDI bean. Its superclasses count, too, because the class may be a proxy. */
@@ -202,7 +188,7 @@ public class HttpBridge implements Attempts {
     public HttpSettings settings() {
         HttpSettings known = settings;
         if (known == null) {
-            known = runtime.application().settings().http();
+            known = runtime.settings().http();
             settings = known;
         }
         return known;
@@ -212,7 +198,7 @@ public class HttpBridge implements Attempts {
     public void warn(String id, Method method, String text) {
         Findings known = findings;
         if (known == null) {
-            known = new Findings(runtime.application().settings());
+            known = new Findings(runtime.settings());
             findings = known;
         }
         Message.numbered(id)

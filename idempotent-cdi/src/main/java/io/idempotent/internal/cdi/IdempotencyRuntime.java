@@ -49,6 +49,7 @@ import io.idempotent.internal.platform.Quarkus;
 import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Overrides;
 import io.idempotent.internal.settings.ServerLookup;
+import io.idempotent.internal.settings.Settings;
 import io.idempotent.internal.settings.Warnings;
 import io.idempotent.internal.tx.CallingComponent;
 import io.idempotent.internal.tx.ContainerTransactions;
@@ -66,6 +67,7 @@ public class IdempotencyRuntime {
     private final Optional<Instance<Object>> beans;
     private final Optional<BeanContainer> container;
     private volatile @Nullable Bootstrap started;
+    private volatile @Nullable Settings settings;
     private volatile @Nullable ContainerTransactions transactions;
     private volatile Optional<Components> components = Optional.empty();
     private volatile boolean isUnused;
@@ -282,6 +284,19 @@ public class IdempotencyRuntime {
         return new DeployedApplication(new CdiLookup(beans.orElseThrow(), container.orElseThrow()), components);
     }
 
+    /**
+     * Returns the settings without starting the library. They are cached, because reading them searches all modules of
+     * the application, and the HTTP module asks for them several times for each resource method.
+     */
+    Settings settings() {
+        Settings known = settings;
+        if (known == null) {
+            known = application().settings();
+            settings = known;
+        }
+        return known;
+    }
+
     Bootstrap started() {
         Bootstrap known = started;
         return known != null ? known : startOnce().orElseThrow(() -> Bootstrap.NO_STORE.refusal("startup"));
@@ -320,6 +335,8 @@ public class IdempotencyRuntime {
             started = Modules.in(application.configuredModule(), () -> Bootstrap.start(application, isNeeded))
                     .orElse(null);
             isUnused = started == null;
+            // Quarkus configures the resource methods before all of its config sources are available.
+            settings = null;
             if (!isUnused) {
                 removeShutdownHandler = Helidon.beforeServerStops(this::beforeServerStops);
             }
