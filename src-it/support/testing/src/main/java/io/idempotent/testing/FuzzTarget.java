@@ -74,15 +74,15 @@ public abstract class FuzzTarget {
         }
     }
 
-    /** Class loading allocates, too. */
-    final void warmUp() throws Exception {
+    /** Checks the seeds without a memory limit, because class loading allocates, too. {@link JazzerEntry} also calls it. */
+    public final void warmUp() throws Exception {
         for (byte[] seed : seeds()) {
             check(seed);
         }
     }
 
     /** An input can be the first to load a class, which Jazzer then instruments. Only the parser's own allocation repeats. */
-    final void checkBounded(byte[] input) throws Exception {
+    public final void checkBounded(byte[] input) throws Exception {
         if (allocation(input) > maxAllocation()) {
             long allocated = allocation(input);
             if (allocated > maxAllocation()) {

@@ -3,31 +3,22 @@
 package io.idempotent.testing;
 
 import java.io.File;
-import java.io.IOException;
-import java.lang.reflect.Constructor;
+import java.io.InputStream;
+import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.List;
-import java.util.Objects;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-
-import org.jspecify.annotations.Nullable;
 
 /** Runs Jazzer on a {@link FuzzTarget} in a child process. The corpus, the log and failing inputs are in {@code target/fuzz}. */
-public final class JazzerRun {
-    /** Jazzer reads every class on its class path twice before it starts. No parser uses these large libraries. */
-    private static final Pattern UNUSED_JARS = Pattern.compile(
-            "(archunit|aws|byte-buddy|derby|grizzly|guava|h2|hibernate|hsqldb|kotlin"
-                    + "|mysql|ojdbc|org\\.eclipse\\.persistence|reactor|rxjava|spring|stripe|undertow|vertx|weld).*\\.jar");
-
-    private static volatile @Nullable FuzzTarget target;
+final class JazzerRun {
+    private static final String JAZZER = "com.code_intelligence.jazzer.Jazzer";
+    private static final String JAZZER_API = "com.code_intelligence.jazzer.api.Jazzer";
 
     private JazzerRun() {}
 
-    static void run(Class<?> type, List<byte[]> seeds, int seconds) throws IOException, InterruptedException {
+    static void run(Class<?> type, List<byte[]> seeds, int seconds) throws Exception {
         Path directory = Path.of("target", "fuzz", type.getSimpleName()).toAbsolutePath();
         Path corpus = Files.createDirectories(directory.resolve("corpus"));
         for (int i = 0; i < seeds.size(); i++) {
@@ -40,12 +31,13 @@ public final class JazzerRun {
                         "-XX:+UseSerialGC",
                         // The second compiler pays off only in a long run.
                         "-XX:TieredStopAtLevel=" + (seconds < 30 ? 1 : 4),
+                        "-D" + JazzerEntry.CLASS_PATH + "=" + System.getProperty("java.class.path"),
                         "-cp",
-                        classPath(),
-                        "com.code_intelligence.jazzer.Jazzer",
+                        classPath(directory.resolve("classes")),
+                        JAZZER,
                         // Its hooks of Unsafe crash in Netty, and the parsers do not use that class.
                         "--disabled_hooks=com.code_intelligence.jazzer.sanitizers.UnsafeSanitizer",
-                        "--target_class=" + JazzerRun.class.getName(),
+                        "--target_class=" + JazzerEntry.class.getName(),
                         "--target_args=" + type.getName(),
                         "--instrumentation_includes=io.idempotent.**",
                         "--custom_hook_includes=io.idempotent.**",
@@ -70,34 +62,19 @@ public final class JazzerRun {
         }
     }
 
-    private static String classPath() {
-        return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
-                .filter(entry -> !UNUSED_JARS.matcher(new File(entry).getName()).matches())
-                .collect(Collectors.joining(File.pathSeparator));
+    /** Returns Jazzer's own class path: its two jars, and a copy of {@link JazzerEntry} in the directory. */
+    private static String classPath(Path directory) throws Exception {
+        String entry = JazzerEntry.class.getName().replace('.', '/') + ".class";
+        Files.createDirectories(directory.resolve(entry).getParent());
+        try (InputStream content = JazzerEntry.class.getResourceAsStream("/" + entry)) {
+            Files.copy(content, directory.resolve(entry), StandardCopyOption.REPLACE_EXISTING);
+        }
+        return String.join(File.pathSeparator, directory.toString(), jarOf(JAZZER), jarOf(JAZZER_API));
     }
 
-    /**
-     * Called by Jazzer once.
-     *
-     * @param arguments the name of the target's class
-     * @throws Exception if the target cannot be made
-     */
-    public static void fuzzerInitialize(String[] arguments) throws Exception {
-        Constructor<? extends FuzzTarget> constructor =
-                Class.forName(arguments[0]).asSubclass(FuzzTarget.class).getDeclaredConstructor();
-        constructor.setAccessible(true);
-        FuzzTarget made = constructor.newInstance();
-        made.warmUp();
-        target = made;
-    }
-
-    /**
-     * Called by Jazzer for each input.
-     *
-     * @param input any bytes
-     * @throws Exception if the parser has a bug
-     */
-    public static void fuzzerTestOneInput(byte[] input) throws Exception {
-        Objects.requireNonNull(target).checkBounded(input);
+    private static String jarOf(String className) throws ClassNotFoundException, URISyntaxException {
+        Class<?> type = Class.forName(className, false, JazzerRun.class.getClassLoader());
+        return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI())
+                .toString();
     }
 }
