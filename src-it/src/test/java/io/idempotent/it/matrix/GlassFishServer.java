@@ -88,8 +88,6 @@ final class GlassFishServer extends DroppingServer {
                 // The default of five threads cannot hold all requests of the shutdown test.
                 .replaceFirst("<thread-pool name=\"http-thread-pool\"", "$0 max-thread-pool-size=\"20\"")
                 .replace("telnet.port=6666", "telnet.port=" + Loopback.freePort())
-                // GlassFish opens the JMS port on all addresses if its host is "localhost".
-                .replace("default_JMS_host\" host=\"localhost", "default_JMS_host\" host=\"" + Loopback.HOST)
                 .replace("value=\"" + JMS_PORT + '"', "value=\"" + Loopback.freePort() + '"');
         for (String other : OTHER_PORTS) {
             changed = changed.replace("port=\"" + other + '"', "port=\"" + Loopback.freePort() + '"');
