@@ -3,6 +3,8 @@
 package io.idempotent.it.crash;
 
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
 
 import io.idempotent.it.crash.node.CommitPointVariant;
 import io.idempotent.it.crash.node.Point;
@@ -15,8 +17,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -46,28 +49,36 @@ class CrashIT {
         cluster.gatekeeper().calm();
     }
 
-    @ParameterizedTest(name = "{0}")
-    @EnumSource(
-            names = {
-                "AFTER_REDIS_ACQUIRE",
-                "AFTER_RESERVATION",
-                "IN_METHOD",
-                "BEFORE_COMMIT",
-                "AFTER_COMMIT",
-                "BEFORE_RESPONSE"
-            })
-    void killedNode_leavesNothingDoubledAndNothingLost(Point point) throws Exception {
-        assertRight(round("kill -9 of a node " + point, CommitPointVariant.AS_IT_IS, round -> round.killNodeAt(point)));
+    @ParameterizedTest(name = "{0} {1}")
+    @MethodSource("kills")
+    void killedNode_leavesNothingDoubledAndNothingLost(String resource, List<Point> points) throws Exception {
+        assertRight(round(
+                "kill -9 of a node with requests to " + resource + " " + points,
+                CommitPointVariant.AS_IT_IS,
+                new Traffic.Plan(resource, nextChannel(), NOTIFICATIONS * Math.min(points.size(), 2), TIMES),
+                round -> round.killNodeAt(points)));
     }
 
-    @ParameterizedTest(name = "{0} {1}")
-    @CsvSource({"joined, BEFORE_COMMIT", "joined, AFTER_COMMIT", "claimed, BEFORE_COMMIT", "claimed, AFTER_COMMIT"})
-    void nodeKilledWithClaimedKeys_leavesNothingDoubledAndNothingLost(String way, Point point) throws Exception {
-        assertRight(round(
-                "kill -9 of a node with " + way + " calls " + point,
-                CommitPointVariant.AS_IT_IS,
-                new Traffic.Plan(way + "/callbacks", nextChannel(), NOTIFICATIONS, TIMES),
-                round -> round.killNodeAt(point)));
+    /**
+     * Each kill costs the start of a server, so the points within a transaction or around a remote call share one. The
+     * points after Redis cannot, because a request that is held there soon times out.
+     */
+    static Stream<Arguments> kills() {
+        return Stream.of(
+                        oneKill("callbacks", Point.AFTER_REDIS_ACQUIRE),
+                        oneKill("callbacks", Point.AFTER_RESERVATION),
+                        oneKill("callbacks", Point.IN_METHOD, Point.BEFORE_COMMIT, Point.AFTER_COMMIT),
+                        oneKill("callbacks", Point.BEFORE_RESPONSE),
+                        oneKill("joined/callbacks", Point.BEFORE_COMMIT, Point.AFTER_COMMIT),
+                        oneKill("claimed/callbacks", Point.BEFORE_COMMIT, Point.AFTER_COMMIT),
+                        oneKill("remote", Point.BEFORE_REMOTE_CALL, Point.AFTER_REMOTE_CALL))
+                .flatMap(kills -> kills);
+    }
+
+    /** With {@code -Dsoak}, each point has a kill of its own. */
+    private static Stream<Arguments> oneKill(String resource, Point... points) {
+        return Soak.length(Stream.of(List.of(points)), Stream.of(points).map(List::of))
+                .map(held -> Arguments.of(resource, held));
     }
 
     @Test
@@ -97,13 +108,6 @@ class CrashIT {
                 Round::stopNodeBeforeCommit));
     }
 
-    @ParameterizedTest(name = "{0}")
-    @EnumSource(names = {"BEFORE_REMOTE_CALL", "AFTER_REMOTE_CALL"})
-    void nodeKilledAroundARemoteCall_isReconciled(Point point) throws Exception {
-        assertRight(round(
-                "kill -9 of a node " + point, CommitPointVariant.AS_IT_IS, remote(), round -> round.killNodeAt(point)));
-    }
-
     @Test
     void nodeKilledDuringReconciliation_leavesNothingDoubledAndNothingLost() throws Exception {
         assertRight(round(
@@ -127,7 +131,7 @@ class CrashIT {
         assertDoubled(round(
                 "kill -9 of a node " + Point.AFTER_COMMIT,
                 CommitPointVariant.OUTSIDE_TRANSACTION,
-                round -> round.killNodeAt(Point.AFTER_COMMIT)));
+                round -> round.killNodeAt(List.of(Point.AFTER_COMMIT))));
     }
 
     @Test

@@ -22,7 +22,7 @@ final class Report {
     private static final String HEAD = """
             # Crash test
 
-            Each delivery is sent again until it is acknowledged with 2xx. *held* requests stood at the point when the process
+            Each delivery is sent again until it is acknowledged with 2xx. *held* requests stood at each point when the process
             was killed or stopped. *double-booked*: notifications with more than one row in the ledger. *lost*: notifications
             without a row, or with a 2xx about a row that does not exist. *open*: records of the library that are no success
             at the end. A row with a variant other than as-it-is is a library broken on purpose: it must show doubled bookings.

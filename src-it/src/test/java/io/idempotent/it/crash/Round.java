@@ -4,6 +4,7 @@ package io.idempotent.it.crash;
 
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 import io.idempotent.it.Patience;
@@ -87,8 +88,15 @@ final class Round {
                 ledger.open(plan.channel()));
     }
 
-    void killNodeAt(Point point) throws InterruptedException {
-        heldAt(point);
+    /** Kills the node when requests are held at all of the points. Each held request occupies a sender. */
+    void killNodeAt(List<Point> points) throws InterruptedException {
+        List<Trap> traps = points.stream()
+                .map(point -> cluster.gatekeeper().set(new Trap.Condition(here(), point, LET, HELD)))
+                .toList();
+        traffic.begin(Traffic.AT_ONCE + HELD * (points.size() - 1));
+        for (Trap trap : traps) {
+            trap.awaitFull();
+        }
         kill(victim);
     }
 
@@ -102,7 +110,7 @@ final class Round {
 
     /** Of the node that reconciles what another one left in doubt. */
     void killNodeDuringReconciliation() throws InterruptedException {
-        killNodeAt(Point.AFTER_REMOTE_CALL);
+        killNodeAt(List.of(Point.AFTER_REMOTE_CALL));
         Trap reconciliation =
                 cluster.gatekeeper().set(new Trap.Condition(Optional.empty(), Point.IN_RECONCILIATION, 1, 1));
         String reconciling = reconciliation.awaitFull();

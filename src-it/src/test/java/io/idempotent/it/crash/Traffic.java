@@ -32,7 +32,7 @@ import io.idempotent.it.Patience;
 
 /** A payment provider that delivers each of its notifications several times, and each delivery until it is acknowledged. */
 final class Traffic implements AutoCloseable {
-    private static final int AT_ONCE = 16;
+    static final int AT_ONCE = 16;
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(45);
     private static final Duration BEFORE_RESENDING = Duration.ofMillis(100);
@@ -45,7 +45,7 @@ final class Traffic implements AutoCloseable {
     private final Replies replies = new Replies();
     private final BlockingQueue<Delivery> waiting;
     private final CountDownLatch unacknowledged;
-    private final ExecutorService senders = Executors.newFixedThreadPool(AT_ONCE);
+    private final ExecutorService senders = Executors.newCachedThreadPool();
     private final HttpClient client =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
@@ -89,7 +89,11 @@ final class Traffic implements AutoCloseable {
     }
 
     void begin() {
-        for (int sender = 0; sender < AT_ONCE; sender++) {
+        begin(AT_ONCE);
+    }
+
+    void begin(int atOnce) {
+        for (int sender = 0; sender < atOnce; sender++) {
             senders.execute(this::send);
         }
     }
