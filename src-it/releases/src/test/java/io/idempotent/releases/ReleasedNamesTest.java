@@ -22,6 +22,7 @@ import javassist.bytecode.ConstPool;
 import io.idempotent.Idempotent;
 import io.idempotent.Refusal;
 import io.idempotent.internal.operation.Definition;
+import io.idempotent.internal.settings.Overrides;
 import io.idempotent.internal.settings.Settings;
 import io.idempotent.internal.settings.SettingsReader;
 import io.idempotent.spi.Binding;
@@ -76,7 +77,9 @@ record ReleasedNamesTest(Release release) {
                 settings(Map.of()),
                 new ArrayList<>());
 
+        // The datasource is no attribute of @Idempotent. DatasourceDeclarations reads its override by this constant.
         assertThat(release.names("overrides.txt"))
+                .filteredOn(attribute -> !attribute.equals(Overrides.DATASOURCE))
                 .allSatisfy(attribute -> assertThat(read)
                         .contains(
                                 Desk.class.getName() + "/pay/Idempotent/" + attribute,

@@ -24,12 +24,15 @@ class ReleasedTypesTest {
 
     @ParameterizedTest
     @MethodSource("io.idempotent.testing.Release#all")
-    void publicPackages_haveNoSourceOrBinaryBreak(Release release) {
-        List<Path> released = Stream.of("idempotent-cdi", "idempotent-cdi-testkit", "idempotent-jaxrs-filter")
-                .map(name -> release.folder().resolve(name + ".jar"))
-                .toList();
+    void publicPackages_haveNoSourceOrBinaryBreak(Release release) throws IOException {
+        List<Path> released;
+        try (Stream<Path> files = Files.list(release.folder())) {
+            released = files.filter(file -> file.toString().endsWith(".jar")).toList();
+        }
 
-        assertThat(ApiBreaks.between(released, List.of(CurrentJars.CDI, CurrentJars.TEST_KIT, CurrentJars.JAXRS)))
+        assertThat(released).hasSizeGreaterThanOrEqualTo(3);
+        assertThat(ApiBreaks.between(
+                        released, List.of(CurrentJars.CDI, CurrentJars.TEST_KIT, CurrentJars.JAXRS, CurrentJars.JUNIT)))
                 .as("breaks since %s; deprecate instead of removing", release)
                 .isEmpty();
     }
