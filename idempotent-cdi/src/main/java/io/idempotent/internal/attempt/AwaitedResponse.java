@@ -14,7 +14,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 import io.idempotent.internal.operation.Call;
-import io.idempotent.internal.result.FilteredOutcome;
+import io.idempotent.internal.result.OutcomeWithResponse;
 import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Hold;
 import io.idempotent.spi.Transition;
@@ -98,7 +98,7 @@ final class AwaitedResponse {
      * refresh is due when a third of the timestamp's validity has passed, unless a write is already under way.
      */
     boolean isRenewalDue() {
-        Duration timeout = FilteredOutcome.exactTimeout(call.definition().lease());
+        Duration timeout = OutcomeWithResponse.exactTimeout(call.definition().lease());
         return !writing.isLocked() && ticker.getAsLong() - writtenAt.get() >= timeout.toNanos() / 3;
     }
 
@@ -118,8 +118,8 @@ final class AwaitedResponse {
             } else {
                 amend(call.amended(
                         awaited,
-                        plain ->
-                                FilteredOutcome.renewed(plain, Clock.systemUTC().instant())));
+                        plain -> OutcomeWithResponse.renewed(
+                                plain, Clock.systemUTC().instant())));
             }
         } finally {
             writing.unlock();
@@ -133,7 +133,7 @@ final class AwaitedResponse {
         writing.lock();
         try {
             if (!hasEnded.get()) {
-                store(call.amended(awaited, FilteredOutcome::unsent));
+                store(call.amended(awaited, OutcomeWithResponse::unsent));
             }
         } finally {
             writing.unlock();

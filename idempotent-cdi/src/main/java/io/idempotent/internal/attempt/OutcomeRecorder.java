@@ -12,7 +12,7 @@ import java.util.function.UnaryOperator;
 import io.idempotent.IdempotencyEvent.Outcome;
 import io.idempotent.WhenSucceeded;
 import io.idempotent.internal.operation.Call;
-import io.idempotent.internal.result.FilteredOutcome;
+import io.idempotent.internal.result.OutcomeWithResponse;
 import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.state.AttemptState;
 import io.idempotent.internal.state.CallState;
@@ -345,7 +345,7 @@ public final class OutcomeRecorder {
     private static Completion withContent(Attempt attempt, Completion completion, Bytes content) {
         return completion
                 .outcome()
-                .filter(FilteredOutcome::isExact)
+                .filter(OutcomeWithResponse::isExact)
                 .map(outcome ->
                         amended(attempt, completion, plain -> attempt.outcomes().sent(plain, content)))
                 .orElseGet(() -> attempt.call().answered(content));
@@ -358,11 +358,11 @@ public final class OutcomeRecorder {
     private static Completion withoutResponse(Attempt attempt, Completion completion) {
         return completion
                 .outcome()
-                .filter(FilteredOutcome::isFiltered)
+                .filter(OutcomeWithResponse::isFiltered)
                 .filter(outcome -> attempt.state().response() instanceof ResponseState.Sent
-                        || (FilteredOutcome.isExact(outcome)
+                        || (OutcomeWithResponse.isExact(outcome)
                                 && attempt.awaitedResponse().hasEnded()))
-                .map(outcome -> amended(attempt, completion, FilteredOutcome::unsent))
+                .map(outcome -> amended(attempt, completion, OutcomeWithResponse::unsent))
                 .orElse(completion);
     }
 

@@ -9,7 +9,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.LongSupplier;
 
-import io.idempotent.internal.result.FilteredOutcome;
+import io.idempotent.internal.result.OutcomeWithResponse;
 import io.idempotent.internal.state.AttemptState;
 import io.idempotent.internal.state.StoreState;
 import io.idempotent.internal.state.Transaction.End;
@@ -47,7 +47,7 @@ final class ResponseRenewals {
         }
         attempt.completion()
                 .flatMap(Completion::outcome)
-                .filter(outcome -> FilteredOutcome.isExact(outcome)
+                .filter(outcome -> OutcomeWithResponse.isExact(outcome)
                         && !attempt.awaitedResponse().isOver())
                 .ifPresent(outcome -> awaited.putIfAbsent(
                         attempt,

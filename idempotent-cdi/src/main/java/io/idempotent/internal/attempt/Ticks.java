@@ -33,16 +33,16 @@ import io.idempotent.spi.Transition;
  *
  * <p>Before a call, {@link #plan} sets the retention of the record that the call may write. If the call finds the record
  * of an earlier run, {@link #recheck} checks whether that record should still block it. {@link ScheduledRuns} has the
- * rules for {@code period = "schedule"}, and {@link LateRuns} corrects a fixed period after a late run.
+ * rules for {@code period = "schedule"}, and {@link FixedPeriodRuns} corrects a fixed period after a late run.
  */
 public final class Ticks {
     private final ScheduledRuns scheduled;
-    private final LateRuns late;
+    private final FixedPeriodRuns late;
     private final Map<String, Duration> gaps = new ConcurrentHashMap<>();
 
     Ticks(LongSupplier ticker) {
         this.scheduled = new ScheduledRuns(ticker);
-        this.late = new LateRuns(ticker);
+        this.late = new FixedPeriodRuns(ticker);
     }
 
     /**

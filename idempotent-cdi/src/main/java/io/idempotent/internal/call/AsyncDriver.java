@@ -184,7 +184,7 @@ public final class AsyncDriver extends CallDriver {
     }
 
     @Override
-    CompletionStage<@Nullable Object> complete(Attempt attempt, Callable<? extends @Nullable Object> invocation)
+    CompletionStage<@Nullable Object> runAndRecord(Attempt attempt, Callable<? extends @Nullable Object> invocation)
             throws Exception {
         Optional<CallersLoop> loop = CallersLoop.current();
         Object stage;

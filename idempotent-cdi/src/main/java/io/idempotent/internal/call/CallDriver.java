@@ -183,7 +183,7 @@ public abstract sealed class CallDriver permits SyncDriver, AsyncDriver {
     }
 
     /** Runs the invocation, and reports its result or exception to the attempt, which may then end. */
-    abstract @Nullable Object complete(Attempt attempt, Callable<? extends @Nullable Object> invocation)
+    abstract @Nullable Object runAndRecord(Attempt attempt, Callable<? extends @Nullable Object> invocation)
             throws Exception;
 
     /**
@@ -193,7 +193,7 @@ public abstract sealed class CallDriver permits SyncDriver, AsyncDriver {
     abstract @Nullable Object immediately(Callable<? extends @Nullable Object> result) throws Exception;
 
     final @Nullable Object run(Attempt attempt, Caller caller, Invocation invocation) throws Exception {
-        return complete(attempt, entering(attempt, caller, invocation));
+        return runAndRecord(attempt, entering(attempt, caller, invocation));
     }
 
     /**

@@ -35,8 +35,8 @@ import io.idempotent.internal.attempt.OutcomeRecorder;
 import io.idempotent.internal.attempt.Renewals;
 import io.idempotent.internal.operation.Call;
 import io.idempotent.internal.operation.Operation;
-import io.idempotent.internal.result.FilteredOutcome;
 import io.idempotent.internal.result.OutcomeKind;
+import io.idempotent.internal.result.OutcomeWithResponse;
 import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.state.AttemptState;
 import io.idempotent.internal.state.CompletionDecision.Action;
@@ -438,15 +438,15 @@ final class Gate {
         }
         return reply instanceof Acquisition.Succeeded done
                 ? awaited(call, done.outcome())
-                        .filter(FilteredOutcome::isReplayableWithoutResponse)
-                        .map(any -> FilteredOutcome.RESPONSE_TIMEOUT)
+                        .filter(OutcomeWithResponse::isReplayableWithoutResponse)
+                        .map(any -> OutcomeWithResponse.RESPONSE_TIMEOUT)
                 : Optional.empty();
     }
 
     private Acquisition untilSent(Call call, Acquisition reply) {
         return reply instanceof Acquisition.Succeeded done
                         && awaited(call, done.outcome()).isPresent()
-                ? new Acquisition.InProgress(FilteredOutcome.RESPONSE_TIMEOUT)
+                ? new Acquisition.InProgress(OutcomeWithResponse.RESPONSE_TIMEOUT)
                 : reply;
     }
 
@@ -455,13 +455,13 @@ final class Gate {
      * otherwise empty. Until the response is stored, duplicates treat the first call as in progress.
      */
     @SuppressWarnings("deprecation")
-    private Optional<FilteredOutcome> awaited(Call call, Bytes outcome) {
+    private Optional<OutcomeWithResponse> awaited(Call call, Bytes outcome) {
         return call.operation()
                 .outcomes()
                 .http()
-                .filter(any -> FilteredOutcome.isFiltered(outcome))
+                .filter(any -> OutcomeWithResponse.isFiltered(outcome))
                 .flatMap(any -> call.operation().cipher().tryDecrypt(call.digest(), outcome))
-                .flatMap(FilteredOutcome::read)
+                .flatMap(OutcomeWithResponse::read)
                 .filter(filtered ->
                         filtered.isAwaited(clock.instant(), call.definition().lease()));
     }
@@ -595,7 +595,7 @@ final class Gate {
                     : IdempotencyException.of(Refusal.FAILED, call.operation().name());
         }
         if (awaited(call, outcome).isPresent()) {
-            throw inProgress(call, FilteredOutcome.RESPONSE_TIMEOUT);
+            throw inProgress(call, OutcomeWithResponse.RESPONSE_TIMEOUT);
         }
         if (call.definition().whenSucceeded() == WhenSucceeded.REPLAY) {
             return new Decision.Replay(call.decrypted(outcome));

@@ -165,7 +165,7 @@ public final class HttpDriver {
     public CompletionStage<?> runSuspended(
             RequestAttempt request, Invocation invocation, CompletionStage<@Nullable Object> response)
             throws Exception {
-        return async.complete(request.attempt(), async.entering(request.attempt(), request.caller(), attempt -> {
+        return async.runAndRecord(request.attempt(), async.entering(request.attempt(), request.caller(), attempt -> {
             invocation.proceed(attempt);
             return MethodRuns.reporting(request.attempt(), response);
         }));

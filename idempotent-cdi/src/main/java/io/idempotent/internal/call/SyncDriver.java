@@ -68,7 +68,7 @@ public final class SyncDriver extends CallDriver {
 
     @Override
     @Nullable
-    Object complete(Attempt attempt, Callable<? extends @Nullable Object> invocation) throws Exception {
+    Object runAndRecord(Attempt attempt, Callable<? extends @Nullable Object> invocation) throws Exception {
         Object result;
         try {
             commitPoint.guardPresumedSuccess(attempt);

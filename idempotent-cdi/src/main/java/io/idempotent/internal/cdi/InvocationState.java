@@ -10,7 +10,7 @@ import jakarta.interceptor.InvocationContext;
 import io.idempotent.IdempotencyException;
 import io.idempotent.Refusal;
 import io.idempotent.internal.attempt.Attempt;
-import io.idempotent.internal.attempt.LateResponse;
+import io.idempotent.internal.attempt.ResponseAfterAttempt;
 import io.idempotent.internal.call.CallDriver;
 import io.idempotent.internal.call.CallDriver.Caller;
 import io.idempotent.internal.call.KeylessRollback;
@@ -141,7 +141,7 @@ final class InvocationState {
             return around(invocation, keyless.get()::inTransaction);
         }
         attempt.ifPresent(found -> requireTransaction(found.call().operation()));
-        attempt.ifPresent(LateResponse::register);
+        attempt.ifPresent(ResponseAfterAttempt::register);
         Optional<Attempt> begun = attempt;
         return begun.isPresent()
                 ? around(

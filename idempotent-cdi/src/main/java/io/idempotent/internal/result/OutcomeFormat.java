@@ -20,7 +20,7 @@ import io.idempotent.IdempotencyEvent.Outcome;
 import io.idempotent.IdempotencyException;
 import io.idempotent.Refusal;
 import io.idempotent.ResultNotStorableException;
-import io.idempotent.internal.result.FilteredOutcome.Rule;
+import io.idempotent.internal.result.OutcomeWithResponse.Rule;
 import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.types.UnusableValueException;
 import io.idempotent.spi.AnswerFormat;
@@ -228,7 +228,7 @@ public final class OutcomeFormat {
             return serialized;
         }
         endedAt.compareAndSet(0, Clock.systemUTC().millis());
-        return new FilteredOutcome(rule, endedAt.get(), serialized, Bytes.empty()).write();
+        return new OutcomeWithResponse(rule, endedAt.get(), serialized, Bytes.empty()).write();
     }
 
     /**
@@ -237,10 +237,10 @@ public final class OutcomeFormat {
      * retained too if it may be needed to build a response for another caller who sends the same key.
      */
     public Bytes sent(Bytes before, Bytes response) {
-        if (response.length() == 0 && FilteredOutcome.isExact(before)) {
-            return FilteredOutcome.unsent(before);
+        if (response.length() == 0 && OutcomeWithResponse.isExact(before)) {
+            return OutcomeWithResponse.unsent(before);
         }
-        return FilteredOutcome.read(before)
+        return OutcomeWithResponse.read(before)
                 .filter(filtered -> !filtered.isWithheld() && (!isResponse() || OutcomeKind.isFailure(before)))
                 .map(filtered -> filtered.with(answered(response)))
                 .orElseGet(() -> answered(response));
@@ -456,7 +456,7 @@ public final class OutcomeFormat {
                 && completion
                         .outcome()
                         .filter(outcome ->
-                                OutcomeKind.of(outcome) == OutcomeKind.GONE || FilteredOutcome.isFiltered(outcome))
+                                OutcomeKind.of(outcome) == OutcomeKind.GONE || OutcomeWithResponse.isFiltered(outcome))
                         .isPresent();
     }
 
@@ -631,7 +631,7 @@ public final class OutcomeFormat {
         };
     }
 
-    private Beginning beginning(FilteredOutcome outcome) {
+    private Beginning beginning(OutcomeWithResponse outcome) {
         if (outcome.response().length() > 0) {
             if (outcome.rule() != Rule.TIMED && OutcomeKind.of(outcome.response()) == OutcomeKind.GONE) {
                 warnings.accept(
@@ -657,8 +657,9 @@ public final class OutcomeFormat {
         return beginning(outcome.unfiltered());
     }
 
-    private FilteredOutcome filtered(Bytes outcome) {
-        return FilteredOutcome.read(outcome).orElseThrow(() -> IdempotencyException.of(Refusal.ANSWER_GONE, operation));
+    private OutcomeWithResponse filtered(Bytes outcome) {
+        return OutcomeWithResponse.read(outcome)
+                .orElseThrow(() -> IdempotencyException.of(Refusal.ANSWER_GONE, operation));
     }
 
     private Object response(byte[] content) {

@@ -41,24 +41,24 @@ public enum OutcomeKind {
     /** An exception that {@code replayOn} lists, written by the application's codec. */
     CODED_REJECTION(7, Outcome.REJECTED),
     /**
-     * The method's result together with the HTTP response that was sent for it; see {@link FilteredOutcome}. Release
+     * The method's result together with the HTTP response that was sent for it; see {@link OutcomeWithResponse}. Release
      * 1.0.0 does not know this kind, and reads it as {@link #GONE}.
      */
     FILTERED(8, Outcome.EXECUTED),
     /**
      * An exception that {@code replayOn} lists, together with the HTTP response that was sent for it; see
-     * {@link FilteredOutcome}.
+     * {@link OutcomeWithResponse}.
      */
     FILTERED_REJECTION(9, Outcome.REJECTED),
     /**
      * The method's result together with the HTTP response that was sent for it, if the setting
-     * {@code idempotent.http.exact-replay} is on; see {@link FilteredOutcome}. Release 1.1.0 does not know this kind,
+     * {@code idempotent.http.exact-replay} is on; see {@link OutcomeWithResponse}. Release 1.1.0 does not know this kind,
      * and reads it as {@link #GONE}.
      */
     EXACT(10, Outcome.EXECUTED),
     /**
      * An exception that {@code replayOn} lists, together with the HTTP response that was sent for it, if the setting
-     * {@code idempotent.http.exact-replay} is on; see {@link FilteredOutcome}.
+     * {@code idempotent.http.exact-replay} is on; see {@link OutcomeWithResponse}.
      */
     EXACT_REJECTION(11, Outcome.REJECTED);
 

@@ -6,7 +6,7 @@
  *
  * <p>Each operation has an {@link OutcomeFormat}. It serializes a result, an exception ({@link RejectionFormat}) or an
  * HTTP response, and adds a header with the {@link OutcomeKind}. {@link OutcomeCipher} may then encrypt these bytes. A
- * {@link FilteredOutcome} holds an outcome together with the response that was sent for it.
+ * {@link OutcomeWithResponse} holds an outcome together with the response that was sent for it.
  *
  * <p>Before a result is stored, {@link RoundTripCheck} reads it back, and {@link Comparison} compares the copy with the
  * original. {@link JsonbResultCodec} writes plain JSON if that passes the check. Otherwise {@link TypedJson} writes the

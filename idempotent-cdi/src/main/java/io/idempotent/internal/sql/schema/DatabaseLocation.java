@@ -32,7 +32,7 @@ public record DatabaseLocation(String product, String url, String catalog) {
     public static Optional<DatabaseLocation> of(
             ServerLookup server, String datasource, Function<String, Optional<Dialect>> dialects) {
         try {
-            Optional<DataSource> source = DataSources.find(server, datasource);
+            Optional<DataSource> source = DataSourceLookup.find(server, datasource);
             return source.isPresent() ? Optional.of(of(source.get(), dialects)) : Optional.empty();
         } catch (SQLException | RuntimeException failure) {
             RedactedSqlError.log(

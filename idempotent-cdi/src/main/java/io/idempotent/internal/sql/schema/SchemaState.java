@@ -54,9 +54,9 @@ public enum SchemaState {
      */
     public static SchemaState of(
             ServerLookup server, String datasource, Settings settings, Function<String, Dialect> dialects) {
-        Optional<DataSource> source = DataSources.find(server, datasource);
+        Optional<DataSource> source = DataSourceLookup.find(server, datasource);
         if (source.isEmpty()) {
-            return DataSources.mayBeBoundLater(datasource) ? UNBOUND : SETTLED;
+            return DataSourceLookup.mayBeBoundLater(datasource) ? UNBOUND : SETTLED;
         }
         try {
             return server.bean(ContainerTransactions.class)

@@ -101,7 +101,7 @@ public final class SqlBackend {
 
     /** Looks the datasource up, and returns an error message if it does not exist. */
     public static Optional<String> missingDatasource(ServerLookup server, String datasource) {
-        return DataSources.find(server, datasource).isPresent()
+        return DataSourceLookup.find(server, datasource).isPresent()
                 ? Optional.empty()
                 : Optional.of(notFound(new DatasourceName(datasource, true)));
     }
@@ -110,7 +110,7 @@ public final class SqlBackend {
         String datasource = name.name();
         return (name.isDefault() ? "idempotent.datasource" : "an operation") + " names '" + datasource
                 + "', but there is neither such a JNDI resource nor such a DataSource bean"
-                + (DataSources.isOfApplication(datasource) ? NOT_VISIBLE : "");
+                + (DataSourceLookup.isOfApplication(datasource) ? NOT_VISIBLE : "");
     }
 
     private static Optional<SqlStore> open(
@@ -121,7 +121,7 @@ public final class SqlBackend {
             Consumer<String> problems,
             Session.SqlFunction<SqlDatabase, List<String>> checks) {
         DatasourceName name = DatasourceName.of(datasource, settings);
-        Optional<DataSource> source = DataSources.find(server, datasource);
+        Optional<DataSource> source = DataSourceLookup.find(server, datasource);
         if (source.isEmpty()) {
             problems.accept(notFound(name));
             return Optional.empty();
@@ -175,7 +175,7 @@ public final class SqlBackend {
         if (problems.isEmpty()) {
             home.applyTo(database);
             ofSchemas.forEach(warnings);
-            SingleDatabase.watch(database, settings.schemaName().isPresent(), warnings);
+            RoutingWatch.watch(database, settings.schemaName().isPresent(), warnings);
         }
         return problems;
     }

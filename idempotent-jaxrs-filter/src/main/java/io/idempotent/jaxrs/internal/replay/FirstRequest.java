@@ -15,7 +15,7 @@ import io.idempotent.jaxrs.internal.replay.ReplayPolicy.Code;
 import io.idempotent.jaxrs.internal.replay.ReplayPolicy.Draft;
 import io.idempotent.jaxrs.internal.replay.ReplayPolicy.Filtering;
 import io.idempotent.jaxrs.internal.replay.ReplayPolicy.Rebuild;
-import io.idempotent.jaxrs.internal.replay.ReplayPolicy.Route;
+import io.idempotent.jaxrs.internal.replay.ReplayPolicy.ResponseTraits;
 import io.idempotent.jaxrs.internal.replay.ReplayPolicy.Storage;
 import io.idempotent.jaxrs.internal.replay.ResponseCopier.Sent;
 import io.idempotent.spi.Bytes;
@@ -46,7 +46,7 @@ final class FirstRequest {
      * @param resultDigest the digest of the serialized result, which shows later whether the result serializes to the
      *     same bytes for another caller; an empty string if that check is not needed
      */
-    private record Ending(Route route, boolean isThrown, String resultDigest) {}
+    private record Ending(ResponseTraits traits, boolean isThrown, String resultDigest) {}
 
     /**
      * Creates the handler of one request.
@@ -66,19 +66,20 @@ final class FirstRequest {
      * replay: that outcome, the response that is sent, or both.
      */
     Storage ended(@Nullable Object outcome) {
-        Route route = outcome == null ? facts.path().ofNothing() : facts.path().of(outcome);
+        ResponseTraits traits =
+                outcome == null ? facts.path().ofNothing() : facts.path().of(outcome);
         // Store a digest of the serialized result. If another caller sends the key, the result is serialized again, and
         // the digest shows whether that caller would get the same bytes. If no application provider processes the
         // response, the sent body is the serialized result and can be compared instead.
         boolean comparesResult = policy.storesResults()
-                && policy.audience(route) == Audience.CALLER
-                && policy.rebuild(route) == Rebuild.IF_ENTITY_IS_EQUAL
-                && route.providers() != Code.NONE;
+                && policy.audience(traits) == Audience.CALLER
+                && policy.rebuild(traits) == Rebuild.IF_ENTITY_IS_EQUAL
+                && traits.providers() != Code.NONE;
         String digest = comparesResult && outcome != null
                 ? facts.renderer().digest(outcome).orElse("")
                 : "";
-        ending = new Ending(route, outcome instanceof Throwable, outcome == null ? BoundResponse.NULL_RESULT : digest);
-        return policy.storage(route);
+        ending = new Ending(traits, outcome instanceof Throwable, outcome == null ? BoundResponse.NULL_RESULT : digest);
+        return policy.storage(traits);
     }
 
     /**
@@ -86,13 +87,14 @@ final class FirstRequest {
      * result was serialized for storage but could not be deserialized again, so that a replay could not use it.
      */
     void withholdOutcome() {
-        ending = new Ending(new Route(Filtering.DEPENDS_ON_METHOD, Code.UNDECLARED, Code.UNDECLARED), false, "");
+        ending = new Ending(
+                new ResponseTraits(Filtering.DEPENDS_ON_METHOD, Code.UNDECLARED, Code.UNDECLARED), false, "");
         draft = Optional.empty();
     }
 
     private boolean stores(Storage storage) {
         Ending known = ending;
-        return known != null && policy.storage(known.route()) == storage;
+        return known != null && policy.storage(known.traits()) == storage;
     }
 
     boolean withholdsOutcome() {
@@ -112,7 +114,7 @@ final class FirstRequest {
         // If the method threw an exception that is configured for replay, the record stores that exception. A replay is
         // built from the exception and needs no stored response, so report the draft as complete.
         return policy.amendment(
-                known.route(),
+                known.traits(),
                 known.isThrown()
                         ? Draft.COMPLETE
                         : draft.map(facts.renderer()::quality).orElse(Draft.MISSING));
@@ -125,7 +127,7 @@ final class FirstRequest {
     Optional<Bytes> render(@Nullable Object result) {
         draft = withholdsOutcome() ? Optional.empty() : facts.renderer().rendered(result);
         Ending known = ending;
-        if (known == null || result == null || policy.audience(known.route()) != Audience.CALLER) {
+        if (known == null || result == null || policy.audience(known.traits()) != Audience.CALLER) {
             return draft.flatMap(StoredResponse::write);
         }
         entityType = facts.renderer().typeTag(result);
@@ -141,7 +143,7 @@ final class FirstRequest {
     private BoundResponse bound(Ending known, Optional<StoredResponse> sent) {
         return new BoundResponse(
                 facts.recipient().tag(Audience.CALLER),
-                policy.rebuild(known.route()),
+                policy.rebuild(known.traits()),
                 known.resultDigest(),
                 entityType,
                 sent,
@@ -159,7 +161,7 @@ final class FirstRequest {
         Ending seen = ending;
         boolean isSeen = seen != null || draft.isPresent();
         Ending known = seen == null ? unseen(response) : seen;
-        Amendment amendment = isSeen ? amendment(known) : policy.amendment(known.route(), Draft.MISSING);
+        Amendment amendment = isSeen ? amendment(known) : policy.amendment(known.traits(), Draft.MISSING);
         if (policy.storesResults() && (seen == null || amendment == Amendment.NEVER)) {
             return Optional.empty();
         }
@@ -167,12 +169,12 @@ final class FirstRequest {
         if (!policy.storesResults() && ResponseStatus.isStored(kind, isSeen)) {
             facts.endpoint().cookies().check(response);
         }
-        Audience audience = policy.audience(known.route());
+        Audience audience = policy.audience(known.traits());
         if (audience != Audience.EVERYONE) {
             // Identify the caller now, because the thread that writes the body may have no security context.
             facts.recipient();
         }
-        if (!isSeen && audience == Audience.CALLER && policy.storage(known.route()) != Storage.RESPONSE) {
+        if (!isSeen && audience == Audience.CALLER && policy.storage(known.traits()) != Storage.RESPONSE) {
             Response unfiltered = copy(response);
             draft = facts.renderer().rendered(unfiltered);
             entityType = facts.renderer().typeTag(unfiltered);
@@ -211,10 +213,10 @@ final class FirstRequest {
      * CDI interceptors.
      */
     private Ending unseen(ContainerResponseContext response) {
-        Route route = policy.storesResults()
+        ResponseTraits traits = policy.storesResults()
                 ? facts.path().ofNothing()
                 : facts.path().ofUnseen(response.getEntity(), () -> copy(response));
-        return new Ending(route, false, "");
+        return new Ending(traits, false, "");
     }
 
     private static Response copy(ContainerResponseContext response) {
@@ -242,12 +244,12 @@ final class FirstRequest {
                             .flatMap(response -> written(known, response));
         }
         boolean isGone = awaitsExactResponse()
-                || (sent instanceof Sent.Uncopied && policy.storage(known.route()) != Storage.OUTCOME);
+                || (sent instanceof Sent.Uncopied && policy.storage(known.traits()) != Storage.OUTCOME);
         return isGone ? Optional.of(Bytes.empty()) : Optional.empty();
     }
 
     private Optional<Bytes> written(Ending known, StoredResponse sent) {
-        Audience audience = policy.audience(known.route());
+        Audience audience = policy.audience(known.traits());
         return switch (audience) {
             case EVERYONE -> sent.write();
             case PRINCIPAL, CLIENT ->

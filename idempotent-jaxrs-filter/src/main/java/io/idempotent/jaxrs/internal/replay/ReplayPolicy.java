@@ -79,7 +79,7 @@ record ReplayPolicy(boolean isExact, boolean isStrict, boolean storesResults, Ke
      * @param providers the filters, interceptors, writers and exception mappers
      * @param entity the getters of the entity, and the serializers that its annotations name
      */
-    record Route(Filtering filtering, Code providers, Code entity) {}
+    record ResponseTraits(Filtering filtering, Code providers, Code entity) {}
 
     /** Describes what is stored: the method's outcome (its result or exception), the sent response, or both. */
     enum Storage {
@@ -242,16 +242,16 @@ record ReplayPolicy(boolean isExact, boolean isStrict, boolean storesResults, Ke
         return keys == Keys.SHARED;
     }
 
-    Storage storage(Route route) {
+    Storage storage(ResponseTraits traits) {
         // Find out whether application code could produce a different response in a replay. Providers that are not
         // declared repeatable could. The entity's getters could too, but only if the record holds the method's result,
         // which every replay serializes again. If the record holds a response instead, the getters run only once, when
         // that response is stored.
         boolean canChange =
-                route.providers() == Code.UNDECLARED || (storesResults && route.entity() == Code.UNDECLARED);
+                traits.providers() == Code.UNDECLARED || (storesResults && traits.entity() == Code.UNDECLARED);
         Storage ifStrict =
                 isExact && keys != Keys.OF_CALLER ? Storage.RESTRICTED_OUTCOME_THEN_RESPONSE : Storage.RESPONSE;
-        return switch (route.filtering()) {
+        return switch (traits.filtering()) {
             case NOTHING_TO_HIDE, REPEATABLE, DEPENDS_ON_CALLER ->
                 isExact && canChange ? Storage.OUTCOME_THEN_RESPONSE : Storage.OUTCOME;
             case OPAQUE -> isStrict ? ifStrict : Storage.OUTCOME_THEN_RESPONSE;
@@ -259,8 +259,8 @@ record ReplayPolicy(boolean isExact, boolean isStrict, boolean storesResults, Ke
         };
     }
 
-    Amendment amendment(Route route, Draft draft) {
-        if (storage(route) != Storage.OUTCOME) {
+    Amendment amendment(ResponseTraits traits, Draft draft) {
+        if (storage(traits) != Storage.OUTCOME) {
             return Amendment.ALWAYS;
         }
         if (storesResults) {
@@ -269,17 +269,17 @@ record ReplayPolicy(boolean isExact, boolean isStrict, boolean storesResults, Ke
         if (isExact && (draft == Draft.NEEDS_CLASS || draft == Draft.MISSING)) {
             return Amendment.ALWAYS;
         }
-        boolean isAllDeclared = route.providers() == Code.DECLARED && route.entity() != Code.UNDECLARED;
+        boolean isAllDeclared = traits.providers() == Code.DECLARED && traits.entity() != Code.UNDECLARED;
         return isExact && isAllDeclared && draft == Draft.COMPLETE ? Amendment.NEVER : Amendment.IF_DIFFERENT;
     }
 
-    Audience audience(Route route) {
-        Storage storage = storage(route);
+    Audience audience(ResponseTraits traits) {
+        Storage storage = storage(traits);
         if (isExact) {
             boolean isSameForAll = storage == Storage.OUTCOME
-                    && route.providers() == Code.NONE
-                    && route.filtering() != Filtering.DEPENDS_ON_CALLER
-                    && !(sharesKeys() && route.entity() != Code.NONE);
+                    && traits.providers() == Code.NONE
+                    && traits.filtering() != Filtering.DEPENDS_ON_CALLER
+                    && !(sharesKeys() && traits.entity() != Code.NONE);
             return keys == Keys.OF_CALLER || isSameForAll ? Audience.EVERYONE : Audience.CALLER;
         }
         if (!sharesKeys() || storage == Storage.OUTCOME || (!isStrict && !storesResults)) {
@@ -290,17 +290,19 @@ record ReplayPolicy(boolean isExact, boolean isStrict, boolean storesResults, Ke
         return !isStrict && storage == Storage.RESPONSE ? Audience.PRINCIPAL : Audience.CLIENT;
     }
 
-    Rebuild rebuild(Route route) {
-        return switch (route.filtering()) {
+    Rebuild rebuild(ResponseTraits traits) {
+        return switch (traits.filtering()) {
             case OPAQUE, DEPENDS_ON_METHOD -> Rebuild.IF_RESPONSE_IS_EQUAL;
             case NOTHING_TO_HIDE, REPEATABLE, DEPENDS_ON_CALLER -> {
-                if (route.providers() == Code.UNDECLARED) {
+                if (traits.providers() == Code.UNDECLARED) {
                     yield Rebuild.IF_RESPONSE_IS_EQUAL;
                 }
-                if (entityMayDiffer(route)) {
+                if (entityMayDiffer(traits)) {
                     yield Rebuild.IF_ENTITY_IS_EQUAL;
                 }
-                yield route.filtering() == Filtering.DEPENDS_ON_CALLER ? Rebuild.IF_ENTITY_IS_RESTORED : Rebuild.ALWAYS;
+                yield traits.filtering() == Filtering.DEPENDS_ON_CALLER
+                        ? Rebuild.IF_ENTITY_IS_RESTORED
+                        : Rebuild.ALWAYS;
             }
         };
     }
@@ -310,8 +312,8 @@ record ReplayPolicy(boolean isExact, boolean isStrict, boolean storesResults, Ke
      * must be compared before that caller gets it. This is checked only if the key comes from the method's arguments.
      * If the key is in a header, whoever sends the key may get what the getters returned the first time.
      */
-    private boolean entityMayDiffer(Route route) {
-        return sharesKeys() && route.entity() == Code.UNDECLARED;
+    private boolean entityMayDiffer(ResponseTraits traits) {
+        return sharesKeys() && traits.entity() == Code.UNDECLARED;
     }
 
     /**

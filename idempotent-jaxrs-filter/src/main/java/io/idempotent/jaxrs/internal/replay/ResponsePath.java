@@ -23,19 +23,19 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.StreamingOutput;
 import jakarta.ws.rs.ext.MessageBodyWriter;
 
-import io.idempotent.jaxrs.internal.legacy.MethodAnalysis;
+import io.idempotent.jaxrs.internal.lenient.MethodAnalysis;
 import io.idempotent.jaxrs.internal.platform.Quarkus;
 import io.idempotent.jaxrs.internal.provider.ClassifiedProvider;
 import io.idempotent.jaxrs.internal.provider.ClassifiedProvider.Trait;
 import io.idempotent.jaxrs.internal.provider.ProviderChain;
 import io.idempotent.jaxrs.internal.replay.ReplayPolicy.Code;
 import io.idempotent.jaxrs.internal.replay.ReplayPolicy.Filtering;
-import io.idempotent.jaxrs.internal.replay.ReplayPolicy.Route;
+import io.idempotent.jaxrs.internal.replay.ReplayPolicy.ResponseTraits;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Finds out which application code, such as filters, writers and getters, will process the result or exception of one
- * request on its way to the client. {@link ReplayPolicy} decides from that description, a {@link Route}, what must be
+ * request on its way to the client. {@link ReplayPolicy} decides from that description, a {@link ResponseTraits}, what must be
  * stored. This object is created before the resource method runs, so that it can detect what the method changes.
  */
 final class ResponsePath {
@@ -76,12 +76,12 @@ final class ResponsePath {
     }
 
     /** Describes the application code that the method's result or exception will pass on its way to the client. */
-    Route of(Object outcome) {
+    ResponseTraits of(Object outcome) {
         if (isEmpty(outcome)) {
             return ofNothing();
         }
         if (!policy.isExact()) {
-            return new Route(filtering(outcome), Code.NONE, Code.NONE);
+            return new ResponseTraits(filtering(outcome), Code.NONE, Code.NONE);
         }
         Code providers = code(providers(outcome));
         Object entity = outcome instanceof Throwable ? null : entity(outcome);
@@ -90,13 +90,14 @@ final class ResponsePath {
         // if all providers are declared with @RepeatableProvider, because the entity's classes then decide whether the
         // sent response must be stored.
         boolean isAsked = policy.sharesKeys() || providers == Code.DECLARED;
-        return new Route(
+        return new ResponseTraits(
                 filtering(outcome), providers, entity != null && isAsked ? code(chain.codeIn(entity)) : Code.NONE);
     }
 
     /** Describes the application code that a null result, or a response with only a status, will pass. */
-    Route ofNothing() {
-        return new Route(Filtering.NOTHING_TO_HIDE, code(chain.filters().toList()), Code.NONE);
+    ResponseTraits ofNothing() {
+        return new ResponseTraits(
+                Filtering.NOTHING_TO_HIDE, code(chain.filters().toList()), Code.NONE);
     }
 
     /**
@@ -105,10 +106,11 @@ final class ResponsePath {
      *
      * @param response supplies a copy of that response
      */
-    Route ofUnseen(@Nullable Object entity, Supplier<Response> response) {
+    ResponseTraits ofUnseen(@Nullable Object entity, Supplier<Response> response) {
         return policy.isExact()
                 ? of(response.get())
-                : new Route(isOpaqueFor(entity) ? Filtering.OPAQUE : Filtering.REPEATABLE, Code.NONE, Code.NONE);
+                : new ResponseTraits(
+                        isOpaqueFor(entity) ? Filtering.OPAQUE : Filtering.REPEATABLE, Code.NONE, Code.NONE);
     }
 
     private static Code code(List<ClassifiedProvider> classes) {

@@ -21,7 +21,7 @@ import jakarta.ws.rs.ext.Providers;
 import jakarta.ws.rs.ext.WriterInterceptor;
 import jakarta.ws.rs.ext.WriterInterceptorContext;
 
-import io.idempotent.jaxrs.internal.legacy.MethodAnalysis;
+import io.idempotent.jaxrs.internal.lenient.MethodAnalysis;
 import io.idempotent.jaxrs.internal.platform.DirectWriters;
 import io.idempotent.jaxrs.internal.platform.EventLoopRequest;
 import io.idempotent.jaxrs.internal.platform.JacksonViews;

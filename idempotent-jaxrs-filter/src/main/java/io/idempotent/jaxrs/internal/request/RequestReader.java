@@ -96,7 +96,7 @@ public class RequestReader {
                             fingerprint.with(rules.compared()),
                             token.map(Tokens.Usable::until),
                             token.map(Tokens.Usable::retention).orElse(Duration.ZERO),
-                            new RequestHistory(
+                            new OlderFingerprints(
                                     request,
                                     operation,
                                     body,

@@ -8,7 +8,7 @@
  * <p>{@code RequestReader} is the entry point. It parses the key with {@code KeyHeader}, and lets {@code RequestBody}
  * buffer the body in a {@code SpooledBody}. {@code RequestContent} reduces the body to a digest that does not depend on
  * its encoding. {@code RequestFingerprint} combines that digest with the URL and with the headers and cookies from
- * {@code ComparisonRules}. If a stored fingerprint differs, {@code RequestHistory} tries the earlier rules and the
+ * {@code ComparisonRules}. If a stored fingerprint differs, {@code OlderFingerprints} tries the earlier rules and the
  * earlier format.
  *
  * <p>Internal: may change any day.

@@ -19,7 +19,7 @@ import io.idempotent.internal.sql.SqlFailures;
  * if a connection leads to another database than the one that startup has checked. It compares the URL and the catalog,
  * which drivers usually know without a round trip.
  */
-final class SingleDatabase implements Route {
+final class RoutingWatch implements Route {
     private static final Problem SECOND_DATABASE = new Problem(
             Message.ROUTING_DATASOURCE,
             "idempotent.datasource",
@@ -42,7 +42,7 @@ final class SingleDatabase implements Route {
      */
     private record Address(String url, String catalog) {}
 
-    private SingleDatabase(
+    private RoutingWatch(
             SqlDatabase database, boolean isSchemaConfigured, Consumer<Problem> warnings, Connection connection)
             throws SQLException {
         this.database = database;
@@ -58,7 +58,7 @@ final class SingleDatabase implements Route {
     static void watch(SqlDatabase database, boolean isSchemaConfigured, Consumer<Problem> warnings)
             throws SQLException {
         try (Connection connection = database.source().getConnection()) {
-            database.routeBy(new SingleDatabase(database, isSchemaConfigured, warnings, connection));
+            database.routeBy(new RoutingWatch(database, isSchemaConfigured, warnings, connection));
         }
     }
 

@@ -36,13 +36,13 @@ import io.idempotent.spi.KeyedOperation;
  * followed by the body as the client sent it. This format must never change.
  */
 @SuppressWarnings("deprecation") // The types that connect the two jars are deprecated only for applications.
-final class RequestHistory implements EarlierFingerprints {
+final class OlderFingerprints implements EarlierFingerprints {
     private final ContainerRequestContext request;
     private final KeyedOperation operation;
     private final SpooledBody body;
     private final EarlierRules earlierRules;
 
-    RequestHistory(
+    OlderFingerprints(
             ContainerRequestContext request, KeyedOperation operation, SpooledBody body, EarlierRules earlierRules) {
         this.earlierRules = earlierRules;
         this.request = request;

@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.idempotent.internal.platform.CallersLoop;
-import io.idempotent.internal.result.FilteredOutcome;
 import io.idempotent.internal.result.OutcomeKind;
+import io.idempotent.internal.result.OutcomeWithResponse;
 import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.state.AttemptState;
 import io.idempotent.internal.state.CallState;
@@ -24,17 +24,17 @@ import io.idempotent.spi.Transition;
  * stores the method's Java result ends with its method.
  */
 @SuppressWarnings("deprecation") // The types that connect the two jars are deprecated only for applications.
-public final class LateResponse implements PendingAnswer {
+public final class ResponseAfterAttempt implements PendingAnswer {
     private final Attempt attempt;
     private final AtomicBoolean isReported = new AtomicBoolean();
 
-    private LateResponse(Attempt attempt) {
+    private ResponseAfterAttempt(Attempt attempt) {
         this.attempt = attempt;
     }
 
     /** Registers the attempt with the HTTP request that it serves, if any, so that the response is reported to it. */
     public static void register(Attempt attempt) {
-        attempt.outcomes().request().ifPresent(request -> request.begun(new LateResponse(attempt)));
+        attempt.outcomes().request().ifPresent(request -> request.begun(new ResponseAfterAttempt(attempt)));
     }
 
     @Override
@@ -55,7 +55,7 @@ public final class LateResponse implements PendingAnswer {
             boolean isLost = attempt.awaitedResponse().end(() -> !amend(response));
             if (isLost
                     && response.isPresent()
-                    && stored().filter(FilteredOutcome::isFiltered).isPresent()) {
+                    && stored().filter(OutcomeWithResponse::isFiltered).isPresent()) {
                 attempt.warnings()
                         .once(
                                 Message.RESPONSE_NOT_STORED,
@@ -80,7 +80,7 @@ public final class LateResponse implements PendingAnswer {
                 .amended(
                         before,
                         plain -> response.map(sent -> attempt.outcomes().sent(plain, sent))
-                                .orElseGet(() -> FilteredOutcome.unsent(plain)));
+                                .orElseGet(() -> OutcomeWithResponse.unsent(plain)));
         if (latest.equals(before)) {
             return true;
         }
@@ -97,7 +97,7 @@ public final class LateResponse implements PendingAnswer {
     private boolean describes(Bytes stored) {
         AttemptState state = attempt.state();
         if (state.call() instanceof CallState.Threw) {
-            return FilteredOutcome.isFiltered(stored) && OutcomeKind.isFailure(stored);
+            return OutcomeWithResponse.isFiltered(stored) && OutcomeKind.isFailure(stored);
         }
         return state.call() instanceof CallState.Returned
                 && (state.transaction() instanceof TransactionState.None

@@ -9,10 +9,10 @@ import javax.sql.DataSource;
 import io.idempotent.internal.settings.ServerLookup;
 
 /** Resolves the value of {@code idempotent.datasource}. */
-final class DataSources {
+final class DataSourceLookup {
     private static final Pattern OF_APPLICATION = Pattern.compile("java:(app|module|comp/env)/");
 
-    private DataSources() {}
+    private DataSourceLookup() {}
 
     /**
      * Looks up a datasource by a JNDI name or the {@code @Named} value of a bean. The name {@code default} selects the

@@ -26,7 +26,7 @@ import io.idempotent.spi.Hold;
  * sees only at their next firing that the last run was late. This node then expires that run's record early. In this
  * class, a tick is one firing of the timer.
  */
-final class LateRuns {
+final class FixedPeriodRuns {
     private static final int MAX_KEYS = 1000;
 
     private final LongSupplier ticker;
@@ -49,7 +49,7 @@ final class LateRuns {
     /** A run that has succeeded, with the time at which its record expires. */
     private record Run(Hold hold, Duration expiry) {}
 
-    LateRuns(LongSupplier ticker) {
+    FixedPeriodRuns(LongSupplier ticker) {
         this.ticker = ticker;
         this.origin = ticker.getAsLong();
     }

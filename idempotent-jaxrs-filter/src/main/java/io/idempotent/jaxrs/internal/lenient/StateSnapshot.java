@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.jaxrs.internal.legacy;
+package io.idempotent.jaxrs.internal.lenient;
 
 import java.util.ArrayList;
 import java.util.Collection;

@@ -28,7 +28,7 @@ import io.idempotent.spi.Bytes;
  *   last   the envelope of the sent response; nothing if none was sent
  * </pre>
  */
-public record FilteredOutcome(Rule rule, long awaitedAt, Bytes unfiltered, Bytes response) {
+public record OutcomeWithResponse(Rule rule, long awaitedAt, Bytes unfiltered, Bytes response) {
     /**
      * How long duplicates wait, after the method has ended, for the first request's response to be stored. Under
      * {@link Rule#TIMED}, the response counts as never sent after this time.
@@ -63,7 +63,7 @@ public record FilteredOutcome(Rule rule, long awaitedAt, Bytes unfiltered, Bytes
     }
 
     /** Parses a stored outcome. Returns empty if the outcome is of another kind, or is damaged. */
-    public static Optional<FilteredOutcome> read(Bytes envelope) {
+    public static Optional<OutcomeWithResponse> read(Bytes envelope) {
         if (!isFiltered(envelope)) {
             return Optional.empty();
         }
@@ -75,7 +75,7 @@ public record FilteredOutcome(Rule rule, long awaitedAt, Bytes unfiltered, Bytes
             return Optional.empty();
         }
         Rule exact = content[0] == 0 ? Rule.EXACT : Rule.EXACT_RESTRICTED;
-        return Optional.of(new FilteredOutcome(
+        return Optional.of(new OutcomeWithResponse(
                         isExact(envelope) ? exact : Rule.TIMED,
                         ByteBuffer.wrap(content).getLong(start),
                         Bytes.of(Arrays.copyOfRange(content, body, body + length)),
@@ -83,14 +83,14 @@ public record FilteredOutcome(Rule rule, long awaitedAt, Bytes unfiltered, Bytes
                 .filter(read -> !isFiltered(read.unfiltered) && !isFiltered(read.response));
     }
 
-    /** Returns whether the stored bytes of an outcome, which may be encrypted, hold a {@code FilteredOutcome}. */
+    /** Returns whether the stored bytes of an outcome, which may be encrypted, hold a {@code OutcomeWithResponse}. */
     public static boolean isFiltered(Bytes envelope) {
         OutcomeKind kind = OutcomeKind.of(envelope);
         return kind == OutcomeKind.FILTERED || kind == OutcomeKind.FILTERED_REJECTION || isExact(envelope);
     }
 
     /**
-     * Returns whether the stored bytes of an outcome, which may be encrypted, hold a {@code FilteredOutcome} with
+     * Returns whether the stored bytes of an outcome, which may be encrypted, hold a {@code OutcomeWithResponse} with
      * {@link Rule#EXACT} or {@link Rule#EXACT_RESTRICTED}.
      */
     public static boolean isExact(Bytes envelope) {
@@ -105,7 +105,7 @@ public record FilteredOutcome(Rule rule, long awaitedAt, Bytes unfiltered, Bytes
      * the client.
      */
     public static Bytes unsent(Bytes envelope) {
-        return read(envelope).map(FilteredOutcome::unsent).orElse(envelope);
+        return read(envelope).map(OutcomeWithResponse::unsent).orElse(envelope);
     }
 
     private Bytes unsent() {
@@ -121,7 +121,8 @@ public record FilteredOutcome(Rule rule, long awaitedAt, Bytes unfiltered, Bytes
      */
     public static Bytes renewed(Bytes envelope, Instant now) {
         return read(envelope)
-                .map(read -> new FilteredOutcome(read.rule, now.toEpochMilli(), read.unfiltered, read.response).write())
+                .map(read ->
+                        new OutcomeWithResponse(read.rule, now.toEpochMilli(), read.unfiltered, read.response).write())
                 .orElse(envelope);
     }
 
@@ -158,7 +159,7 @@ public record FilteredOutcome(Rule rule, long awaitedAt, Bytes unfiltered, Bytes
     }
 
     Bytes with(Bytes sent) {
-        return new FilteredOutcome(rule, 0, unfiltered, sent).write();
+        return new OutcomeWithResponse(rule, 0, unfiltered, sent).write();
     }
 
     Bytes write() {

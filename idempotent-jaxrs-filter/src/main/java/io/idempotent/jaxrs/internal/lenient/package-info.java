@@ -10,6 +10,6 @@
  * state before and after the method runs.
  */
 @NullMarked
-package io.idempotent.jaxrs.internal.legacy;
+package io.idempotent.jaxrs.internal.lenient;
 
 import org.jspecify.annotations.NullMarked;
