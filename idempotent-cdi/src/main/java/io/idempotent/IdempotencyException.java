@@ -123,7 +123,6 @@ public class IdempotencyException extends RuntimeException {
      * @param cause the underlying failure, or null
      * @return the exception
      */
-    @SuppressWarnings("deprecation")
     public static IdempotencyException of(
             Refusal refusal, String operation, String message, @Nullable Throwable cause) {
         return switch (refusal) {

@@ -6,7 +6,6 @@ package io.idempotent;
  * A part of the key or payload cannot be used: it is null, blank or cannot be read ({@link Refusal#KEY_MISSING}), or it
  * is too long or malformed ({@link Refusal#KEY_INVALID}). Nothing ran and nothing was recorded.
  */
-@SuppressWarnings("deprecation") // The deprecated subclass is still thrown, because applications catch it.
 public sealed class KeyInvalidException extends IdempotencyException permits KeyMissingException {
     private static final long serialVersionUID = 1L;
 

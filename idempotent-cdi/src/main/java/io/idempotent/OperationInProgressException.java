@@ -32,7 +32,6 @@ public final class OperationInProgressException extends IdempotencyException {
      * @return the operation's {@link Idempotent#retryAfter()}, or the rest of the running attempt's lease if that is
      *     shorter
      */
-    @SuppressWarnings("deprecation")
     public Duration retryAfter() {
         return repeatAfter().orElseThrow();
     }

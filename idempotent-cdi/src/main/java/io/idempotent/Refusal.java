@@ -24,7 +24,6 @@ public enum Refusal {
             "The outcome of a request with this key is not known yet. Retry later with the same key, never with a new"
                     + " one."),
     /** The key was used by a call that succeeded, and the operation does not replay results. */
-    @SuppressWarnings("deprecation")
     ALREADY_DONE(
             409,
             0,
@@ -46,7 +45,6 @@ public enum Refusal {
      * An earlier call has ended, and its result can no longer be read, for example after an incompatible change of its
      * type.
      */
-    @SuppressWarnings("deprecation")
     ANSWER_GONE(
             409,
             0,

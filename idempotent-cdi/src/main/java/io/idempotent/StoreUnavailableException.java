@@ -32,7 +32,6 @@ public final class StoreUnavailableException extends IdempotencyException {
      *
      * @return the operation's {@link Idempotent#retryAfter()}
      */
-    @SuppressWarnings("deprecation")
     public Duration retryAfter() {
         return repeatAfter().orElseThrow();
     }

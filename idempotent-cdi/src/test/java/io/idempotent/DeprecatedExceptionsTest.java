@@ -9,7 +9,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Applications that catch a deprecated exception still get it. */
-@SuppressWarnings("deprecation")
 class DeprecatedExceptionsTest {
 
     @ParameterizedTest

@@ -72,7 +72,6 @@ class ExtendedBeansTest {
 
     /** JAX-RS reports the replaced class as the resource. */
     @Test
-    @SuppressWarnings("deprecation")
     void overriddenMethodOfAReplacedBean_canBeResolved() throws NoSuchMethodException {
         try (Application application = Application.start(Refusal.MEMORY, Sms.class, Push.class)) {
             assertThat(application

@@ -24,7 +24,6 @@ import org.jspecify.annotations.Nullable;
  * for a key in a header.
  */
 @Priority(ResponsePipeline.INNERMOST)
-@SuppressWarnings("deprecation") // The types that connect the two jars are deprecated only for applications.
 final class ArgumentKeyFilter implements ContainerRequestFilter {
     /**
      * The rule that decides which response statuses are stored. It is the rule for unverified requests, under which a

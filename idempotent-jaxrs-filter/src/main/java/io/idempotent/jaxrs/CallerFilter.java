@@ -19,7 +19,6 @@ import io.idempotent.spi.Attempts;
  * the filters that can move a request to another thread.
  */
 @Priority(ResponsePipeline.INNERMOST - 3)
-@SuppressWarnings("deprecation") // The types that connect the two jars are deprecated only for applications.
 final class CallerFilter implements ContainerRequestFilter {
     private final Attempts attempts;
 

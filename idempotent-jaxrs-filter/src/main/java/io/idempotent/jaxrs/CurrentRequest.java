@@ -31,7 +31,6 @@ class CurrentRequest {
     }
 
     /** Reports the request as ended when the request scope ends, so that a shutdown stops waiting for it. */
-    @SuppressWarnings("deprecation")
     void reportAtScopeEnd(RunningRequests.Request running) {
         afterCleanup = running::end;
     }

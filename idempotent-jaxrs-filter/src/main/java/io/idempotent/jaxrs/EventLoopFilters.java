@@ -23,7 +23,6 @@ import io.idempotent.spi.Binding;
 final class EventLoopFilters {
     private EventLoopFilters() {}
 
-    @SuppressWarnings("deprecation")
     static void register(Resource resource, FeatureContext context) {
         if (resource.isAsynchronous()
                 && Binding.find(resource.method(), resource.type()).isPresent()

@@ -60,7 +60,6 @@ public class IdempotencyExceptionMapper implements ExceptionMapper<IdempotencyEx
      * Returns the prefix of the problem type URLs. Unless it is configured, it is only a path, because an application
      * behind a proxy does not know its public host name.
      */
-    @SuppressWarnings("deprecation")
     private String problemBase() {
         return CDI.current()
                 .select(Attempts.class)

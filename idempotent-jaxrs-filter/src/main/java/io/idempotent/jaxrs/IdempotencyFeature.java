@@ -41,7 +41,6 @@ import org.jspecify.annotations.Nullable;
 @Provider
 @ApplicationScoped
 @LeavesEntity
-@SuppressWarnings("deprecation") // The types that connect the two jars are deprecated only for applications.
 public class IdempotencyFeature implements DynamicFeature {
     @Context
     volatile @Nullable Providers providers;

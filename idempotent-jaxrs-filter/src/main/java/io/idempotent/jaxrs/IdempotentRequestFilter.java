@@ -35,7 +35,6 @@ import org.jspecify.annotations.Nullable;
  * its beans up, which works on every server.
  */
 @Priority(ResponsePipeline.INNERMOST)
-@SuppressWarnings("deprecation") // The types that connect the two jars are deprecated only for applications.
 final class IdempotentRequestFilter implements ContainerRequestFilter {
     private final ResponsePipeline pipeline;
     private final KeySource source;

@@ -74,7 +74,6 @@ public class OpenApiFilter implements OASFilter {
      * Documents the idempotent methods of the deployed archive or the running application. If neither is available, for
      * example at build time, no method is documented.
      */
-    @SuppressWarnings("deprecation")
     private static void filter(OpenAPI document) {
         if (document.getPaths() == null || document.getPaths().getPathItems() == null) {
             return;
@@ -105,7 +104,6 @@ public class OpenApiFilter implements OASFilter {
         attempts.guardedClasses().forEach(type -> document(document, type, attempts.settings()));
     }
 
-    @SuppressWarnings("deprecation")
     private static void document(OpenAPI document, Class<?> type, HttpSettings settings) {
         for (DocumentedMethod method : DocumentedMethod.of(type)) {
             pathOf(method, document.getPaths().getPathItems())

@@ -22,7 +22,6 @@ class RetainedHttpBeans {
      * Observes an event that is never fired. The container retains a bean that has an observer, and so also the beans
      * that these parameters inject.
      */
-    @SuppressWarnings("deprecation")
     void retain(
             @Observes RetainedHttpBeans never,
             Instance<CurrentRequest> request,

@@ -20,7 +20,6 @@ import io.idempotent.spi.Attempts;
  * rolled the transaction back. This applies whether or not the resource method is idempotent itself. Because these
  * filters catch that case, the inner call may return an error status instead of throwing an exception.
  */
-@SuppressWarnings("deprecation") // The types that connect the two jars are deprecated only for applications.
 final class RollbackFilters {
     /**
      * The name of the request property that holds the rollback check, a task that throws if an idempotent call has

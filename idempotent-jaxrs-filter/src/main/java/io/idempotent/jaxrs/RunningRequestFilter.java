@@ -29,7 +29,6 @@ import org.jspecify.annotations.Nullable;
  * the end of a request, the end of the request scope is used instead.
  */
 @Priority(0)
-@SuppressWarnings("deprecation") // The types that connect the two jars are deprecated only for applications.
 final class RunningRequestFilter implements ContainerRequestFilter {
     private static final String PROPERTY = RunningRequestFilter.class.getName();
 

@@ -50,7 +50,6 @@ public class TokenResource {
      *     page
      */
     @POST
-    @SuppressWarnings("deprecation")
     public Response mint(
             @QueryParam("operation") @Nullable String operation,
             @Context @Nullable SecurityContext security,

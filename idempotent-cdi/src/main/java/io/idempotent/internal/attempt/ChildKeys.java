@@ -66,7 +66,6 @@ public final class ChildKeys {
                 : Optional.empty();
     }
 
-    @SuppressWarnings("deprecation")
     private boolean matches(ChildKeyUse.Entry use) {
         return call.reservation(hold.owner()).matches(use.fingerprint(), use.secondFingerprint())
                 || call.earlier().compare(use.fingerprint()) == EarlierFingerprints.Match.SAME;

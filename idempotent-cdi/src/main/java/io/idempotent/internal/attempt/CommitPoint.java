@@ -219,7 +219,6 @@ public final class CommitPoint {
      * Handles the commit point after the method has thrown. A failure here marks the transaction for rollback, and is
      * added to the method's exception as suppressed.
      */
-    @SuppressWarnings("deprecation")
     private static void threw(Attempt attempt, Transaction transaction, Throwable failure) {
         try {
             CallState.Threw exit = attempt.threw(failure);

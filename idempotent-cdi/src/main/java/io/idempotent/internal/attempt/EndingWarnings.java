@@ -51,7 +51,6 @@ final class EndingWarnings {
         }
     }
 
-    @SuppressWarnings("deprecation")
     private static void stored(Attempt attempt, AttemptState state) {
         if (CompletionPolicy.status(state) == PendingAnswer.Kind.ERROR
                 && attempt.policy().onErrorStatus() != OnErrorStatus.COMMIT) {

@@ -25,7 +25,6 @@ public final class OpenRequests {
     private final ThreadLocal<@Nullable OpenRequest> current = new ThreadLocal<>();
 
     /** Returns a new request. A shutdown waits for that request only after it has been marked as idempotent. */
-    @SuppressWarnings("deprecation")
     public RunningRequests.Request begin() {
         return new OpenRequest();
     }
@@ -59,7 +58,6 @@ public final class OpenRequests {
                 .toList();
     }
 
-    @SuppressWarnings("deprecation")
     private final class OpenRequest implements RunningRequests.Request {
         private final long begunAt = System.nanoTime();
         private final AtomicBoolean hasEnded = new AtomicBoolean();

@@ -313,7 +313,6 @@ public final class OutcomeRecorder {
      * Returns the outcome to store, updated with the request's HTTP response, so that duplicates get the response as it
      * was sent.
      */
-    @SuppressWarnings("deprecation")
     private static Completion withResponse(Attempt attempt, Completion completion) {
         if (attempt.call().definition().whenSucceeded() == WhenSucceeded.REJECT) {
             // With whenSucceeded = REJECT, duplicates are rejected, so no HTTP response is stored. But if the response

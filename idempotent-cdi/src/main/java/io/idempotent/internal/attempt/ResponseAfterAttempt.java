@@ -23,7 +23,6 @@ import io.idempotent.spi.Transition;
  * response. There are two such cases. An attempt that has claimed its key ends with its transaction. An attempt that
  * stores the method's Java result ends with its method.
  */
-@SuppressWarnings("deprecation") // The types that connect the two jars are deprecated only for applications.
 public final class ResponseAfterAttempt implements PendingAnswer {
     private final Attempt attempt;
     private final AtomicBoolean isReported = new AtomicBoolean();

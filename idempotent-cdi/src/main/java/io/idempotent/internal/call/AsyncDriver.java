@@ -235,7 +235,6 @@ public final class AsyncDriver extends CallDriver {
      *
      * @param mayBlock whether the calling thread may wait for a store
      */
-    @SuppressWarnings("deprecation")
     private CompletableFuture<@Nullable Object> recorded(
             Attempt attempt, CompletionStage<? extends @Nullable Object> stage, boolean mayBlock) {
         CompletableFuture<@Nullable Object> callers = new CompletableFuture<>();

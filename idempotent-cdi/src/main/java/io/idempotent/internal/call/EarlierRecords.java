@@ -23,7 +23,6 @@ final class EarlierRecords {
      * Checks again if the store has replied that the record's fingerprint differs from the call's. The record may still
      * match a fingerprint that older rules compute for this call. Any other reply is returned unchanged.
      */
-    @SuppressWarnings("deprecation")
     static Acquisition recheckMismatch(IdempotencyStore store, Call call, Acquisition reply) {
         if (!reply.equals(Acquisition.Refused.MISMATCH) || call.earlier().equals(EarlierFingerprints.NONE)) {
             return reply;

@@ -454,7 +454,6 @@ final class Gate {
      * Returns the parsed outcome if the first call has committed but its HTTP response has yet to be stored, and
      * otherwise empty. Until the response is stored, duplicates treat the first call as in progress.
      */
-    @SuppressWarnings("deprecation")
     private Optional<OutcomeWithResponse> awaited(Call call, Bytes outcome) {
         return call.operation()
                 .outcomes()

@@ -27,7 +27,6 @@ import org.jspecify.annotations.Nullable;
  * Runs the idempotent calls that serve HTTP requests. Usually a JAX-RS filter begins the attempt, the interceptor of
  * the resource method continues it, and the attempt ends when the response is known.
  */
-@SuppressWarnings("deprecation") // The types that connect the two jars are deprecated only for applications.
 public final class HttpDriver {
     private final Supplier<Optional<Transaction>> transactions;
     private final Gate gate;

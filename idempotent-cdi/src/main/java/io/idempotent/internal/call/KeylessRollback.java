@@ -94,7 +94,6 @@ public final class KeylessRollback {
      * Marks the method's own transaction for rollback after an exception. An exception that carries a redirect counts
      * as a success.
      */
-    @SuppressWarnings("deprecation")
     private void threw(Transaction transaction, Throwable failure) {
         if (isOwn(transaction)
                 && operation.rules().rollsBackAsAnyException(failure)
@@ -108,7 +107,6 @@ public final class KeylessRollback {
      * treated like a status that {@code replayStatuses} lists. A call with a key treats 400 as "not done", but only so
      * that a forged request cannot use up the key. Without a key, that reason does not apply.
      */
-    @SuppressWarnings("deprecation")
     private PendingAnswer.Kind status(Object outcome) {
         Set<Integer> finalStatuses = new HashSet<>(operation.definition().replayStatuses());
         finalStatuses.add(400);

@@ -23,7 +23,6 @@ import io.idempotent.spi.PendingAnswer;
 import org.jspecify.annotations.Nullable;
 
 /** The handle through which the filters and the interceptor of an HTTP request report to its attempt. Thread-safe. */
-@SuppressWarnings("deprecation") // The types that connect the two jars are deprecated only for applications.
 public final class RequestAttempt implements PendingAnswer {
     private static final System.Logger LOG = System.getLogger("io.idempotent");
 

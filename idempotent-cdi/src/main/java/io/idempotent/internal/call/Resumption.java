@@ -69,7 +69,6 @@ public final class Resumption {
         return response;
     }
 
-    @SuppressWarnings("deprecation")
     private void resume(@Nullable Object outcome, Consumer<CompletableFuture<@Nullable Object>> complete) {
         AnswerFormat format = request.format();
         Runnable end = () -> complete.accept(response);

@@ -299,7 +299,6 @@ record Bootstrap(
         return new NodeMonitoring("database", Optional::empty, Optional.empty(), List::of, CLOCK);
     }
 
-    @SuppressWarnings("deprecation") // The deprecated exception is still thrown, because applications catch it.
     private static long next(Databases databases, String series) {
         try {
             return databases.current().numbers().next(series);

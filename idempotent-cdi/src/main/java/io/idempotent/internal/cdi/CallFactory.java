@@ -90,7 +90,6 @@ final class CallFactory {
      * operation. So the operation's name is left out of the digest, which identifies the record, and is a part of the
      * fingerprint instead.
      */
-    @SuppressWarnings("deprecation")
     Call call(Operation operation, KeyedRequest request) {
         String name = operation.name();
         CollisionWarnings.checkRequestKey(request.key(), operation.warnings()::once);

@@ -98,7 +98,6 @@ record DeployedApplication(CdiLookup server, Optional<IdempotentClasses> checked
      * Returns the {@link AnswerFormat} bean of the HTTP module. In an EAR that bean may be invisible to this jar, so
      * the beans discovered in all modules are searched, too.
      */
-    @SuppressWarnings("deprecation")
     Optional<AnswerFormat> responses() {
         BeanContainer container = server.container();
         return server.bean(AnswerFormat.class)

@@ -43,7 +43,6 @@ import org.jspecify.annotations.Nullable;
  * attempt of a request.
  */
 @ApplicationScoped
-@SuppressWarnings("deprecation") // The types that connect the two jars are deprecated only for applications.
 public class HttpBridge implements Attempts {
     private final IdempotencyRuntime runtime;
     private final RequestState state;

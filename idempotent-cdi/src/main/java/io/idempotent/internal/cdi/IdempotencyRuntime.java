@@ -393,7 +393,6 @@ public class IdempotencyRuntime {
      * even after CDI has stopped.
      */
     @Produces
-    @SuppressWarnings("deprecation")
     RunningRequests runningRequests() {
         return new RunningRequests() {
             @Override

@@ -55,7 +55,6 @@ public class InterceptedObservers implements Extension {
                 beans.getReference(bean, IdempotencyRuntime.class, beans.createCreationalContext(bean));
     }
 
-    @SuppressWarnings("deprecation")
     <T> void reroute(@Observes ProcessObserverMethod<T, ?> found, BeanManager beans) {
         ObserverMethod<T> observer = found.getObserverMethod();
         // An observer that an extension has added is synthetic, and has no Java method.

@@ -52,7 +52,6 @@ import io.idempotent.spi.ResultCodec;
  * and checked at startup, or else at its first call, because some servers hide resource classes during deployment.
  * Thread-safe.
  */
-@SuppressWarnings("deprecation") // The types that connect the two jars are deprecated only for applications.
 final class Operations {
     private static final String NOT_TRANSACTIONAL =
             "can run outside of a transaction, so a crash can leave its outcome unknown. Choose the transaction"

@@ -179,7 +179,6 @@ public class OutsideInterceptor implements Serializable {
         return Mutiny.returnsUni(invocation.getMethod()) ? Unis.lazy(driving.subscribingTo(rest)) : driving.drive(rest);
     }
 
-    @SuppressWarnings("deprecation")
     private @Nullable Object byArguments(
             Bootstrap library, Operation operation, InvocationContext invocation, Invocation rest) throws Exception {
         Drivers drivers = library.drivers();

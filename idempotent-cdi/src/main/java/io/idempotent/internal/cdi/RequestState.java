@@ -62,7 +62,6 @@ public class RequestState {
      * @param isOpen true until an idempotent call has taken this request in order to store its response. Only the first
      *     call may take it, since a request has only one response
      */
-    @SuppressWarnings("deprecation")
     record Offer(ServedRequest request, Caller caller, boolean isOpen) {}
 
     /**
@@ -85,7 +84,6 @@ public class RequestState {
         return found;
     }
 
-    @SuppressWarnings("deprecation")
     synchronized void offer(Method method, ServedRequest request, Caller caller) {
         offer = Optional.of(new Offer(request, caller, true));
         serving = method;

@@ -120,7 +120,6 @@ final class Stores {
     }
 
     /** Returns the datasources that the methods name. An operation that cannot use its datasource is a problem. */
-    @SuppressWarnings("deprecation")
     private Set<DatasourceName> namedBy(List<BeanMethod> methods) {
         Set<DatasourceName> names = new TreeSet<>(Comparator.comparing(DatasourceName::name));
         for (BeanMethod method : methods) {

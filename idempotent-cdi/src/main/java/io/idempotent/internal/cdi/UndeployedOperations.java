@@ -55,7 +55,6 @@ final class UndeployedOperations {
                         method -> method.method().getName().equals(parts.group(2)) && isUnnamedResourceMethod(method));
     }
 
-    @SuppressWarnings("deprecation")
     private static boolean isUnnamedResourceMethod(BeanMethod method) {
         return method.servesRequests()
                 && Binding.find(method.method(), method.beanClass())

@@ -19,7 +19,6 @@ import io.idempotent.internal.types.DeclaredTypes;
 import io.idempotent.spi.Binding;
 
 /** Checks all idempotent methods of bean classes, inherited ones and those of interfaces included. */
-@SuppressWarnings("deprecation") // The types that connect the two jars are deprecated only for applications.
 public final class BeanClassCheck {
     private final DeploymentContext context;
 

@@ -250,7 +250,6 @@ public record BeanMethod(Method method, Class<?> beanClass) {
      * class-level annotation takes its key from the HTTP request, it applies only to resource methods that need a key,
      * and to sub-resource locators. All other methods are exempt, unless they have their own annotation.
      */
-    @SuppressWarnings("deprecation")
     public boolean isExemptFromClassAnnotation() {
         return !needsKey()
                 && !isLocator()

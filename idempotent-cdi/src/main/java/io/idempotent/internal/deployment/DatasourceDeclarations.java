@@ -24,7 +24,6 @@ public final class DatasourceDeclarations {
      * Returns the datasource of the most specific declaration: that of the method, of a method that it overrides, of
      * the bean's class, of its superclasses, and of its interfaces. In each place an override replaces the annotation.
      */
-    @SuppressWarnings("deprecation")
     public static Optional<DeclaredDatasource> of(BeanMethod method) {
         Optional<String> ofMethod = Binding.find(method.method(), method.beanClass()).stream()
                 .flatMap(binding -> Overrides.methodPrefixes(method.method(), binding).stream())

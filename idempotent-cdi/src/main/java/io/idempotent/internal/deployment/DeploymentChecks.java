@@ -105,7 +105,6 @@ public class DeploymentChecks implements BuildCompatibleExtension {
      * @param bean a bean that the container has registered
      */
     @Registration(types = Object.class)
-    @SuppressWarnings("deprecation")
     public void recordBeanClass(BeanInfo bean) {
         if (bean.isClassBean() && !bean.declaringClass().hasAnnotation(Interceptor.class)) {
             beanClasses.add(bean.declaringClass().name());

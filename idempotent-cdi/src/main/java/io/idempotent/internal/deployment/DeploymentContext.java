@@ -109,7 +109,6 @@ public record DeploymentContext(
                 : first;
     }
 
-    @SuppressWarnings("deprecation")
     private static String ownNames(String name, Object first, Object second) {
         if (first instanceof BeanMethod one
                 && second instanceof BeanMethod other

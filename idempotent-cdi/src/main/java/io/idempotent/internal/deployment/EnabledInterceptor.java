@@ -74,7 +74,6 @@ public record EnabledInterceptor(String name, @Nullable Integer priority, Set<St
      * Returns whether any caller who knows a key gets the stored result. That never happens with a key from the HTTP
      * request, because such a key is always scoped to its caller.
      */
-    @SuppressWarnings("deprecation")
     private static boolean replaysToAnyCaller(BeanMethod method) {
         return method.result() != void.class
                 && Binding.find(method.method(), method.beanClass())

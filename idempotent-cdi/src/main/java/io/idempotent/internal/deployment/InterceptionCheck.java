@@ -137,7 +137,6 @@ public final class InterceptionCheck {
                         + " <skinnyWars>true</skinnyWars> in maven-ear-plugin, or remove idempotent-cdi from WEB-INF/lib");
     }
 
-    @SuppressWarnings("deprecation")
     private void checkInterface(Class<?> type) {
         if (Binding.on(type).isPresent()
                 || !BeanClassCheck.idempotentMethods(type).isEmpty()) {
@@ -204,7 +203,6 @@ public final class InterceptionCheck {
      * Returns whether the JAX-RS filter handles the method's requests. The filter deduplicates or rejects them even if
      * the class has no interceptor.
      */
-    @SuppressWarnings("deprecation")
     private boolean isServedByFilter(BeanMethod method) {
         return Binding.inRequest(method.method(), method.beanClass()).isPresent()
                 && (method.servesRequests() || method.isExemptFromClassAnnotation())

@@ -79,7 +79,6 @@ public final class OverrideCheck {
                 .anyMatch(type -> property.equals(Overrides.classPrefix(type) + Overrides.DATASOURCE));
     }
 
-    @SuppressWarnings("deprecation")
     private static Set<String> prefixes(List<BeanMethod> methods) {
         return methods.stream()
                 .flatMap(each -> Binding.find(each.method(), each.beanClass()).stream()

@@ -20,7 +20,6 @@ import io.idempotent.spi.Attempts;
  * Reads class files to find the code that a class reaches through its calls. Only calls into the application's own
  * classes are followed, which are recognized by having the same root package as the starting class.
  */
-@SuppressWarnings("deprecation") // The types that connect the two jars are deprecated only for applications.
 public final class ReachedCode {
     private static final int MOST_METHODS = 5000;
 

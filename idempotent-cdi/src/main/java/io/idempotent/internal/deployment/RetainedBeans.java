@@ -60,7 +60,6 @@ public interface RetainedBeans {
      */
     class Core implements RetainedBeans {
         @Inject
-        @SuppressWarnings("deprecation")
         void ofLibrary(
                 Instance<Attempts> attempts,
                 Instance<AnswerFormat> responses,

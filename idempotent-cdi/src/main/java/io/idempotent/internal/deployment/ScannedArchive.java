@@ -15,7 +15,6 @@ import io.idempotent.spi.HttpSettings;
 import org.eclipse.microprofile.config.ConfigProvider;
 
 /** Finds the idempotent classes of an application by scanning its archive, without a CDI container. */
-@SuppressWarnings("deprecation") // The types that connect the two jars are deprecated only for applications.
 public final class ScannedArchive implements ArchiveContents {
     /** Creates the instance for {@code ServiceLoader}, which needs a public constructor. */
     public ScannedArchive() {

@@ -41,7 +41,6 @@ import io.idempotent.spi.Binding;
  * Finds beans that inherit an idempotent method from another bean, and so share its operation name. Records are
  * identified by operation name and key, so calls to these beans would replay each other's results.
  */
-@SuppressWarnings("deprecation") // The types that connect the two jars are deprecated only for applications.
 public final class SharedOperations {
     /** Sorts each bean class after its superclasses, whatever the order in which the container discovered them. */
     public static final Comparator<Class<?>> SUPERCLASSES_FIRST = Comparator.<Class<?>>comparingInt(

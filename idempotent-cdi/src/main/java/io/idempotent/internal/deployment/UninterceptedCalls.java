@@ -62,7 +62,6 @@ import io.idempotent.spi.Binding;
  * <p>No code of the library runs in such a call, so only this check can report it. A call that is certainly there, and
  * that no idempotent method of the calling class encloses, is an error. Anything else is a warning.
  */
-@SuppressWarnings("deprecation") // The types that connect the two jars are deprecated only for applications.
 final class UninterceptedCalls {
     private static final Set<String> FACTORIES =
             Set.of("jakarta.enterprise.inject.spi.InterceptionFactory", Quarkus.INTERCEPTION_PROXY);

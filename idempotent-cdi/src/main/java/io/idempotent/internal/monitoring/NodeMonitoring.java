@@ -44,7 +44,6 @@ public final class NodeMonitoring implements Monitoring, Consumer<IdempotencyEve
     private static final Set<Outcome> VERDICTS =
             EnumSet.of(Outcome.FOUND_DONE, Outcome.FOUND_NOT_DONE, Outcome.STILL_IN_DOUBT);
 
-    @SuppressWarnings("deprecation")
     private static final Set<Outcome> DUPLICATES = EnumSet.of(
             Outcome.REPLAYED,
             Outcome.FAILURE_KEPT,

@@ -41,7 +41,6 @@ import org.jspecify.annotations.Nullable;
  * @param commitsAsync whether {@link AsyncCommit} allowed an asynchronous commit when the call began
  * @param eventDelivery the executor that fires the call's events, or delays them
  */
-@SuppressWarnings("deprecation") // The types that connect the two jars are deprecated only for applications.
 public record Call(
         Operation operation,
         Digest digest,

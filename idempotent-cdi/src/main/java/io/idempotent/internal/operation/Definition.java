@@ -106,7 +106,6 @@ public record Definition(
      * @param config looks up a value in MicroProfile Config, which can override attributes
      * @param problems collects the errors; an attribute that cannot be parsed gets its default
      */
-    @SuppressWarnings("deprecation")
     public static Definition ofMethod(
             Method method,
             Binding found,
@@ -123,7 +122,6 @@ public record Definition(
     }
 
     /** Returns the operation's name: the declared name, or else the class name and method name joined by {@code #}. */
-    @SuppressWarnings("deprecation")
     public static String nameOf(Method method, Binding found) {
         String declared = found.annotation().name();
         return declared.isEmpty() ? Overrides.owner(method, found).getName() + "#" + method.getName() : declared;

@@ -71,13 +71,11 @@ public record Operation(
     }
 
     /** Returns a copy for one HTTP request, which stores the response instead of the method's result. */
-    @SuppressWarnings("deprecation")
     public Operation withResponseFormat(AnswerFormat responses) {
         return with(outcomes.withResponses(responses, definition.replayStatuses()));
     }
 
     /** Returns a copy for one HTTP request whose attempt ends without waiting for the response. */
-    @SuppressWarnings("deprecation")
     public Operation serving(ServedRequest request) {
         return with(outcomes.serving(request));
     }

@@ -36,7 +36,6 @@ import org.jspecify.annotations.Nullable;
  * Serializes and replays the outcomes of one operation. Each outcome is stored in an <em>envelope</em>, whose header
  * has the format version and the {@link OutcomeKind}.
  */
-@SuppressWarnings("deprecation") // The types that connect the two jars are deprecated only for applications.
 public final class OutcomeFormat {
     /** At most this many causes of a codec's failure are reported, because causes can form a cycle. */
     private static final int MAX_CAUSES = 10;

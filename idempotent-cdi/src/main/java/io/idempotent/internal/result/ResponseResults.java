@@ -21,7 +21,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @param limit the size of the largest response that is stored, in bytes
  */
-@SuppressWarnings("deprecation") // The types that connect the two jars are deprecated only for applications.
 public record ResponseResults(AnswerFormat format, int limit) implements AnswerFormat {
 
     /**

@@ -13,7 +13,6 @@ import io.idempotent.spi.Binding;
  * Builds the names of the configuration properties that override attributes of {@code @Idempotent}. As in MicroProfile
  * Fault Tolerance, a name has the form {@code <class>/<method>/Idempotent/<attribute>}.
  */
-@SuppressWarnings("deprecation") // The types that connect the two jars are deprecated only for applications.
 public final class Overrides {
     /** The attribute that overrides {@code @IdempotencyDatasource}. It is also the key of the builder's option. */
     public static final String DATASOURCE = "datasource";

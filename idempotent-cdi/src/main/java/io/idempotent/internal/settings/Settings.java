@@ -49,7 +49,6 @@ import io.idempotent.spi.HttpSettings;
  * @param deprecated the deprecated settings, each of which overrides a built-in value
  * @param problems the errors in the configuration; an invalid setting gets its default, or false if it is a boolean
  */
-@SuppressWarnings("deprecation") // The types that connect the two jars are deprecated only for applications.
 public record Settings(
         boolean isInMemory,
         Optional<String> datasource,

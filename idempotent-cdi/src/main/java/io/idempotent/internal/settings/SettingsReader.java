@@ -289,7 +289,6 @@ public final class SettingsReader {
         return pause.compareTo(SHORTEST_PAUSE) < 0 ? SHORTEST_PAUSE : pause;
     }
 
-    @SuppressWarnings("deprecation")
     private HttpSettings http(int maxResult, DeprecatedSettings deprecated) {
         return new HttpSettings(
                 matching(

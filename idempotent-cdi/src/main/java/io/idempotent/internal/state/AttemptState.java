@@ -138,7 +138,6 @@ public record AttemptState(
                 : next;
     }
 
-    @SuppressWarnings("deprecation")
     public AttemptState methodReported(PendingAnswer.Kind status) {
         return status == method.runs().status() ? this : onMethod(known -> known.reported(status));
     }

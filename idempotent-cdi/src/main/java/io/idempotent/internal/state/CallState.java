@@ -25,7 +25,6 @@ public sealed interface CallState {
      *
      * @param status the kind of HTTP status if the result is an HTTP response, otherwise {@code SUCCESS}
      */
-    @SuppressWarnings("deprecation")
     record Returned(@Nullable Object result, PendingAnswer.Kind status) implements CallState {}
 
     /**
@@ -35,7 +34,6 @@ public sealed interface CallState {
      * @param timedOut whether the exception is a timeout or a cancellation, after which the work may still be running
      * @param rollsBack whether the library rolls back the method's own transaction because of this exception
      */
-    @SuppressWarnings("deprecation")
     record Threw(Throwable failure, FailureType type, PendingAnswer.Kind status, boolean timedOut, boolean rollsBack)
             implements CallState {}
 

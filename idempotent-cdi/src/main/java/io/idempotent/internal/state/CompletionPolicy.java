@@ -49,7 +49,6 @@ import io.idempotent.spi.PendingAnswer;
  * @param isToken whether the key is a one-time token
  * @param onErrorStatus whether a returned error status rolls back
  */
-@SuppressWarnings("deprecation") // The types that connect the two jars are deprecated only for applications.
 public record CompletionPolicy(
         Recovery recovery,
         boolean recordsInTransaction,

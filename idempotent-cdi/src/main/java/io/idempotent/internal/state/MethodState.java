@@ -9,7 +9,6 @@ import org.jspecify.annotations.Nullable;
  * Describes what is known about the application's method itself, as opposed to the call through its interceptors. An
  * interceptor such as {@code @Retry} can run the method several times, or not at all.
  */
-@SuppressWarnings("deprecation") // The types that connect the two jars are deprecated only for applications.
 public sealed interface MethodState {
 
     /** The method has not started, but may still start. */

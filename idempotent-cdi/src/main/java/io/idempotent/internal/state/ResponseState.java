@@ -52,7 +52,6 @@ public sealed interface ResponseState {
      * @param status the kind of the response's status; empty if the request ended without a response
      * @param content the serialized response that duplicates get; empty if there is none to store
      */
-    @SuppressWarnings("deprecation")
     record Response(Optional<PendingAnswer.Kind> status, Optional<Bytes> content) {
         public static final Response NONE = new Response(Optional.empty(), Optional.empty());
 

@@ -90,7 +90,6 @@ public class MonitoringTest {
                 .build();
 
         @Produces
-        @SuppressWarnings("deprecation") // Quarkus uses this registry.
         final io.micrometer.prometheus.PrometheusMeterRegistry micrometer =
                 new io.micrometer.prometheus.PrometheusMeterRegistry(name -> null);
 

@@ -42,7 +42,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** Whole applications that have a table prefix. */
 @Tag("databases")
-@SuppressWarnings("deprecation") // Document numbers are deprecated, but a prefix must separate them.
 class TablePrefixTest {
     private static final Map<String, String> SUPPRESSED =
             Map.of("idempotent.suppress-checks", TablePrefix.SETTING + ":640");

@@ -66,7 +66,6 @@ class CollisionWarningsTest {
     }
 
     @Test
-    @SuppressWarnings("deprecation") // since Java 19
     void localesWithoutALanguageTag_differ() {
         assertThat(Keys.of(new Locale("en_US"))).isNotEqualTo(Keys.of(new Locale("de_DE")));
     }

@@ -27,7 +27,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /** A request whose result cannot be replayed stores its response instead. Java callers never get that response. */
-@SuppressWarnings("deprecation") // These interfaces connect the library's two jars.
 class ResponseInPlaceOfResultTest {
     private static final Type MAP = new TypeLiteral<Map<String, Object>>() {}.getType();
     private static final Map<String, Object> WITH_ENUM = Map.of("day", LocalDate.EPOCH, "due", DayOfWeek.MONDAY);

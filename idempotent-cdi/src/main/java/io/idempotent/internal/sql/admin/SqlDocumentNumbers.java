@@ -100,7 +100,6 @@ public final class SqlDocumentNumbers implements DocumentNumbers {
      * Fetches a new block of numbers from the database, and returns its last number. This object's monitor is not held
      * meanwhile, so a thread that waits for a connection blocks no other thread.
      */
-    @SuppressWarnings("deprecation")
     private long allocateBlock(Digest digest, Optional<String> tenantId, String series) {
         try {
             return last(digest, tenantId, series);

@@ -134,7 +134,6 @@ class PrefixedSchemaTest extends OnDatabase {
     }
 
     @Test
-    @SuppressWarnings("deprecation") // Document numbers are deprecated, but a prefix can hide them.
     void recordsOrNumbersUnderAnotherPrefix_areReported_untilTheyExpire() {
         SqlDatabase old = started("old_", SchemaMode.CREATE);
         SqlDatabase current = started("new_", SchemaMode.CREATE);

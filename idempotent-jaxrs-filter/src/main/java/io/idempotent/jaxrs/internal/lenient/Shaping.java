@@ -35,7 +35,6 @@ record Shaping(boolean dependsOnMethod, List<ThreadLocal<?>> threadLocals, List<
      * @param layers the classes of the filters, interceptors and dynamic features
      * @param writers the classes of the message body writers and context resolvers
      */
-    @SuppressWarnings("deprecation")
     static Shaping of(Method method, Class<?> type, Stream<Class<?>> layers, Stream<Class<?>> writers) {
         Attempts code = CDI.current().select(Attempts.class).get();
         Function<Class<?>, Stream<String>> stateOf =
@@ -63,7 +62,6 @@ record Shaping(boolean dependsOnMethod, List<ThreadLocal<?>> threadLocals, List<
      * Returns whether a filter or interceptor may influence the response body. The result is false only if its class
      * file shows that it uses neither the response's entity nor the entity's writer, as with a CORS filter.
      */
-    @SuppressWarnings("deprecation")
     private static boolean mayShape(Class<?> layer, Attempts code) {
         Set<Attempts.Member> used = code.usedBy(layer, any -> true);
         return used.isEmpty()

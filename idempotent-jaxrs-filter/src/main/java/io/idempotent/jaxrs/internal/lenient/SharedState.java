@@ -31,7 +31,6 @@ import io.idempotent.spi.Attempts;
  * Finds the thread-locals, request-scoped beans and request properties that a provider or a resource method uses. Calls
  * through a bean's interface are followed into the bean's class. Each piece of state is identified by a string.
  */
-@SuppressWarnings("deprecation") // The types that connect the two jars are deprecated only for applications.
 final class SharedState {
     private static final Set<String> REQUEST_PROPERTIES =
             Set.of("getProperty", "setProperty", "getAttribute", "setAttribute");

@@ -37,7 +37,6 @@ public record DocumentedMethod(String verb, String template, KeyType type, Optio
                 .orElse(List.of());
     }
 
-    @SuppressWarnings("deprecation")
     private static Optional<DocumentedMethod> of(Method method, Class<?> resourceClass, String path) {
         Resource resource = Resource.of(method, resourceClass);
         return resource.unsafeHttpMethod()

@@ -33,7 +33,6 @@ public final class Resteasy {
      * idempotent methods.
      */
     @Workaround(product = "RESTEasy", versions = "6.2", test = "FilterOrderTest#annotationOfOneMethod_isForItAlone")
-    @SuppressWarnings("deprecation")
     public static Class<?> resourceClass(Class<?> reported) {
         if (!reported.isInterface()) {
             return reported;

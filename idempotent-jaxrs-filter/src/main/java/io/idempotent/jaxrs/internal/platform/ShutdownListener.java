@@ -26,7 +26,6 @@ import org.jspecify.annotations.Nullable;
  * {@code ApplicationEventListener}. Thread-safe.
  */
 @Workaround(product = "Jersey", versions = "3.1", test = "ShutdownIT#glassFish")
-@SuppressWarnings("deprecation") // The types that connect the two jars are deprecated only for applications.
 public final class ShutdownListener {
     private static final String PROPERTY = "io.idempotent.jaxrs.running";
     private static final String SERVER = "org.glassfish.jersey.server.";
@@ -39,7 +38,7 @@ public final class ShutdownListener {
      * The bean that tracks the running requests. The field is null until the first request looks the bean up, because
      * CDI may start after Jersey. It is empty if the module does not have the library's beans.
      */
-    @SuppressWarnings({"deprecation", "NullableOptional"})
+    @SuppressWarnings("NullableOptional")
     private volatile @Nullable Optional<RunningRequests> requests;
 
     private ShutdownListener(ClassLoader jersey) throws ReflectiveOperationException {

@@ -86,7 +86,6 @@ public final class ProblemDocument {
                 .build();
     }
 
-    @SuppressWarnings("deprecation") // The token rate limit's delay is available only from repeatAfter().
     static Rejection rejection(IdempotencyException rejected) {
         Refusal refusal = rejected.refusal();
         return new Rejection(

@@ -23,7 +23,6 @@ import io.idempotent.spi.Attempts;
  * Follows the calls from selected methods of a class through the application's class files, in any package. It collects
  * the fields that this code uses, its calls into the platform, and the calls that cannot be followed.
  */
-@SuppressWarnings("deprecation") // The types that connect the two jars are deprecated only for applications.
 final class CallGraph {
     private static final int MOST_METHODS = 2000;
 

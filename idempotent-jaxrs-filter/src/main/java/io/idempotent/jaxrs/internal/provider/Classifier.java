@@ -25,7 +25,6 @@ import io.idempotent.spi.Attempts;
  * the results. It logs a warning for each opaque provider: one that may hide less data from the client in a replay,
  * because the resource method does not run. Thread-safe.
  */
-@SuppressWarnings("deprecation") // The types that connect the two jars are deprecated only for applications.
 public final class Classifier {
     private final Attempts attempts;
 

@@ -13,7 +13,6 @@ import io.idempotent.spi.Attempts;
  * Derives from a {@link CallGraph} what the code of a provider or serializer can do. Any call that is not listed as
  * harmless is assumed to be unsafe.
  */
-@SuppressWarnings("deprecation") // The types that connect the two jars are deprecated only for applications.
 record ProviderCode(CallGraph code) {
     /**
      * Matches the context types through which a provider reaches the response. The unescaped dots in this and the

@@ -26,7 +26,6 @@ public final class Operators {
      * @return the operator's name
      * @throws NotFoundException if no role is configured, or the caller does not have the role
      */
-    @SuppressWarnings("deprecation")
     public static String require(@Nullable SecurityContext caller) {
         return CDI.current()
                 .select(Attempts.class)

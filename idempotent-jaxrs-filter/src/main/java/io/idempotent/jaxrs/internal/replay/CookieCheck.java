@@ -16,7 +16,6 @@ import io.idempotent.spi.Binding;
  * Warns with IDEMPOTENT-485 if a resource method sets a cookie. Cookies are never stored, so a replay of the response
  * lacks the cookie. The warning is logged once for each method. Thread-safe.
  */
-@SuppressWarnings("deprecation") // The types that connect the two jars are deprecated only for applications.
 final class CookieCheck {
     private final Resource resource;
 

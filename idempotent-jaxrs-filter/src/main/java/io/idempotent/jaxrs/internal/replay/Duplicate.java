@@ -26,7 +26,6 @@ final class Duplicate {
     private final RequestFacts facts;
     private final ReplayPolicy policy;
 
-    @SuppressWarnings("deprecation")
     private final Beginning stored;
 
     private final StoredOutcome outcome;
@@ -53,7 +52,6 @@ final class Duplicate {
      * @param onResponse receives the function that creates the {@link ResponseHooks} when the replay reaches the
      *     response filters
      */
-    @SuppressWarnings("deprecation")
     Duplicate(
             RequestFacts facts,
             Beginning stored,

@@ -36,7 +36,6 @@ import org.jspecify.annotations.Nullable;
  * The candidates are the method's declared type, the types that the method has returned on this node, and the types
  * that its code mentions. Thread-safe.
  */
-@SuppressWarnings("deprecation") // The types that connect the two jars are deprecated only for applications.
 final class EntityRestorer {
     /** The entity types that are known on this node, by the digest of their name. */
     private final Map<String, Type> types = new ConcurrentHashMap<>();

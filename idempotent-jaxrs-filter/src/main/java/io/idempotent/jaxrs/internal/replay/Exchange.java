@@ -20,7 +20,6 @@ import org.jspecify.annotations.Nullable;
  * If the key was used before, {@link Duplicate} replays the stored response. In both cases, this class holds the
  * {@link ResponseHooks}, the callbacks that run while the response passes the application's filters and writers.
  */
-@SuppressWarnings("deprecation") // The types that connect the two jars are deprecated only for applications.
 public final class Exchange implements ServedRequest {
     private final RequestFacts facts;
     private final FirstRequest first;

@@ -156,7 +156,6 @@ final class FirstRequest {
      * Returns the callbacks that copy the response while it is sent, and then report the copy to the attempt so that it
      * can be stored. Returns empty if no copy is needed, because the stored result is enough for a replay.
      */
-    @SuppressWarnings("deprecation")
     Optional<ResponseHooks> observe(ContainerResponseContext response, PendingAnswer pending) {
         Ending seen = ending;
         boolean isSeen = seen != null || draft.isPresent();
@@ -202,7 +201,6 @@ final class FirstRequest {
         return Optional.of(copier);
     }
 
-    @SuppressWarnings("deprecation")
     private PendingAnswer.Kind kind(int status) {
         return facts.renderer().statuses().kind(status, facts.operation().replayStatuses());
     }

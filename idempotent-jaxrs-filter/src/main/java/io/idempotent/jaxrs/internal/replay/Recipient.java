@@ -25,7 +25,6 @@ import io.idempotent.spi.Attempts;
  * @param client the tag that tells anonymous callers apart by their query and most of their headers
  * @param exact the tag that tells anonymous callers apart by their path, their query and all their headers
  */
-@SuppressWarnings("deprecation") // The types that connect the two jars are deprecated only for applications.
 record Recipient(String principal, String client, String exact) {
     /**
      * Matches the names of headers that change between retries or negotiate the format. Unless

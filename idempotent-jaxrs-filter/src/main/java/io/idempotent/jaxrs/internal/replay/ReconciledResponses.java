@@ -23,7 +23,6 @@ import org.jspecify.annotations.Nullable;
  * array.
  */
 @ApplicationScoped
-@SuppressWarnings("deprecation") // The types that connect the two jars are deprecated only for applications.
 public class ReconciledResponses implements AnswerFormat {
     private final AnswerFormat format = new ResultRenderer(
             entity -> List.of(Resource.usual(entity)),

@@ -72,7 +72,6 @@ final class Replay implements ResponseHooks {
      * @param writing the runtime's means of serializing entities; empty if they are not available
      * @throws IdempotencyException if the filters need the entity as an object and it cannot be restored
      */
-    @SuppressWarnings("deprecation")
     Replay(
             KeyedOperation operation,
             Optional<StoredResponse> stored,

@@ -14,7 +14,6 @@ import io.idempotent.spi.KeyedOperation;
 import org.jspecify.annotations.Nullable;
 
 /** Holds what is known of a request before its method runs. It is created in a request filter, and read on any thread. */
-@SuppressWarnings("deprecation") // The types that connect the two jars are deprecated only for applications.
 final class RequestFacts {
     private final ContainerRequestContext request;
 

@@ -21,7 +21,6 @@ import org.jspecify.annotations.Nullable;
  * {@link AnswerFormat} delegates to the request's {@link FirstRequest}, {@link ResultRenderer} and
  * {@link ResponsePath}.
  */
-@SuppressWarnings("deprecation") // The types that connect the two jars are deprecated only for applications.
 record RequestFormat(FirstRequest first, ResultRenderer renderer, ResponsePath path) implements AnswerFormat {
     @Override
     public boolean awaitsResponse(@Nullable Object outcome) {

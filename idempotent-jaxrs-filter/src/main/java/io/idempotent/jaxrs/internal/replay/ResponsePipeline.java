@@ -44,7 +44,6 @@ import org.jspecify.annotations.Nullable;
  * {@link Exchange}, which is stored as a request property. A request-scoped bean would not work, because that scope is
  * not active if another thread sends the response. Thread-safe.
  */
-@SuppressWarnings("deprecation") // The types that connect the two jars are deprecated only for applications.
 public final class ResponsePipeline {
     /** The name of the request property that holds the {@link Exchange}. */
     public static final String PROPERTY = "io.idempotent.jaxrs.answer";

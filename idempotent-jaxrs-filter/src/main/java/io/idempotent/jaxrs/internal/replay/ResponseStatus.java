@@ -43,7 +43,6 @@ public enum ResponseStatus {
      * @param isOutcome whether the response comes from the method's result or from an exception that is configured for
      *     replay; only then is an ordinary 4xx response stored
      */
-    @SuppressWarnings("deprecation")
     static boolean isStored(PendingAnswer.Kind kind, boolean isOutcome) {
         return kind == PendingAnswer.Kind.SUCCESS
                 || kind == PendingAnswer.Kind.LISTED
@@ -56,7 +55,6 @@ public enum ResponseStatus {
      * {@code UNAVAILABLE}: the call may have taken effect, and the operation's reconciler, if it has one, must find out
      * whether it did.
      */
-    @SuppressWarnings("deprecation")
     PendingAnswer.Kind kind(int status, Set<Integer> replayStatuses) {
         if (this == OF_TOKEN && status >= 400) {
             return status >= 500 ? PendingAnswer.Kind.UNAVAILABLE : PendingAnswer.Kind.NOT_DONE;

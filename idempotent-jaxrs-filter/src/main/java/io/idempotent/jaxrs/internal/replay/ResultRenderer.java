@@ -36,7 +36,6 @@ import org.jspecify.annotations.Nullable;
  * @param statuses decides what a status means for the request's key
  * @param isEmptyCertain whether the runtime is certain to send 204 if the method has no result
  */
-@SuppressWarnings("deprecation") // The types that connect the two jars are deprecated only for applications.
 record ResultRenderer(
         Function<StoredResponse.Entity, List<MediaType>> types,
         Optional<Writing> writing,

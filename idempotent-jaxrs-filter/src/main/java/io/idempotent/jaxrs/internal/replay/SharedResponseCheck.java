@@ -22,7 +22,6 @@ import io.idempotent.spi.Binding;
  * Warns with IDEMPOTENT-300 if one user can get a response that was built for another user. That can happen if the key
  * comes from the method's arguments, because different users who send the same arguments then reach the same record.
  */
-@SuppressWarnings("deprecation") // The types that connect the two jars are deprecated only for applications.
 public final class SharedResponseCheck {
     private final Resource resource;
 

@@ -13,7 +13,6 @@ sealed interface StoredOutcome {
 
     record Thrown(Exception value) implements StoredOutcome {}
 
-    @SuppressWarnings("deprecation")
     static StoredOutcome of(Beginning stored) {
         try {
             return new Result(stored.method().call());

@@ -13,7 +13,6 @@ import io.idempotent.spi.HttpSettings;
  *     {@code keyHeader}, because webhook senders do not quote their ids
  */
 public record KeySource(String header, boolean needsQuotes) {
-    @SuppressWarnings("deprecation")
     public static KeySource of(Resource resource, HttpSettings settings) {
         return Binding.keyHeader(resource.method(), resource.type())
                 .map(own -> new KeySource(own, false))

@@ -35,7 +35,6 @@ import io.idempotent.spi.KeyedOperation;
  * operation name if the key is a token, the HTTP method, the raw path, the raw query and the media type. They are
  * followed by the body as the client sent it. This format must never change.
  */
-@SuppressWarnings("deprecation") // The types that connect the two jars are deprecated only for applications.
 final class OlderFingerprints implements EarlierFingerprints {
     private final ContainerRequestContext request;
     private final KeyedOperation operation;

@@ -49,7 +49,6 @@ final class RequestFingerprint {
      * Collects the parts of the request's fingerprint. The result is empty if the body exceeds the size limit after
      * decompression.
      */
-    @SuppressWarnings("deprecation")
     static Optional<RequestFingerprint> of(
             ContainerRequestContext request, KeyedOperation operation, RequestContent content, SpooledBody body)
             throws IOException {

@@ -28,7 +28,6 @@ import io.idempotent.spi.KeyedRequest;
 
 /** Reads the key, the caller and the fingerprint of an idempotent request. It does not look up the key in a store. */
 @ApplicationScoped
-@SuppressWarnings("deprecation") // The types that connect the two jars are deprecated only for applications.
 public class RequestReader {
     private final Optional<Attempts> attempts;
 

@@ -52,7 +52,6 @@ public class Tokens {
     }
 
     @Inject
-    @SuppressWarnings("deprecation")
     public Tokens(Attempts attempts, Instance<TenantResolver> tenants) {
         HttpSettings settings = attempts.settings();
         this.sources = Optional.of(new Sources(
@@ -62,7 +61,6 @@ public class Tokens {
                 new TokenRate(settings.tokensPerMinute(), settings.tokenCallers(), System::nanoTime)));
     }
 
-    @SuppressWarnings("deprecation")
     private record Sources(
             HttpSettings settings, Attempts attempts, Optional<TenantResolver> tenants, TokenRate rate) {}
 
