@@ -92,7 +92,7 @@ class ArchitectureTest {
             List.of("state"),
             List.of("store"),
             List.of("key", "result"),
-            List.of("background"),
+            List.of("background", "bridge"),
             List.of("platform"),
             List.of("settings"),
             List.of("types"));

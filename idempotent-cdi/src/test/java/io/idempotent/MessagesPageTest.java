@@ -88,7 +88,7 @@ class MessagesPageTest {
 
     @Test
     void code_usesEachMessageOfTheCatalogue_andNoOther() {
-        Stream<String> named = found(Pattern.compile("\\bMessage\\.([A-Z_]+)\\b"), CODE)
+        Stream<String> named = found(Pattern.compile("\\bMessage\\.([A-Z_]+)\\b"), CODE + HTTP_CODE)
                 .map(name -> Message.valueOf(name).number());
 
         assertThat(found(NUMBER, CODE)).isEmpty();

@@ -10,10 +10,10 @@ import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.container.ContainerRequestFilter;
 import jakarta.ws.rs.core.Response;
 
+import io.idempotent.internal.bridge.Bridge;
 import io.idempotent.jaxrs.internal.replay.Resource;
 import io.idempotent.jaxrs.internal.replay.ResponsePipeline;
 import io.idempotent.jaxrs.internal.replay.ResponseStatus;
-import io.idempotent.spi.Attempts;
 import io.idempotent.spi.KeyedOperation;
 import io.idempotent.spi.PendingAnswer;
 import org.jspecify.annotations.Nullable;
@@ -50,10 +50,10 @@ final class ArgumentKeyFilter implements ContainerRequestFilter {
         Beans known = beans;
         if (known == null) {
             Resource resource = pipeline.resource();
-            Attempts attempts = CDI.current().select(Attempts.class).get();
+            Bridge bridge = CDI.current().select(Bridge.class).get();
             known = new Beans(
-                    attempts.findStoringResults(resource.method(), resource.type()),
-                    resource.mayReturnResponse() ? attempts.find(resource.method(), resource.type()) : Optional.empty(),
+                    bridge.findStoringResults(resource.method(), resource.type()),
+                    resource.mayReturnResponse() ? bridge.find(resource.method(), resource.type()) : Optional.empty(),
                     CDI.current().select(CurrentRequest.class).get());
             beans = known;
         }

@@ -10,8 +10,8 @@ import jakarta.ws.rs.container.ContainerRequestFilter;
 import jakarta.ws.rs.core.FeatureContext;
 import jakarta.ws.rs.core.SecurityContext;
 
+import io.idempotent.internal.bridge.Bridge;
 import io.idempotent.jaxrs.internal.replay.ResponsePipeline;
-import io.idempotent.spi.Attempts;
 
 /**
  * Passes the request's {@link SecurityContext} to the idempotent calls that have {@code includePrincipal}. Every resource
@@ -20,15 +20,15 @@ import io.idempotent.spi.Attempts;
  */
 @Priority(ResponsePipeline.INNERMOST - 3)
 final class CallerFilter implements ContainerRequestFilter {
-    private final Attempts attempts;
+    private final Bridge bridge;
 
-    private CallerFilter(Attempts attempts) {
-        this.attempts = attempts;
+    private CallerFilter(Bridge bridge) {
+        this.bridge = bridge;
     }
 
-    static void register(Attempts attempts, FeatureContext context) {
+    static void register(Bridge bridge, FeatureContext context) {
         if (!context.getConfiguration().isRegistered(CallerFilter.class)) {
-            context.register(new CallerFilter(attempts));
+            context.register(new CallerFilter(bridge));
         }
     }
 
@@ -36,6 +36,6 @@ final class CallerFilter implements ContainerRequestFilter {
     public void filter(ContainerRequestContext request) {
         // The principal is read only on demand, because a server may authenticate lazily, and block for that.
         Optional<SecurityContext> security = Optional.ofNullable(request.getSecurityContext());
-        attempts.identifyCaller(() -> security.map(SecurityContext::getUserPrincipal));
+        bridge.identifyCaller(() -> security.map(SecurityContext::getUserPrincipal));
     }
 }

@@ -17,9 +17,9 @@ import jakarta.ws.rs.ext.Provider;
 
 import io.idempotent.IdempotencyException;
 import io.idempotent.InDoubtException;
+import io.idempotent.internal.bridge.Bridge;
 import io.idempotent.jaxrs.internal.problem.ProblemDocument;
 import io.idempotent.jaxrs.internal.problem.Rejections;
-import io.idempotent.spi.Attempts;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,15 +61,10 @@ public class IdempotencyExceptionMapper implements ExceptionMapper<IdempotencyEx
      * behind a proxy does not know its public host name.
      */
     private String problemBase() {
-        return CDI.current()
-                .select(Attempts.class)
-                .get()
-                .settings()
-                .problemBase()
-                .orElseGet(() -> {
-                    UriInfo present = address;
-                    return (present == null ? "/" : present.getBaseUri().getRawPath()) + ProblemDocument.PATH;
-                });
+        return CDI.current().select(Bridge.class).get().settings().problemBase().orElseGet(() -> {
+            UriInfo present = address;
+            return (present == null ? "/" : present.getBaseUri().getRawPath()) + ProblemDocument.PATH;
+        });
     }
 
     /**

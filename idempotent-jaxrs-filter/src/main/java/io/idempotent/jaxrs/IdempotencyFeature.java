@@ -17,6 +17,7 @@ import jakarta.ws.rs.core.FeatureContext;
 import jakarta.ws.rs.ext.Provider;
 import jakarta.ws.rs.ext.Providers;
 
+import io.idempotent.internal.bridge.Bridge;
 import io.idempotent.jaxrs.internal.platform.Resteasy;
 import io.idempotent.jaxrs.internal.platform.TransactionMappers;
 import io.idempotent.jaxrs.internal.provider.Classifier;
@@ -28,7 +29,6 @@ import io.idempotent.jaxrs.internal.request.ComparisonCheck;
 import io.idempotent.jaxrs.internal.request.ComparisonRules;
 import io.idempotent.jaxrs.internal.request.KeySource;
 import io.idempotent.jaxrs.internal.request.RequestBody;
-import io.idempotent.spi.Attempts;
 import io.idempotent.spi.Binding;
 import io.idempotent.spi.HttpSettings;
 import org.jspecify.annotations.Nullable;
@@ -67,27 +67,27 @@ public class IdempotencyFeature implements DynamicFeature {
             TransactionMappers.checkReplaced(context, application);
         }
         Resource resource = Resource.of(info.getResourceMethod(), Resteasy.resourceClass(info.getResourceClass()));
-        visibleAttempts().ifPresent(attempts -> {
-            CallerFilter.register(attempts, context);
-            RollbackFilters.register(resource, attempts, context);
+        visibleBridge().ifPresent(bridge -> {
+            CallerFilter.register(bridge, context);
+            RollbackFilters.register(resource, bridge, context);
         });
         EventLoopFilters.register(resource, context);
         RunningRequestFilter.register(resource, context);
         ComparisonCheck check =
-                new ComparisonCheck(resource, (id, text) -> attempts().warn(id, resource.method(), text));
+                new ComparisonCheck(resource, (message, text) -> bridge().warn(message, resource.method(), text));
         if (Binding.inRequest(resource.method(), resource.type()).isPresent()) {
             withRequestKey(resource, check, context);
         } else {
             check.warnIfAnnotated();
             if (Binding.find(resource.method(), resource.type()).isPresent()) {
-                new SharedResponseCheck(resource, attempts()).atDeployment();
+                new SharedResponseCheck(resource, bridge()).atDeployment();
                 context.register(new ArgumentKeyFilter(registeredPipeline(resource, context)));
             }
         }
     }
 
     private void withRequestKey(Resource resource, ComparisonCheck check, FeatureContext context) {
-        HttpSettings settings = attempts().settings();
+        HttpSettings settings = bridge().settings();
         KeySource source = KeySource.of(resource, settings);
         ComparisonRules rules = ComparisonRules.of(resource);
         check.withRequestKey(rules, source.header());
@@ -100,29 +100,29 @@ public class IdempotencyFeature implements DynamicFeature {
     }
 
     private ResponsePipeline registeredPipeline(Resource resource, FeatureContext context) {
-        Classifier shared = Objects.requireNonNullElseGet(classifier, () -> new Classifier(attempts()));
+        Classifier shared = Objects.requireNonNullElseGet(classifier, () -> new Classifier(bridge()));
         classifier = shared;
         ResponsePipeline pipeline = new ResponsePipeline(
-                resource, attempts(), shared, Resteasy.providers(context, providers), context.getConfiguration());
+                resource, bridge(), shared, Resteasy.providers(context, providers), context.getConfiguration());
         pipeline.register(context, configuration);
         return pipeline;
     }
 
-    private static Attempts attempts() {
-        return CDI.current().select(Attempts.class).get();
+    private static Bridge bridge() {
+        return CDI.current().select(Bridge.class).get();
     }
 
     /**
      * Returns empty for a module that has no CDI, and only sees the library because both are in one EAR. Such a module
      * makes no idempotent calls, so it needs no filters.
      */
-    private static Optional<Attempts> visibleAttempts() {
-        Instance<Attempts> attempts;
+    private static Optional<Bridge> visibleBridge() {
+        Instance<Bridge> bridge;
         try {
-            attempts = CDI.current().select(Attempts.class);
+            bridge = CDI.current().select(Bridge.class);
         } catch (IllegalStateException noContainer) {
             return Optional.empty();
         }
-        return attempts.isResolvable() ? Optional.of(attempts.get()) : Optional.empty();
+        return bridge.isResolvable() ? Optional.of(bridge.get()) : Optional.empty();
     }
 }

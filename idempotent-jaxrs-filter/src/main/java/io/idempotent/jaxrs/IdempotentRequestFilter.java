@@ -12,6 +12,7 @@ import jakarta.ws.rs.container.ContainerRequestFilter;
 import jakarta.ws.rs.core.Response;
 
 import io.idempotent.KeyType;
+import io.idempotent.internal.bridge.Bridge;
 import io.idempotent.jaxrs.internal.platform.EventLoopRequest;
 import io.idempotent.jaxrs.internal.problem.Rejections;
 import io.idempotent.jaxrs.internal.replay.Exchange;
@@ -23,7 +24,6 @@ import io.idempotent.jaxrs.internal.request.KeySource;
 import io.idempotent.jaxrs.internal.request.MalformedBodyException;
 import io.idempotent.jaxrs.internal.request.RequestReader;
 import io.idempotent.jaxrs.internal.request.SpooledBody;
-import io.idempotent.spi.Attempts;
 import io.idempotent.spi.Beginning;
 import io.idempotent.spi.KeyedOperation;
 import org.jspecify.annotations.Nullable;
@@ -59,7 +59,7 @@ final class IdempotentRequestFilter implements ContainerRequestFilter {
         static Beans of(Resource resource) {
             CDI<Object> known = CDI.current();
             return new Beans(
-                    known.select(Attempts.class).get().find(resource.method(), resource.type()),
+                    known.select(Bridge.class).get().find(resource.method(), resource.type()),
                     known.select(RequestReader.class).get(),
                     known.select(CurrentRequest.class).get());
         }

@@ -17,11 +17,11 @@ import jakarta.enterprise.inject.spi.CDI;
 
 import io.idempotent.KeyType;
 import io.idempotent.Refusal;
+import io.idempotent.internal.bridge.Bridge;
 import io.idempotent.jaxrs.internal.log.Warnings;
 import io.idempotent.jaxrs.internal.openapi.DocumentedMethod;
 import io.idempotent.jaxrs.internal.platform.ForeignThreads;
 import io.idempotent.spi.ArchiveContents;
-import io.idempotent.spi.Attempts;
 import io.idempotent.spi.HttpSettings;
 import org.eclipse.microprofile.openapi.OASFactory;
 import org.eclipse.microprofile.openapi.OASFilter;
@@ -95,13 +95,13 @@ public class OpenApiFilter implements OASFilter {
                 return;
             }
         }
-        Attempts attempts;
+        Bridge bridge;
         try {
-            attempts = CDI.current().select(Attempts.class).get();
+            bridge = CDI.current().select(Bridge.class).get();
         } catch (IllegalStateException tooEarly) {
             return;
         }
-        attempts.guardedClasses().forEach(type -> document(document, type, attempts.settings()));
+        bridge.guardedClasses().forEach(type -> document(document, type, bridge.settings()));
     }
 
     private static void document(OpenAPI document, Class<?> type, HttpSettings settings) {

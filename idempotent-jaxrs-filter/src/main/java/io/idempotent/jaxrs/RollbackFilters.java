@@ -10,10 +10,10 @@ import jakarta.ws.rs.container.ContainerResponseFilter;
 import jakarta.ws.rs.core.FeatureContext;
 import jakarta.ws.rs.core.Response;
 
+import io.idempotent.internal.bridge.Bridge;
 import io.idempotent.jaxrs.internal.provider.LeavesEntity;
 import io.idempotent.jaxrs.internal.replay.Resource;
 import io.idempotent.jaxrs.internal.replay.ResponsePipeline;
-import io.idempotent.spi.Attempts;
 
 /**
  * Prevents a transactional resource method from responding with a success although an idempotent call inside it has
@@ -30,10 +30,10 @@ final class RollbackFilters {
 
     private RollbackFilters() {}
 
-    static void register(Resource resource, Attempts attempts, FeatureContext context) {
-        if (attempts.isTransactional(resource.method(), resource.type())
+    static void register(Resource resource, Bridge bridge, FeatureContext context) {
+        if (bridge.isTransactional(resource.method(), resource.type())
                 && !context.getConfiguration().isRegistered(BeforeMethod.class)) {
-            context.register(new BeforeMethod(attempts));
+            context.register(new BeforeMethod(bridge));
             context.register(new AfterMethod());
         }
     }
@@ -44,15 +44,15 @@ final class RollbackFilters {
      */
     @Priority(ResponsePipeline.INNERMOST - 2)
     private static final class BeforeMethod implements ContainerRequestFilter {
-        private final Attempts attempts;
+        private final Bridge bridge;
 
-        BeforeMethod(Attempts attempts) {
-            this.attempts = attempts;
+        BeforeMethod(Bridge bridge) {
+            this.bridge = bridge;
         }
 
         @Override
         public void filter(ContainerRequestContext request) {
-            request.setProperty(PROPERTY, attempts.watchTransaction());
+            request.setProperty(PROPERTY, bridge.watchTransaction());
         }
     }
 

@@ -14,6 +14,7 @@ import jakarta.ws.rs.core.FeatureContext;
 import jakarta.ws.rs.ext.WriterInterceptor;
 import jakarta.ws.rs.ext.WriterInterceptorContext;
 
+import io.idempotent.internal.settings.Message;
 import io.idempotent.jaxrs.internal.log.Warnings;
 import io.idempotent.jaxrs.internal.platform.DirectWriters;
 import io.idempotent.jaxrs.internal.platform.ShutdownListener;
@@ -76,7 +77,7 @@ final class RunningRequestFilter implements ContainerRequestFilter {
     private void warnIfListenerIsMissing(ContainerRequestContext request) {
         if (ShutdownListener.isMissing(request)) {
             Warnings.log(
-                    "IDEMPOTENT-610",
+                    Message.SHUTDOWN_CANNOT_WAIT.id(),
                     name,
                     "a shutdown cannot wait for HTTP requests, because JAX-RS has not loaded the library's feature. A call"
                             + " that runs then may roll back. Remove the property jakarta.ws.rs.loadServices=false",

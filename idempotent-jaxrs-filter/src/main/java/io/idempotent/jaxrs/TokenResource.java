@@ -18,9 +18,9 @@ import jakarta.ws.rs.core.SecurityContext;
 
 import io.idempotent.IdempotencyException;
 import io.idempotent.Refusal;
+import io.idempotent.internal.bridge.Bridge;
 import io.idempotent.jaxrs.internal.problem.ProblemDocument;
 import io.idempotent.jaxrs.internal.token.Tokens;
-import io.idempotent.spi.Attempts;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,7 +60,7 @@ public class TokenResource {
         }
         Optional<Principal> authenticated = Optional.ofNullable(security).map(SecurityContext::getUserPrincipal);
         Optional<String> named = Optional.ofNullable(operation).filter(name -> !name.isBlank());
-        String caller = CDI.current().select(Attempts.class).get().sender(named.orElse(NAME), authenticated);
+        String caller = CDI.current().select(Bridge.class).get().sender(named.orElse(NAME), authenticated);
         Tokens tokens = CDI.current().select(Tokens.class).get();
         String token = tokens.mint(caller, named);
         return Response.status(Response.Status.CREATED)

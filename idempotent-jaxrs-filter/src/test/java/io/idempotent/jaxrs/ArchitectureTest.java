@@ -26,8 +26,11 @@ import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
+import io.idempotent.internal.settings.Message;
 import io.idempotent.jaxrs.internal.platform.EarRoot;
 
+import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.equivalentTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
@@ -36,7 +39,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** What the HTTP module may use of the other jar: what any application or module may, and no more. */
+/** What the HTTP module may use of the other jar: its API, the bridge and the messages. */
 @AnalyzeClasses(packages = "io.idempotent.jaxrs", importOptions = ImportOption.DoNotIncludeTests.class)
 @ArchTag("one-runtime")
 class ArchitectureTest {
@@ -50,11 +53,23 @@ class ArchitectureTest {
             .because("what applications import is in the first, and the rest may change any day");
 
     @ArchTest
-    static final ArchRule nothing_internal_is_used = noClasses()
+    static final ArchRule nothing_internal_is_used_but_the_bridge_and_the_messages = noClasses()
+            .should()
+            .dependOnClassesThat(resideInAPackage("io.idempotent.internal..")
+                    .and(not(resideInAPackage("io.idempotent.internal.bridge")))
+                    .and(not(equivalentTo(Message.class))))
+            .because("one package shows what connects the two jars");
+
+    @ArchTest
+    static final ArchRule the_client_side_uses_nothing_internal = noClasses()
+            .that()
+            .resideInAnyPackage("..internal.client", "..internal.log")
+            .or()
+            .haveNameMatching(".*[.]OutgoingKey.*")
             .should()
             .dependOnClassesThat()
             .resideInAPackage("io.idempotent.internal..")
-            .because("internal packages may change any day");
+            .because("a client may run without the core jar");
 
     @ArchTest
     static final ArchRule arrows_between_rooms_run_one_way =

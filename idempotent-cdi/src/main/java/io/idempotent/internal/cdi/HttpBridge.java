@@ -19,6 +19,7 @@ import jakarta.inject.Inject;
 import io.idempotent.Durability;
 import io.idempotent.KeyType;
 import io.idempotent.internal.attempt.JoinedCalls;
+import io.idempotent.internal.bridge.Bridge;
 import io.idempotent.internal.call.RequestAttempt;
 import io.idempotent.internal.deployment.BeanMethod;
 import io.idempotent.internal.deployment.ReachedCode;
@@ -39,11 +40,11 @@ import io.idempotent.spi.ServedRequest;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Implements {@link Attempts}, through which the HTTP module finds the operation of a resource method and begins the
+ * Implements {@link Bridge}, through which the HTTP module finds the operation of a resource method and begins the
  * attempt of a request.
  */
 @ApplicationScoped
-public class HttpBridge implements Attempts {
+public class HttpBridge implements Bridge {
     private final IdempotencyRuntime runtime;
     private final RequestState state;
     private volatile @Nullable HttpSettings settings;
@@ -102,7 +103,7 @@ public class HttpBridge implements Attempts {
         try {
             return state.collectJoinedCalls(runtime.settings().rejectsSuccessAfterRollback())::beforeSuccess;
         } catch (ContextNotActiveException noRequestScope) {
-            return Attempts.super.watchTransaction();
+            return Bridge.super.watchTransaction();
         }
     }
 
@@ -194,15 +195,20 @@ public class HttpBridge implements Attempts {
     }
 
     @Override
-    public void warn(String id, Method method, String text) {
+    public void warn(Message message, Method method, String text) {
         Findings known = findings;
         if (known == null) {
             known = new Findings(runtime.settings());
             findings = known;
         }
+        known.warn(new Problem(message, Problem.place(method), text));
+    }
+
+    /** Serves the HTTP jars up to release 1.2.0, which name a message by its number. */
+    @Override
+    public void warn(String id, Method method, String text) {
         Message.numbered(id)
-                .map(message -> new Problem(message, Problem.place(method), text))
-                .ifPresentOrElse(known::warn, () -> Attempts.super.warn(id, method, text));
+                .ifPresentOrElse(message -> warn(message, method, text), () -> Bridge.super.warn(id, method, text));
     }
 
     @Override

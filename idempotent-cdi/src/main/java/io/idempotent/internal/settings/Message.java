@@ -11,8 +11,8 @@ import static io.idempotent.internal.settings.Message.Severity.WARNING;
 
 /**
  * Lists the numbered warnings and errors of this jar and of the library's HTTP jar, grouped like the sections of
- * {@code docs/messages.md}. A number is never given to another message. The HTTP jar refers to its messages by number
- * instead of using this enum, because a REST client can use that jar without this one.
+ * {@code docs/messages.md}. A number is never given to another message. Code in the HTTP jar that can run without this
+ * jar, such as a REST client's, spells out the number instead of using this enum.
  */
 public enum Message {
     // These messages are about the declaration of an idempotent method.
@@ -296,6 +296,11 @@ public enum Message {
     /** Returns the digits that follow {@code IDEMPOTENT-}. */
     public String number() {
         return number;
+    }
+
+    /** Returns the number with its prefix, as it appears in the log. */
+    public String id() {
+        return "IDEMPOTENT-" + number;
     }
 
     public Severity severity() {

@@ -53,6 +53,6 @@ public record Problem(Message message, String place, String text) {
 
     @Override
     public String toString() {
-        return "IDEMPOTENT-" + id() + " " + place + ": " + text;
+        return message.id() + " " + place + ": " + text;
     }
 }

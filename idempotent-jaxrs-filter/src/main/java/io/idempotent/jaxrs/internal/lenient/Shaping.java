@@ -15,6 +15,7 @@ import jakarta.enterprise.inject.spi.CDI;
 import jakarta.ws.rs.container.DynamicFeature;
 import jakarta.ws.rs.ext.WriterInterceptor;
 
+import io.idempotent.internal.bridge.Bridge;
 import io.idempotent.jaxrs.internal.platform.Runtimes;
 import io.idempotent.spi.Attempts;
 
@@ -36,7 +37,7 @@ record Shaping(boolean dependsOnMethod, List<ThreadLocal<?>> threadLocals, List<
      * @param writers the classes of the message body writers and context resolvers
      */
     static Shaping of(Method method, Class<?> type, Stream<Class<?>> layers, Stream<Class<?>> writers) {
-        Attempts code = CDI.current().select(Attempts.class).get();
+        Bridge code = CDI.current().select(Bridge.class).get();
         Function<Class<?>, Stream<String>> stateOf =
                 provider -> SharedState.ofProvider(provider, code).used();
         Set<String> state = writers.flatMap(Runtimes::applicationClasses)
@@ -62,7 +63,7 @@ record Shaping(boolean dependsOnMethod, List<ThreadLocal<?>> threadLocals, List<
      * Returns whether a filter or interceptor may influence the response body. The result is false only if its class
      * file shows that it uses neither the response's entity nor the entity's writer, as with a CORS filter.
      */
-    private static boolean mayShape(Class<?> layer, Attempts code) {
+    private static boolean mayShape(Class<?> layer, Bridge code) {
         Set<Attempts.Member> used = code.usedBy(layer, any -> true);
         return used.isEmpty()
                 || WriterInterceptor.class.isAssignableFrom(layer)

@@ -23,6 +23,7 @@ import jakarta.enterprise.inject.spi.CDI;
 import jakarta.enterprise.inject.spi.InterceptionType;
 import jakarta.interceptor.Interceptors;
 
+import io.idempotent.internal.bridge.Bridge;
 import io.idempotent.jaxrs.internal.platform.Runtimes;
 import io.idempotent.jaxrs.internal.provider.EntityGraph;
 import io.idempotent.spi.Attempts;
@@ -52,14 +53,14 @@ final class SharedState {
     private final Map<String, List<Bean<?>>> beans = new HashMap<>();
     private final Class<?> user;
 
-    private final Attempts code;
+    private final Bridge code;
 
-    private SharedState(Class<?> user, Attempts code) {
+    private SharedState(Class<?> user, Bridge code) {
         this.user = user;
         this.code = code;
     }
 
-    static SharedState ofProvider(Class<?> type, Attempts code) {
+    static SharedState ofProvider(Class<?> type, Bridge code) {
         SharedState state = new SharedState(type, code);
         state.add(type, any -> true);
         return state;
@@ -69,7 +70,7 @@ final class SharedState {
      * Finds the state that the resource method and its interceptors use. The interceptors are included because a replay
      * skips them too.
      */
-    static SharedState ofMethod(Method method, Class<?> type, Attempts code) {
+    static SharedState ofMethod(Method method, Class<?> type, Bridge code) {
         SharedState state = new SharedState(type, code);
         state.add(type, method.getName()::equals);
         Stream.of(method.getAnnotations(), type.getAnnotations())

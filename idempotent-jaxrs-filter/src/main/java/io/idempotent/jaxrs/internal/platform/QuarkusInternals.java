@@ -13,6 +13,7 @@ import jakarta.ws.rs.container.ContainerResponseFilter;
 import jakarta.ws.rs.ext.MessageBodyWriter;
 import jakarta.ws.rs.ext.WriterInterceptorContext;
 
+import io.idempotent.internal.settings.Message;
 import org.jboss.resteasy.reactive.server.handlers.ResourceResponseFilterHandler;
 import org.jboss.resteasy.reactive.server.jaxrs.WriterInterceptorContextImpl;
 import org.jboss.resteasy.reactive.server.spi.ServerRestHandler;
@@ -39,7 +40,8 @@ record QuarkusInternals(Field filter, Field writer, Field done, Method workers) 
                             .getMethod("getCurrent")));
         } catch (ReflectiveOperationException | LinkageError changed) {
             throw new DeploymentException(
-                    "IDEMPOTENT-484 this version of Quarkus REST is not supported; use one that docs/servers.md lists",
+                    Message.UNSUPPORTED_QUARKUS_REST.id()
+                            + " this version of Quarkus REST is not supported; use one that docs/servers.md lists",
                     changed);
         }
     }

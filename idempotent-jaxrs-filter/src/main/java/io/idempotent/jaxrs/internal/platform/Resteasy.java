@@ -12,7 +12,7 @@ import jakarta.ws.rs.Priorities;
 import jakarta.ws.rs.core.FeatureContext;
 import jakarta.ws.rs.ext.Providers;
 
-import io.idempotent.spi.Attempts;
+import io.idempotent.internal.bridge.Bridge;
 import org.jspecify.annotations.Nullable;
 
 /** Workarounds for RESTEasy, the runtime of WildFly and Open Liberty. */
@@ -39,7 +39,7 @@ public final class Resteasy {
         }
         Set<Bean<?>> beans = CDI.current().getBeanContainer().getBeans(reported);
         List<Class<?>> classes = beans.isEmpty()
-                ? CDI.current().select(Attempts.class).get().guardedClasses().stream()
+                ? CDI.current().select(Bridge.class).get().guardedClasses().stream()
                         .filter(reported::isAssignableFrom)
                         .toList()
                 : beans.stream().<Class<?>>map(Bean::getBeanClass).toList();

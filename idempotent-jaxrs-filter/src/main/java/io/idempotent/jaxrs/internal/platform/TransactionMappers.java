@@ -7,6 +7,7 @@ import jakarta.ws.rs.RuntimeType;
 import jakarta.ws.rs.core.Configuration;
 import jakarta.ws.rs.core.FeatureContext;
 
+import io.idempotent.internal.settings.Message;
 import io.idempotent.jaxrs.internal.log.Warnings;
 
 /**
@@ -39,7 +40,7 @@ public final class TransactionMappers {
     public static void checkReplaced(FeatureContext context, Configuration application) {
         if (needsMapper(context, application)) {
             Warnings.log(
-                    "IDEMPOTENT-601",
+                    Message.MAPPER_NOT_REPLACED.id(),
                     "io.idempotent.jaxrs.Registration",
                     "is not registered, so a failed commit can get the response of an earlier request, even a success."
                             + " Let JAX-RS load features as services, or add this class to your Application",

@@ -12,6 +12,7 @@ import java.util.concurrent.atomic.AtomicLong;
 
 import jakarta.servlet.http.HttpServletRequest;
 
+import io.idempotent.internal.settings.Message;
 import io.idempotent.jaxrs.internal.log.Warnings;
 import org.jspecify.annotations.Nullable;
 
@@ -53,7 +54,7 @@ final class Undertow {
         } catch (ReflectiveOperationException otherVersion) {
             if (!WARNED.getAndSet(true)) {
                 Warnings.log(
-                        "IDEMPOTENT-374",
+                        Message.UNDERTOW_NOT_LIMITED.id(),
                         "Undertow",
                         "This version of Undertow cannot be limited to idempotent.http.max-request-body while it parses a"
                                 + " form; set max-post-size on its listener",

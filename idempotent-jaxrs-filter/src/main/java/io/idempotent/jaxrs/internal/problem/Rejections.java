@@ -11,6 +11,7 @@ import jakarta.enterprise.inject.spi.CDI;
 import jakarta.ws.rs.core.Response;
 
 import io.idempotent.IdempotencyException;
+import io.idempotent.internal.settings.Message;
 import io.idempotent.jaxrs.Rejection;
 import io.idempotent.jaxrs.RejectionRenderer;
 import org.jspecify.annotations.Nullable;
@@ -81,7 +82,8 @@ public final class Rejections {
     private static Response unchanged(Response document, String why, @Nullable Throwable cause) {
         LOG.log(
                 System.Logger.Level.ERROR,
-                "IDEMPOTENT-185 RejectionRenderer: the problem document is sent instead, because " + why,
+                Message.RENDERER_FAILED.id() + " RejectionRenderer: the problem document is sent instead, because "
+                        + why,
                 cause);
         return document;
     }

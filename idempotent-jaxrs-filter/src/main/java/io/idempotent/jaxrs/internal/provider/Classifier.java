@@ -14,6 +14,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.idempotent.internal.bridge.Bridge;
+import io.idempotent.internal.settings.Message;
 import io.idempotent.jaxrs.RepeatableProvider;
 import io.idempotent.jaxrs.internal.log.Warnings;
 import io.idempotent.jaxrs.internal.platform.Runtimes;
@@ -26,7 +28,7 @@ import io.idempotent.spi.Attempts;
  * because the resource method does not run. Thread-safe.
  */
 public final class Classifier {
-    private final Attempts attempts;
+    private final Bridge bridge;
 
     private final Set<String> declared;
     private final Map<Key, ClassifiedProvider> classified = new ConcurrentHashMap<>();
@@ -41,9 +43,9 @@ public final class Classifier {
 
     private record Key(Class<?> type, Role role, Set<String> called) {}
 
-    public Classifier(Attempts attempts) {
-        this.attempts = attempts;
-        this.declared = attempts.repeatableProviders();
+    public Classifier(Bridge bridge) {
+        this.bridge = bridge;
+        this.declared = bridge.repeatableProviders();
     }
 
     /**
@@ -66,7 +68,7 @@ public final class Classifier {
         try {
             Map<Class<?>, Map<Attempts.Member, Set<Attempts.Member>>> files = new HashMap<>();
             CallGraph graph = new CallGraph(
-                    key.type(), method -> isEntry(key, method), type -> files.computeIfAbsent(type, attempts::codeOf));
+                    key.type(), method -> isEntry(key, method), type -> files.computeIfAbsent(type, bridge::codeOf));
             return new ClassifiedProvider(
                     key.type(),
                     isDeclared,
@@ -168,14 +170,14 @@ public final class Classifier {
     void reportOpaque(Class<?> provider) {
         if (reported.add(provider)) {
             Warnings.log(
-                    "IDEMPOTENT-480",
+                    Message.OPAQUE_PROVIDER.id(),
                     name(provider),
                     "is opaque: it can change a response, and may depend on what the resource method did. After a"
-                            + (attempts.isReplayExact()
+                            + (bridge.isReplayExact()
                                     ? " crash,"
                                     : " crash, and for another caller under a shared key,")
                             + " a duplicate "
-                            + (attempts.isReplayStrict()
+                            + (bridge.isReplayStrict()
                                     ? "gets answer-gone"
                                     : "can reveal what it hides, unless idempotent.http.strict-replay is true")
                             + ". If it hides the same without the method, annotate it with @RepeatableProvider, or"

@@ -9,7 +9,7 @@ import jakarta.enterprise.inject.spi.CDI;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.core.SecurityContext;
 
-import io.idempotent.spi.Attempts;
+import io.idempotent.internal.bridge.Bridge;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,7 +28,7 @@ public final class Operators {
      */
     public static String require(@Nullable SecurityContext caller) {
         return CDI.current()
-                .select(Attempts.class)
+                .select(Bridge.class)
                 .get()
                 .settings()
                 .operatorsRole()

@@ -9,7 +9,8 @@ import jakarta.ws.rs.container.ContainerResponseContext;
 import jakarta.ws.rs.core.HttpHeaders;
 
 import io.idempotent.WhenSucceeded;
-import io.idempotent.spi.Attempts;
+import io.idempotent.internal.bridge.Bridge;
+import io.idempotent.internal.settings.Message;
 import io.idempotent.spi.Binding;
 
 /**
@@ -19,13 +20,13 @@ import io.idempotent.spi.Binding;
 final class CookieCheck {
     private final Resource resource;
 
-    private final Attempts attempts;
+    private final Bridge bridge;
 
     private final AtomicBoolean isChecked = new AtomicBoolean();
 
-    CookieCheck(Resource resource, Attempts attempts) {
+    CookieCheck(Resource resource, Bridge bridge) {
         this.resource = resource;
-        this.attempts = attempts;
+        this.bridge = bridge;
     }
 
     /**
@@ -45,8 +46,8 @@ final class CookieCheck {
                                         .strip() + "'")
                         .distinct()
                         .toList();
-        attempts.warn(
-                "485",
+        bridge.warn(
+                Message.COOKIE_NOT_REPLAYED,
                 resource.method(),
                 "a replay lacks the method's cookie " + String.join(", ", names)
                         + ", because cookies are not stored. A client that has lost the first response never gets it. Set the"

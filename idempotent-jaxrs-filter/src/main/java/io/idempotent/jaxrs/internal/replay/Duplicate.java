@@ -11,6 +11,7 @@ import jakarta.ws.rs.core.GenericEntity;
 
 import io.idempotent.IdempotencyException;
 import io.idempotent.Refusal;
+import io.idempotent.internal.settings.Message;
 import io.idempotent.jaxrs.internal.provider.ClassifiedProvider.Trait;
 import io.idempotent.jaxrs.internal.replay.ReplayPolicy.Found;
 import io.idempotent.jaxrs.internal.replay.ReplayPolicy.Rebuild;
@@ -259,7 +260,9 @@ final class Duplicate {
                 : "a duplicate gets answer-gone, because no response was sent to its caller, and an opaque provider could"
                         + " hide a part of the stored one. Declare the providers that warning 480 names repeatable, if they"
                         + " do not depend on the method";
-        facts.pipeline().attempts().warn("481", facts.pipeline().resource().method(), text);
+        facts.pipeline()
+                .bridge()
+                .warn(Message.RESPONSE_WITHHELD, facts.pipeline().resource().method(), text);
         return gone();
     }
 

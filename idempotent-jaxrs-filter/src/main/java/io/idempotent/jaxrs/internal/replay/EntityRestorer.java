@@ -25,6 +25,7 @@ import jakarta.ws.rs.core.GenericEntity;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.MultivaluedHashMap;
 
+import io.idempotent.internal.bridge.Bridge;
 import io.idempotent.jaxrs.internal.provider.EntityGraph;
 import io.idempotent.spi.Attempts;
 import io.idempotent.spi.ResultCodec;
@@ -42,11 +43,11 @@ final class EntityRestorer {
 
     private final Resource resource;
 
-    private final Attempts attempts;
+    private final Bridge bridge;
 
-    EntityRestorer(Resource resource, Attempts attempts) {
+    EntityRestorer(Resource resource, Bridge bridge) {
         this.resource = resource;
-        this.attempts = attempts;
+        this.bridge = bridge;
     }
 
     /** Holds the JSON codec, which is created at its first use because few applications need it. */
@@ -144,7 +145,7 @@ final class EntityRestorer {
         Class<?> owner = resource.method().getDeclaringClass();
         Stream.concat(
                         Stream.of(Map.class.getName(), Object.class.getName()),
-                        attempts.usedBy(owner, resource.method().getName()::equals).stream()
+                        bridge.usedBy(owner, resource.method().getName()::equals).stream()
                                 .map(Attempts.Member::owner))
                 .distinct()
                 .flatMap(name -> load(name, owner))

@@ -13,8 +13,8 @@ import java.util.regex.Pattern;
 import jakarta.ws.rs.container.ContainerRequestContext;
 
 import io.idempotent.IdempotencyException;
+import io.idempotent.internal.bridge.Bridge;
 import io.idempotent.jaxrs.internal.replay.ReplayPolicy.Audience;
-import io.idempotent.spi.Attempts;
 
 /**
  * Identifies the caller of a request, so that a stored response can be restricted to the caller who first got it. The
@@ -49,8 +49,8 @@ record Recipient(String principal, String client, String exact) {
     }
 
     static Recipient of(
-            ContainerRequestContext request, Map<String, List<String>> headers, String operation, Attempts attempts) {
-        Optional<String> name = name(request, operation, attempts);
+            ContainerRequestContext request, Map<String, List<String>> headers, String operation, Bridge bridge) {
+        Optional<String> name = name(request, operation, bridge);
         String principal = StoredResponse.tagOf("caller " + name.orElse(""));
         if (!name.orElse("").isEmpty()) {
             return new Recipient(principal, principal, principal);
@@ -70,12 +70,12 @@ record Recipient(String principal, String client, String exact) {
      * Returns the caller's name, or "" for an anonymous caller. Returns empty for an authenticated user without a name,
      * who must not be taken for an anonymous caller.
      */
-    private static Optional<String> name(ContainerRequestContext request, String operation, Attempts attempts) {
+    private static Optional<String> name(ContainerRequestContext request, String operation, Bridge bridge) {
         try {
             Optional<Principal> user =
                     Optional.ofNullable(request.getSecurityContext().getUserPrincipal());
-            String name = nameOrEmpty(user, operation, attempts);
-            boolean isNameless = name.isEmpty() && user.isPresent() && attempts.isNameless(operation, user.get());
+            String name = nameOrEmpty(user, operation, bridge);
+            boolean isNameless = name.isEmpty() && user.isPresent() && bridge.isNameless(operation, user.get());
             return isNameless ? Optional.empty() : Optional.of(name);
         } catch (RuntimeException anonymous) {
             // The application's PrincipalResolver may throw for a request without authentication, such as a webhook.
@@ -84,9 +84,9 @@ record Recipient(String principal, String client, String exact) {
         }
     }
 
-    private static String nameOrEmpty(Optional<Principal> user, String operation, Attempts attempts) {
+    private static String nameOrEmpty(Optional<Principal> user, String operation, Bridge bridge) {
         try {
-            return attempts.sender(operation, user);
+            return bridge.sender(operation, user);
         } catch (IdempotencyException withoutName) {
             return "";
         }

@@ -55,14 +55,14 @@ final class RequestFacts {
         this.renderer = pipeline.renderer(request, operation, statuses, direct);
         if (policy.keys() != Keys.OF_CALLER && pipeline.resource().isAsynchronous() && direct.isEmpty()) {
             // Identify the caller now, because the thread that responds may have no security context.
-            this.recipient = Recipient.of(request, path.headers(), operation.name(), pipeline.attempts());
+            this.recipient = Recipient.of(request, path.headers(), operation.name(), pipeline.bridge());
         }
     }
 
     Recipient recipient() {
         Recipient known = recipient;
         if (known == null) {
-            known = Recipient.of(request, path.headers(), operation.name(), pipeline.attempts());
+            known = Recipient.of(request, path.headers(), operation.name(), pipeline.bridge());
             recipient = known;
         }
         return known;

@@ -21,6 +21,8 @@ import jakarta.ws.rs.ext.Providers;
 import jakarta.ws.rs.ext.WriterInterceptor;
 import jakarta.ws.rs.ext.WriterInterceptorContext;
 
+import io.idempotent.internal.bridge.Bridge;
+import io.idempotent.internal.settings.Message;
 import io.idempotent.jaxrs.internal.lenient.MethodAnalysis;
 import io.idempotent.jaxrs.internal.platform.DirectWriters;
 import io.idempotent.jaxrs.internal.platform.EventLoopRequest;
@@ -32,7 +34,6 @@ import io.idempotent.jaxrs.internal.provider.ClassifiedProvider.Trait;
 import io.idempotent.jaxrs.internal.provider.Classifier;
 import io.idempotent.jaxrs.internal.provider.LeavesEntity;
 import io.idempotent.jaxrs.internal.provider.ProviderChain;
-import io.idempotent.spi.Attempts;
 import io.idempotent.spi.KeyedOperation;
 import io.idempotent.spi.PendingAnswer;
 import org.jspecify.annotations.Nullable;
@@ -58,7 +59,7 @@ public final class ResponsePipeline {
 
     private final Resource resource;
 
-    private final Attempts attempts;
+    private final Bridge bridge;
 
     private final Classifier classifier;
     private final int maxBody;
@@ -90,26 +91,26 @@ public final class ResponsePipeline {
      */
     public ResponsePipeline(
             Resource resource,
-            Attempts attempts,
+            Bridge bridge,
             Classifier classifier,
             Optional<Providers> providers,
             Configuration configuration) {
         this.resource = resource;
-        this.attempts = attempts;
+        this.bridge = bridge;
         this.classifier = classifier;
-        this.maxBody = attempts.settings().maxBody();
+        this.maxBody = bridge.settings().maxBody();
         this.providers = providers;
         this.configuration = configuration;
         this.views = new JacksonViews(resource.type());
-        this.restorer = new EntityRestorer(resource, attempts);
+        this.restorer = new EntityRestorer(resource, bridge);
     }
 
     public Resource resource() {
         return resource;
     }
 
-    Attempts attempts() {
-        return attempts;
+    Bridge bridge() {
+        return bridge;
     }
 
     JacksonViews views() {
@@ -125,7 +126,7 @@ public final class ResponsePipeline {
      * far that is opaque: it may hide less data from the client in a replay, because the method does not run.
      */
     public void register(FeatureContext context, @Nullable Configuration global) {
-        if (attempts.isReplayExact()) {
+        if (bridge.isReplayExact()) {
             context.register(new Arrival());
         }
         context.register(new BeforeFilters());
@@ -168,24 +169,24 @@ public final class ResponsePipeline {
     Endpoint endpoint(ContainerRequestContext request) {
         Endpoint known = endpoint;
         if (known == null) {
-            boolean isStrict = attempts.isReplayStrict();
+            boolean isStrict = bridge.isReplayStrict();
             ProviderChain chain = new ProviderChain(
                     classifier,
                     RegisteredProviders.of(request, configuration, resource.bindings()),
                     resource.bindings());
-            if (attempts.isReplayExact()) {
+            if (bridge.isReplayExact()) {
                 warnOfUnobservedFilters(chain);
             }
             known = new Endpoint(
-                    attempts.isReplayExact(),
+                    bridge.isReplayExact(),
                     isStrict,
-                    attempts.findStoringResults(resource.method(), resource.type())
+                    bridge.findStoringResults(resource.method(), resource.type())
                             .isPresent(),
                     chain,
                     isStrict ? Optional.empty() : Optional.of(analysis(chain)),
                     ReplayAccessCheck.ofApplication(),
-                    new SharedResponseCheck(resource, attempts),
-                    new CookieCheck(resource, attempts));
+                    new SharedResponseCheck(resource, bridge),
+                    new CookieCheck(resource, bridge));
             endpoint = known;
         }
         return known;
@@ -220,8 +221,8 @@ public final class ResponsePipeline {
             if (!filter.isDeclared()
                     && priority != null
                     && (priority.value() <= OUTERMOST || priority.value() >= INNERMOST)) {
-                attempts.warn(
-                        "486",
+                bridge.warn(
+                        Message.PROVIDER_NOT_OBSERVED,
                         resource.method(),
                         "a replay can show what " + filter.name()
                                 + " hides, because its priority lets it run outside the"

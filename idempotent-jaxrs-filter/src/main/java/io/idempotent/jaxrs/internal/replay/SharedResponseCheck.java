@@ -13,9 +13,10 @@ import jakarta.ws.rs.container.ContainerRequestContext;
 
 import io.idempotent.Idempotent;
 import io.idempotent.WhenSucceeded;
+import io.idempotent.internal.bridge.Bridge;
+import io.idempotent.internal.settings.Message;
 import io.idempotent.jaxrs.ReplayAuthorizer;
 import io.idempotent.jaxrs.internal.platform.Quarkus;
-import io.idempotent.spi.Attempts;
 import io.idempotent.spi.Binding;
 
 /**
@@ -25,13 +26,13 @@ import io.idempotent.spi.Binding;
 public final class SharedResponseCheck {
     private final Resource resource;
 
-    private final Attempts attempts;
+    private final Bridge bridge;
 
     private final AtomicBoolean isChecked = new AtomicBoolean();
 
-    public SharedResponseCheck(Resource resource, Attempts attempts) {
+    public SharedResponseCheck(Resource resource, Bridge bridge) {
         this.resource = resource;
-        this.attempts = attempts;
+        this.bridge = bridge;
     }
 
     /**
@@ -76,8 +77,8 @@ public final class SharedResponseCheck {
                 && CDI.current()
                         .select(ReplayAuthorizer.class, Any.Literal.INSTANCE)
                         .isUnsatisfied()) {
-            attempts.warn(
-                    "300",
+            bridge.warn(
+                    Message.SHARED_RESPONSE,
                     resource.method(),
                     "all callers share its keys, so one user can get a response that was built for another's roles. Add a"
                             + " ReplayAuthorizer bean that decides who may have it. includePrincipal = true also prevents it, but"

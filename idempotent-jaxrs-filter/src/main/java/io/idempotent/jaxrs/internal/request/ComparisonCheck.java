@@ -17,6 +17,7 @@ import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.CookieParam;
 import jakarta.ws.rs.HeaderParam;
 
+import io.idempotent.internal.settings.Message;
 import io.idempotent.jaxrs.RequestComparison;
 import io.idempotent.jaxrs.internal.platform.VendorParameters;
 import io.idempotent.jaxrs.internal.replay.Resource;
@@ -31,14 +32,14 @@ public final class ComparisonCheck {
     private static final List<String> BODY_HEADERS = List.of("Content-Type", "Content-Length", "Content-Encoding");
 
     private final Resource resource;
-    private final BiConsumer<String, String> warnings;
+    private final BiConsumer<Message, String> warnings;
 
     /**
      * Creates the check for one resource method.
      *
-     * @param warnings receives the number and the text of each warning
+     * @param warnings receives the message and the text of each warning
      */
-    public ComparisonCheck(Resource resource, BiConsumer<String, String> warnings) {
+    public ComparisonCheck(Resource resource, BiConsumer<Message, String> warnings) {
         this.resource = resource;
         this.warnings = warnings;
     }
@@ -50,7 +51,7 @@ public final class ComparisonCheck {
     public void warnIfAnnotated() {
         if (resource.declarations().anyMatch(method -> method.isAnnotationPresent(RequestComparison.class))) {
             warnings.accept(
-                    "179",
+                    Message.INVALID_REQUEST_COMPARISON,
                     "@RequestComparison has no effect, because the method's key does not come from the HTTP request;"
                             + " set the 'type' of @Idempotent, or use its 'payload'");
         }
@@ -68,7 +69,7 @@ public final class ComparisonCheck {
             ComparisonRules.ignored(annotation)
                     .filter(ComparisonRules.compared(annotation).toList()::contains)
                     .forEach(field -> warnings.accept(
-                            "179",
+                            Message.INVALID_REQUEST_COMPARISON,
                             "@RequestComparison both compares and ignores the " + field.kind() + " '" + field.name()
                                     + "', so it is compared; remove one entry"));
         }
@@ -92,7 +93,7 @@ public final class ComparisonCheck {
     private void warnOfUndeclared(HeaderOrCookie field) {
         String value = " = \"" + field.name() + "\"";
         warnings.accept(
-                "175",
+                Message.INPUT_NOT_COMPARED,
                 "the " + field.kind() + " '" + field.name()
                         + "' is injected but not compared, so a request with the same"
                         + " key and another value gets the first one's response; add @RequestComparison("

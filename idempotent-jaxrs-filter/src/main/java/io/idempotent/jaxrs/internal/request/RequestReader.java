@@ -19,29 +19,29 @@ import io.idempotent.IdempotencyException;
 import io.idempotent.KeyType;
 import io.idempotent.Refusal;
 import io.idempotent.StoreUnavailableException;
+import io.idempotent.internal.bridge.Bridge;
 import io.idempotent.jaxrs.internal.platform.BodyTooLargeException;
 import io.idempotent.jaxrs.internal.replay.Resource;
 import io.idempotent.jaxrs.internal.token.Tokens;
-import io.idempotent.spi.Attempts;
 import io.idempotent.spi.KeyedOperation;
 import io.idempotent.spi.KeyedRequest;
 
 /** Reads the key, the caller and the fingerprint of an idempotent request. It does not look up the key in a store. */
 @ApplicationScoped
 public class RequestReader {
-    private final Optional<Attempts> attempts;
+    private final Optional<Bridge> bridge;
 
     private final Optional<Tokens> tokens;
 
     /** Exists only so that CDI can create a client proxy. */
     public RequestReader() {
-        this.attempts = Optional.empty();
+        this.bridge = Optional.empty();
         this.tokens = Optional.empty();
     }
 
     @Inject
-    public RequestReader(Attempts attempts, Tokens tokens) {
-        this.attempts = Optional.of(attempts);
+    public RequestReader(Bridge bridge, Tokens tokens) {
+        this.bridge = Optional.of(bridge);
         this.tokens = Optional.of(tokens);
     }
 
@@ -79,13 +79,13 @@ public class RequestReader {
         String key = source.needsQuotes() ? keyHeader.quotedKey(lines) : keyHeader.key(lines);
         Optional<Principal> authenticated =
                 Optional.ofNullable(request.getSecurityContext()).map(SecurityContext::getUserPrincipal);
-        String sender = attempts.orElseThrow().sender(operation.name(), authenticated);
+        String sender = bridge.orElseThrow().sender(operation.name(), authenticated);
         Optional<Tokens.Usable> token = operation.type() == KeyType.TOKEN
                 ? Optional.of(tokens.orElseThrow().verify(key, sender, operation.name()))
                 : Optional.empty();
         try {
             SpooledBody body = body(request, resource, operation);
-            long limit = attempts.orElseThrow().settings().maxRequestBody();
+            long limit = bridge.orElseThrow().settings().maxRequestBody();
             RequestFingerprint fingerprint = fingerprint(
                     request, operation, new RequestContent(request, limit, rules.ignoredBodyFields()), body);
             return Optional.of(new BufferedRequest(
@@ -119,7 +119,7 @@ public class RequestReader {
 
     private SpooledBody body(ContainerRequestContext request, Resource resource, KeyedOperation operation)
             throws IOException {
-        long limit = attempts.orElseThrow().settings().maxRequestBody();
+        long limit = bridge.orElseThrow().settings().maxRequestBody();
         if (length(request) > limit) {
             throw tooLarge(operation);
         }

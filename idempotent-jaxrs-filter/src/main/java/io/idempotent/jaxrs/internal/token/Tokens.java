@@ -16,7 +16,7 @@ import jakarta.inject.Inject;
 
 import io.idempotent.IdempotencyException;
 import io.idempotent.Refusal;
-import io.idempotent.spi.Attempts;
+import io.idempotent.internal.bridge.Bridge;
 import io.idempotent.spi.Bytes;
 import io.idempotent.spi.HttpSettings;
 import io.idempotent.spi.TenantResolver;
@@ -52,17 +52,16 @@ public class Tokens {
     }
 
     @Inject
-    public Tokens(Attempts attempts, Instance<TenantResolver> tenants) {
-        HttpSettings settings = attempts.settings();
+    public Tokens(Bridge bridge, Instance<TenantResolver> tenants) {
+        HttpSettings settings = bridge.settings();
         this.sources = Optional.of(new Sources(
                 settings,
-                attempts,
+                bridge,
                 tenants.isUnsatisfied() ? Optional.empty() : Optional.of(tenants.get()),
                 new TokenRate(settings.tokensPerMinute(), settings.tokenCallers(), System::nanoTime)));
     }
 
-    private record Sources(
-            HttpSettings settings, Attempts attempts, Optional<TenantResolver> tenants, TokenRate rate) {}
+    private record Sources(HttpSettings settings, Bridge bridge, Optional<TenantResolver> tenants, TokenRate rate) {}
 
     /** The signing secret that all nodes share through the store, and the time at which this node read it. */
     private record Shared(Bytes secret, Instant readAt) {}
@@ -150,7 +149,7 @@ public class Tokens {
     }
 
     private Bytes read() {
-        Bytes secret = sources().attempts().secret("http-token");
+        Bytes secret = sources().bridge().secret("http-token");
         shared.put(tenant(), new Shared(secret, clock.instant()));
         return secret;
     }

@@ -11,8 +11,8 @@ import java.util.function.Supplier;
 
 import jakarta.enterprise.inject.Instance;
 
+import io.idempotent.internal.bridge.Bridge;
 import io.idempotent.internal.settings.SettingsReader;
-import io.idempotent.spi.Attempts;
 import io.idempotent.spi.Bytes;
 import io.idempotent.spi.TenantResolver;
 import org.junit.jupiter.api.Test;
@@ -28,7 +28,7 @@ class TenantSecretsTest {
         TenantResolver resolver = () -> Optional.of(tenant.get());
         return new Tokens(
                 stub(
-                        Attempts.class,
+                        Bridge.class,
                         Map.of(
                                 "settings",
                                 () -> SettingsReader.read(name -> Optional.empty())

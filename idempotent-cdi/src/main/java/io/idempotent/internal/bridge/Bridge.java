@@ -1,0 +1,15 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.internal.bridge;
+
+import java.lang.reflect.Method;
+
+import io.idempotent.internal.settings.Message;
+import io.idempotent.spi.Attempts;
+
+/** The bean through which the HTTP jar uses this jar. It adds to the frozen {@link Attempts}, and is thread-safe. */
+public interface Bridge extends Attempts {
+
+    /** Logs a warning about a resource method once, unless {@code idempotent.suppress-checks} names it. */
+    void warn(Message message, Method method, String text);
+}
