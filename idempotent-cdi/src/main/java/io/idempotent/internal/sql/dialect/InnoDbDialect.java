@@ -456,18 +456,19 @@ abstract class InnoDbDialect extends StandardDialect {
     }
 
     /**
-     * Returns a warning if {@code max_allowed_packet} is too small for the largest result. The drivers escape binary
-     * values, which can double their size.
+     * Returns a warning if {@code max_allowed_packet} is too small for the largest result. The record of an HTTP
+     * request can hold the result twice, before and after the response filters. The drivers escape binary values, which
+     * can double that size again.
      */
     @Override
     public Optional<String> resultLimit(Session session, int maxResult) throws SQLException {
         long allowed = Long.parseLong(query(session.connection(), "SELECT @@SESSION.max_allowed_packet"));
-        long needed = 2L * maxResult + STATEMENT_BYTES;
+        long needed = 4L * maxResult + STATEMENT_BYTES;
         return allowed >= needed
                 ? Optional.empty()
                 : Optional.of("is " + maxResult + " bytes, but the database's max_allowed_packet is " + allowed
-                        + ", so a call with a large result fails as unavailable at every retry; raise max_allowed_packet to "
+                        + ", so a large result or HTTP response cannot be stored, and its retries fail; raise max_allowed_packet to "
                         + needed + " or lower idempotent.max-result to "
-                        + Math.max(1, (allowed - STATEMENT_BYTES) / 2));
+                        + Math.max(1, (allowed - STATEMENT_BYTES) / 4));
     }
 }

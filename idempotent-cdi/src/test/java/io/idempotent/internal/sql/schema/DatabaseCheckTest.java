@@ -342,7 +342,8 @@ class DatabaseCheckTest extends Samples {
                 assertThat(warnings).isEmpty();
                 SqlStore store = new SqlStore(database);
                 Hold hold = OnDatabase.hold(store.acquire(OnDatabase.reservation(anyDigest())));
-                Bytes allEscaped = Bytes.of(new byte[advised]);
+                // The record of an HTTP request can hold its body twice.
+                Bytes allEscaped = Bytes.of(new byte[2 * advised]);
                 assertThat(store.completeApart(hold, Completion.keep(allEscaped, RETENTION, Optional.empty())))
                         .isEqualTo(Transition.APPLIED);
             } finally {
