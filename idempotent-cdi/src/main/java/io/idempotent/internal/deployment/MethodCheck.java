@@ -298,10 +298,15 @@ public final class MethodCheck {
     private void withoutRequest() {
         String unused =
                 "'keyHeader' and 'anonymous' have no effect on a key from the arguments, which needs no authentication"
-                        + " unless includePrincipal = true; remove them, or set type = HEADER and remove 'key'";
+                        + " unless includePrincipal = true; remove them, or set type = HEADER and remove 'key'. Only"
+                        + " anonymous = ALLOW applies to a key that callers share, if you set idempotent.defaults=1.3";
         // An unused attribute is harmless, unless it promises to keep anonymous callers out.
         boolean admitsAnonymous = definition.anonymous() == AnonymousAccess.REJECT && !definition.includePrincipal();
-        boolean hasUnused = definition.keyHeader().isPresent() || definition.anonymous() != AnonymousAccess.DEFAULT;
+        boolean declaresOneCaller = definition.anonymous() == AnonymousAccess.ALLOW
+                && !definition.includePrincipal()
+                && context.settings().replays().recognizesRetries();
+        boolean hasUnused = definition.keyHeader().isPresent()
+                || (definition.anonymous() != AnonymousAccess.DEFAULT && !declaresOneCaller);
         check.rejectIf(admitsAnonymous, Message.UNUSED_HTTP_ATTRIBUTE, unused)
                 .warnIf(hasUnused && !admitsAnonymous, Message.UNUSED_HTTP_ATTRIBUTE, unused);
         if (replaysResponseByArguments(method, definition)) {

@@ -35,7 +35,7 @@ public final class OlderLevel {
         return changes.isEmpty()
                 ? Optional.empty()
                 : Optional.of("This application runs with the defaults of Idempotent " + level + ". "
-                        + SaferDefault.LEVEL_SETTING + "=" + NEWEST + " is safer, and would change this:\n- "
+                        + SaferDefault.LEVEL_SETTING + "=" + NEWEST + " is recommended, and would change this:\n- "
                         + String.join("\n- ", changes));
     }
 

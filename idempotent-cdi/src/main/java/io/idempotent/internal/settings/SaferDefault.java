@@ -59,12 +59,16 @@ enum SaferDefault {
     REJECT_EMPTY_ENCRYPTION_KEYS(
             "1.2",
             "idempotent.encryption.reject-empty-keys",
-            "Startup fails if the encryption keys are set, but are empty or name an undefined variable");
+            "Startup fails if the encryption keys are set, but are empty or name an undefined variable"),
+    RECOGNIZE_RETRIES(
+            "1.3",
+            "idempotent.http.recognize-retries",
+            "An anonymous retry gets its response although a header differs, and so does anyone with its header key");
 
     static final String LEVEL_SETTING = "idempotent.defaults";
 
     /** The allowed levels, oldest first. An application that sets no level has the oldest. */
-    static final List<String> LEVELS = List.of("1.0", "1.1", "1.2");
+    static final List<String> LEVELS = List.of("1.0", "1.1", "1.2", "1.3");
 
     private final String level;
     private final String setting;

@@ -97,10 +97,13 @@ public record Settings(
      *     providers harmless
      * @param isStrict whether a retry is denied the method's stored, unfiltered result if the analysis finds a provider
      *     that hides data, and might not hide it again in a replay
+     * @param recognizesRetries whether anonymous requests with different headers can count as one caller, and filters
+     *     that do not see the body set their own headers for a retry
      * @param repeatableProviders the names of the provider classes that are treated as if they had
      *     {@code @RepeatableProvider}
      */
-    public record Replays(boolean isExact, boolean isStrict, Set<String> repeatableProviders) {}
+    public record Replays(
+            boolean isExact, boolean isStrict, boolean recognizesRetries, Set<String> repeatableProviders) {}
 
     /**
      * The settings that decide which checked exceptions roll back a method's own transaction.

@@ -211,6 +211,7 @@ public final class SettingsReader {
                 new Settings.Replays(
                         flag(SaferDefault.EXACT_REPLAY),
                         flag(SaferDefault.STRICT_REPLAY),
+                        flag(SaferDefault.RECOGNIZE_RETRIES),
                         classNames("idempotent.http.repeatable-providers")),
                 suppressions("idempotent.suppress-checks"),
                 deprecated,

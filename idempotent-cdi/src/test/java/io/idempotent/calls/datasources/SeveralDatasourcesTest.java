@@ -352,7 +352,8 @@ class SeveralDatasourcesTest {
     @Test
     void summaryHealthAndMetrics_nameEachDatasource() {
         assertThat(startup)
-                .filteredOn(line -> !line.startsWith("FINE") && !line.contains("idempotent.defaults=1.2 is safer"))
+                .filteredOn(
+                        line -> !line.startsWith("FINE") && !line.contains("idempotent.defaults=1.3 is recommended"))
                 .singleElement()
                 .asString()
                 .containsSubsequence("started with 6 operations", " at books; ", " at lending; ", " at loans");

@@ -31,20 +31,22 @@ class OlderLevelTest {
         assertThat(notice(Map.of(LEVEL, "1.1", "idempotent.encryption.reject-empty-keys", "false")))
                 .hasValue("""
                         This application runs with the defaults of Idempotent 1.1. \
-                        idempotent.defaults=1.2 is safer, and would change this:
+                        idempotent.defaults=1.3 is recommended, and would change this:
                         - A successful response becomes 503 if an idempotent call in its transaction has rolled back \
                         (idempotent.http.reject-success-after-rollback=true).
                         - A retry gets the bytes that were sent, so a field that a provider has hidden stays hidden \
-                        (idempotent.http.exact-replay=true).""");
+                        (idempotent.http.exact-replay=true).
+                        - An anonymous retry gets its response although a header differs, and so does anyone with its \
+                        header key (idempotent.http.recognize-retries=true).""");
     }
 
     @Test
     void newestLevel_getsNoNotice() {
-        assertThat(notice(Map.of(LEVEL, "1.2"))).isEmpty();
+        assertThat(notice(Map.of(LEVEL, "1.3"))).isEmpty();
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "1.0", "1.1"})
+    @ValueSource(strings = {"", "1.0", "1.1", "1.2"})
     void listedSettings_amountToTheNewestLevel_andEndTheNotice(String level) {
         Map<String, String> settings = new HashMap<>(Map.of(LEVEL, level));
         Pattern.compile("\\((\\S+)=(\\S+)\\)")
@@ -52,7 +54,7 @@ class OlderLevelTest {
                 .results()
                 .forEach(listed -> settings.put(listed.group(1), listed.group(2)));
 
-        assertThat(read(settings)).isEqualTo(read(Map.of(LEVEL, "1.2")));
+        assertThat(read(settings)).isEqualTo(read(Map.of(LEVEL, "1.3")));
         assertThat(notice(settings)).isEmpty();
     }
 

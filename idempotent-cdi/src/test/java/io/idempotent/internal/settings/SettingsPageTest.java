@@ -137,7 +137,7 @@ class SettingsPageTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"1.1", "1.2"})
+    @ValueSource(strings = {"1.1", "1.2", "1.3"})
     void saferDefaults_changeExactlyTheDocumentedSettings(String level) {
         Map<String, String> safer = new HashMap<>();
         Map<String, String> undone = new HashMap<>(Map.of("idempotent.defaults", level));

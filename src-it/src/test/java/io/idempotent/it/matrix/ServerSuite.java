@@ -654,7 +654,7 @@ abstract class ServerSuite implements Reported {
         assertThat(server.log())
                 .containsPattern(
                         "Idempotent \\d\\S+ started with \\d\\d+ operations. Stores: (H2|Apache Derby) \\d.*; Redis at ")
-                .contains("idempotent.defaults=1.2 is safer")
+                .contains("idempotent.defaults=1.3 is recommended")
                 .doesNotContain("IDEMPOTENT-392")
                 .doesNotContainPattern("WELD-000411.*io\\.idempotent\\.(internal|jaxrs)");
         if (applications.hasSample()) {
