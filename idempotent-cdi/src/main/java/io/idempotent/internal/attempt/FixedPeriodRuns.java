@@ -8,25 +8,28 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 
 import io.idempotent.internal.operation.Call;
-import io.idempotent.internal.operation.Definition;
 import io.idempotent.internal.operation.FixedPeriod;
+import io.idempotent.internal.operation.Period;
 import io.idempotent.internal.platform.Schedule;
+import io.idempotent.internal.result.RunNote;
+import io.idempotent.internal.settings.Durations;
 import io.idempotent.internal.settings.Message;
+import io.idempotent.internal.store.JobStore;
 import io.idempotent.internal.store.LruMaps;
 import io.idempotent.internal.store.StoreClock;
 import io.idempotent.spi.Digest;
 import io.idempotent.spi.Hold;
 
 /**
- * Prevents a late run of a job with a {@link FixedPeriod} from blocking the next run. The record of a run blocks the job for one period,
- * so the record of a late run would still exist when the timer fires again. Thread-safe.
+ * Runs a job with a {@link FixedPeriod} once per period. Thread-safe.
  *
- * <p>To avoid that, the period is counted from the time at which the run was due, and not from its actual start. That
- * correction is made if the timer fires at most once per period. Some timers do not report their interval, so a node
- * sees only at their next firing that the last run was late. This node then expires that run's record early. In this
- * class, a tick is one firing of the timer.
+ * <p>The record of a run blocks the job for one period, so the record of a late run would still exist when the timer
+ * fires again. To avoid that, the period is counted from the time at which the run was due, and not from its actual
+ * start. That correction is made if the timer fires at most once per period. Some timers do not report their interval,
+ * so a node sees only at their next firing that the last run was late. This node then expires that run's record early.
+ * In this class, a tick is one firing of the timer.
  */
-final class FixedPeriodRuns {
+final class FixedPeriodRuns implements JobRuns {
     private static final int MAX_KEYS = 1000;
 
     private final LongSupplier ticker;
@@ -58,7 +61,9 @@ final class FixedPeriodRuns {
      * Returns the call of a periodic job, with a shorter retention if the timer fired late, so that its record does not
      * block the next run. This method may wait for the store.
      */
-    Call plan(Call call, FixedPeriod period) {
+    @Override
+    public Call plan(Call call) {
+        FixedPeriod period = periodOf(call);
         Duration now = Duration.ofNanos(StoreClock.now(call.operation().store(), ticker) - origin);
         Schedule schedule = call.schedule();
         Optional<Tick> before = Optional.ofNullable(last.get(call.digest()));
@@ -86,18 +91,56 @@ final class FixedPeriodRuns {
     /**
      * Remembers a run of a job whose success is stored, so that its record can be expired if the run proves to be late.
      */
-    void succeeded(Attempt attempt) {
-        Run run = new Run(attempt.hold(), attempt.call().retention().plusNanos(attempt.acquiredAt() - origin));
+    @Override
+    public void succeeded(Call call, Hold hold, long acquiredAt) {
+        Run run = new Run(hold, call.retention().plusNanos(acquiredAt - origin));
         last.computeIfPresent(
-                attempt.call().digest(),
+                call.digest(),
                 (digest, tick) -> new Tick(tick.due(), tick.next(), tick.interval(), Optional.of(run), false));
+        call.schedule()
+                .timeLeft()
+                .filter(left -> call.retention().compareTo(left) > 0)
+                .ifPresent(left -> warnOfBlockedTick(call, left));
+    }
+
+    private static void warnOfBlockedTick(Call call, Duration untilNext) {
+        call.operation()
+                .warnings()
+                .once(
+                        Message.SKIPPED_AFTER_LATE_RUN,
+                        "a run blocks the job for " + Durations.readable(call.retention()) + " (period = "
+                                + Durations.format(periodOf(call).length())
+                                + "), but its timer fires again after " + Durations.readable(untilNext)
+                                + ", so that tick can be skipped. To run once per tick, set period ="
+                                + " \"schedule\". If the job is meant to skip ticks, suppress this warning");
     }
 
     /** Remembers that a run has failed, so that a retry counts as a late call for the same period. */
-    void failed(Call call) {
+    @Override
+    public void failed(Call call) {
         last.computeIfPresent(
                 call.digest(),
                 (digest, tick) -> new Tick(tick.due(), tick.next(), tick.interval(), Optional.empty(), true));
+    }
+
+    /** Returns whether a record was written under a longer period, and the current period has passed since its run. */
+    @Override
+    public boolean isOver(Call call, Optional<RunNote> note, Duration age, Duration remaining) {
+        FixedPeriod period = periodOf(call);
+        return age.compareTo(period.spacing()) >= 0 && exceeds(age.plus(remaining), period);
+    }
+
+    @Override
+    public boolean blocksNextRun(Call call, Duration remaining) {
+        return exceeds(remaining, periodOf(call));
+    }
+
+    private static boolean exceeds(Duration time, FixedPeriod period) {
+        return time.compareTo(period.length()) > 0 && !period.isLongDay(time);
+    }
+
+    private static FixedPeriod periodOf(Call call) {
+        return call.definition().period().flatMap(Period::fixed).orElseThrow();
     }
 
     /**
@@ -128,7 +171,7 @@ final class FixedPeriodRuns {
                 : untilNext.plus(interval.multipliedBy(overdue.dividedBy(interval) + 1));
         Duration delay = period.length().minus(left);
         if (call.schedule().isCalendar()) {
-            return period.isLongDay(left) ? delay : Definition.longer(delay, Duration.ZERO);
+            return period.isLongDay(left) ? delay : Durations.longer(delay, Duration.ZERO);
         }
         if (delay.compareTo(period.tolerance().dividedBy(10)) <= 0) {
             return Duration.ZERO;
@@ -136,11 +179,11 @@ final class FixedPeriodRuns {
         // This call is late, so its period is counted from a time in the past. But interval timers fire at different
         // times on each node, and another node may have run the job last. Go back no further than the expiry of that
         // run's record, so that the two periods do not overlap.
-        return Ticks.jobStore(call)
+        return JobStore.of(call.operation().store())
                 .flatMap(store -> store.lastRun(call.digest()))
                 .map(run -> run.remaining().negated())
                 .filter(since -> since.compareTo(delay) < 0)
-                .map(since -> Definition.longer(since, Duration.ZERO))
+                .map(since -> Durations.longer(since, Duration.ZERO))
                 .orElse(delay);
     }
 
@@ -173,12 +216,12 @@ final class FixedPeriodRuns {
         boolean delays = run.expiry().compareTo(before.due().plus(period.length())) > 0;
         if (isTimer
                 && (blocks || delays)
-                && Ticks.jobStore(call)
+                && JobStore.of(call.operation().store())
                         .filter(store -> store.expire(run.hold()))
                         .isPresent()) {
             return;
         }
-        // If the scheduler reports the next tick, Ticks has already warned when the run's record was stored.
+        // If the scheduler reports the next tick, warnOfBlockedTick has warned when the run's record was stored.
         if (blocks && before.next().isEmpty() && (isTimer || period.fits(sinceDue, 1) || period.isShortDay(sinceDue))) {
             call.operation()
                     .warnings()

@@ -399,10 +399,8 @@ public final class OutcomeRecorder {
                 : Optional.empty();
         EndingWarnings.log(attempt);
         stages.finished(attempt);
-        if (outcome == Outcome.EXECUTED && attempt.call().definition().hasPeriod()) {
-            ticks.succeeded(attempt);
-        } else if (outcome == Outcome.FREED && attempt.call().definition().hasPeriod()) {
-            ticks.failed(attempt);
+        if (attempt.call().definition().hasPeriod()) {
+            ticks.ended(attempt.call(), outcome, attempt.hold(), attempt.acquiredAt());
         }
         events.ended(attempt, outcome, committedType.or(() -> thrownType));
         running.remove(attempt);

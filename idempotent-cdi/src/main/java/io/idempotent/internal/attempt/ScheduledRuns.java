@@ -6,27 +6,30 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 
 import io.idempotent.internal.operation.Call;
-import io.idempotent.internal.operation.Definition;
 import io.idempotent.internal.operation.FixedPeriod;
 import io.idempotent.internal.platform.Schedule;
 import io.idempotent.internal.result.RunNote;
 import io.idempotent.internal.result.RunNote.Tick;
+import io.idempotent.internal.settings.Durations;
 import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
+import io.idempotent.internal.store.JobStore;
 import io.idempotent.internal.store.JobStore.LastRun;
 import io.idempotent.internal.store.LruMaps;
 import io.idempotent.internal.store.StoreClock;
 import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Digest;
+import io.idempotent.spi.Hold;
 
 /**
  * Runs a job with {@code period = "schedule"} once per tick, which is one firing of its timer. The record of a run
  * expires just before the next tick that the scheduler reports. Thread-safe.
  */
-final class ScheduledRuns {
+final class ScheduledRuns implements JobRuns {
     private static final int MAX_KEYS = 1000;
 
     /** Calls that are at most this far apart can belong to one tick, although their clocks or schedules differ. */
@@ -41,12 +44,16 @@ final class ScheduledRuns {
     /** The note of each job's last successful run on this node. */
     private final Map<Digest, RunNote> ownRuns = LruMaps.create(MAX_KEYS);
 
+    /** The time from each operation's last successful run on this node to its timer's next tick. */
+    private final Map<String, Duration> gaps = new ConcurrentHashMap<>();
+
     ScheduledRuns(LongSupplier ticker) {
         this.ticker = ticker;
     }
 
     /** Returns the call with a retention that ends just before its timer's next tick. */
-    Call plan(Call call) {
+    @Override
+    public Call plan(Call call) {
         Schedule schedule = call.schedule();
         int timer = schedule.source().orElseThrow(() -> withoutTimer(call)).id();
         if (schedule.untilNext().isEmpty()) {
@@ -104,13 +111,13 @@ final class ScheduledRuns {
         }
         // A record that has not expired may do so before this call reserves the key, so it counts as expiring now. A
         // record that this call is going to end does not count.
-        return Ticks.jobStore(call)
+        return JobStore.of(call.operation().store())
                 .flatMap(store -> store.lastRun(call.digest()))
                 .filter(run -> run.remaining().isNegative()
                         || run.age()
                                 .filter(age -> isOver(call, RunNote.in(run.outcome()), age, run.remaining()))
                                 .isEmpty())
-                .map(run -> Definition.longer(sincePeriodEnded(run), Duration.ZERO))
+                .map(run -> Durations.longer(sincePeriodEnded(run), Duration.ZERO))
                 .filter(since -> since.compareTo(delay) < 0)
                 .orElse(delay);
     }
@@ -126,7 +133,8 @@ final class ScheduledRuns {
      * Returns the outcome of the run for this call's calendar tick, if the call is so late that the run's record may have
      * expired. The record must name the same next tick or a later one, by the nodes' clocks and by the store's.
      */
-    Optional<Bytes> finishedRun(Call call) {
+    @Override
+    public Optional<Bytes> finishedRun(Call call) {
         Tick mine = Tick.of(call.schedule()).orElseThrow();
         if (!call.schedule().isCalendar()
                 || mine.untilNext()
@@ -134,7 +142,7 @@ final class ScheduledRuns {
                         .isEmpty()) {
             return Optional.empty();
         }
-        return Ticks.jobStore(call)
+        return JobStore.of(call.operation().store())
                 .flatMap(store -> store.lastRun(call.digest()))
                 .filter(run -> RunNote.in(run.outcome())
                         .flatMap(RunNote::tick)
@@ -150,21 +158,30 @@ final class ScheduledRuns {
         Duration gap = recorded.untilNext().get();
         Duration laterByStore = age.plus(mine.untilNext().orElseThrow()).minus(gap);
         return !mine.next().orElseThrow().isAfter(recorded.next().orElseThrow().plus(TimerHistory.JITTER))
-                && laterByStore.compareTo(Definition.longer(gap.dividedBy(2), TimerHistory.JITTER)) <= 0;
+                && laterByStore.compareTo(Durations.longer(gap.dividedBy(2), TimerHistory.JITTER)) <= 0;
     }
 
-    void succeeded(Call call) {
-        ownRuns.put(call.digest(), new RunNote(call.retention(), Tick.of(call.schedule())));
+    @Override
+    public void succeeded(Call call, Hold hold, long acquiredAt) {
+        ownRuns.put(call.digest(), RunNote.of(call.retention(), call.schedule()));
+        call.schedule().timeLeft().ifPresent(gap -> gaps.put(call.operation().name(), gap));
     }
 
-    /**
-     * Returns whether the call is for a later tick than the run whose record it has found.
-     *
-     * @param note the record's note; empty if release 1.1.0 wrote the record, or if the record holds a result
-     * @param age the time since the run began
-     * @param remaining the time until the record expires
-     */
-    boolean isOver(Call call, Optional<RunNote> note, Duration age, Duration remaining) {
+    Map<String, Duration> gaps() {
+        return Map.copyOf(gaps);
+    }
+
+    @Override
+    public boolean blocksNextRun(Call call, Duration remaining) {
+        return call.schedule()
+                .untilNext()
+                .filter(left -> left.compareTo(Duration.ZERO) > 0 && remaining.compareTo(left) > 0)
+                .isPresent();
+    }
+
+    /** Returns whether the call is for a later tick than the run whose record it has found. */
+    @Override
+    public boolean isOver(Call call, Optional<RunNote> note, Duration age, Duration remaining) {
         Schedule schedule = call.schedule();
         Tick mine = Tick.of(schedule).orElseThrow();
         Optional<Tick> recorded = note.flatMap(RunNote::tick);

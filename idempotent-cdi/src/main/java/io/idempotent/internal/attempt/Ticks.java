@@ -5,44 +5,41 @@ package io.idempotent.internal.attempt;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
-import io.idempotent.StoreUnavailableException;
+import io.idempotent.IdempotencyEvent.Outcome;
 import io.idempotent.internal.operation.Call;
-import io.idempotent.internal.operation.Definition;
-import io.idempotent.internal.operation.FixedPeriod;
-import io.idempotent.internal.operation.Period;
 import io.idempotent.internal.result.RunNote;
 import io.idempotent.internal.settings.Durations;
 import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.store.JobStore;
 import io.idempotent.internal.store.JobStore.LastRun;
-import io.idempotent.internal.store.LayeredStore;
 import io.idempotent.internal.store.ProvisionalClaim;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Bytes;
+import io.idempotent.spi.Hold;
 import io.idempotent.spi.Transition;
 
 /**
  * Decides how long the record of a periodic job's run blocks the job. A <em>tick</em> is one firing of the job's timer.
  * Thread-safe.
  *
- * <p>Before a call, {@link #plan} sets the retention of the record that the call may write. If the call finds the record
- * of an earlier run, {@link #recheck} checks whether that record should still block it. {@link ScheduledRuns} has the
- * rules for {@code period = "schedule"}, and {@link FixedPeriodRuns} corrects a fixed period after a late run.
+ * <p>Before a call, {@link #plan} sets the retention of the record that the call may write. If the call finds the
+ * record of an earlier run, {@link #recheck} checks whether that record should still block it. What depends on the kind
+ * of period is left to {@link JobRuns}.
  */
 public final class Ticks {
     private final ScheduledRuns scheduled;
-    private final FixedPeriodRuns late;
-    private final Map<String, Duration> gaps = new ConcurrentHashMap<>();
+    private final FixedPeriodRuns fixed;
 
-    Ticks(LongSupplier ticker) {
+    public Ticks(LongSupplier ticker) {
         this.scheduled = new ScheduledRuns(ticker);
-        this.late = new FixedPeriodRuns(ticker);
+        this.fixed = new FixedPeriodRuns(ticker);
+    }
+
+    private JobRuns runsOf(Call call) {
+        return call.definition().followsSchedule() ? scheduled : fixed;
     }
 
     /**
@@ -52,7 +49,7 @@ public final class Ticks {
      * @throws io.idempotent.IdempotencyException if the job follows its schedule, and no timer has made the call
      */
     public Call plan(Call call) {
-        return fixedPeriod(call).map(period -> late.plan(call, period)).orElseGet(() -> scheduled.plan(call));
+        return runsOf(call).plan(call);
     }
 
     /**
@@ -60,7 +57,7 @@ public final class Ticks {
      * run, because the record expires just before the next tick. This method may wait for the store.
      */
     public Optional<Bytes> finishedRun(Call call) {
-        return call.definition().followsSchedule() ? scheduled.finishedRun(call) : Optional.empty();
+        return runsOf(call).finishedRun(call);
     }
 
     /**
@@ -78,7 +75,7 @@ public final class Ticks {
                 || !mayBeOver(call, found)) {
             return reply;
         }
-        Transition expired = jobStore(call)
+        Transition expired = JobStore.of(call.operation().store())
                 .map(store -> store.expireIf(call.digest(), run -> isOver(call, run), claims))
                 .orElse(Transition.NOT_OWNER);
         if (expired.isUnavailable()) {
@@ -97,74 +94,40 @@ public final class Ticks {
     }
 
     private boolean isOver(Call call, LastRun run) {
+        JobRuns runs = runsOf(call);
         Optional<RunNote> note = RunNote.in(run.outcome());
         Optional<Duration> age =
                 run.age().or(() -> note.map(known -> known.retention().minus(run.remaining())));
-        Optional<FixedPeriod> period = fixedPeriod(call);
-        if (age.isEmpty()) {
-            warnIfBlocksNextRun(call, period, run.remaining());
-            return false;
+        if (age.isPresent()) {
+            return runs.isOver(call, note, age.get(), run.remaining());
         }
-        return period.map(fixed -> isOfLongerPeriod(fixed, age.get(), run.remaining()))
-                .orElseGet(() -> scheduled.isOver(call, note, age.get(), run.remaining()));
-    }
-
-    /** Returns whether a record was written under a longer period, and the current period has passed since its run. */
-    private static boolean isOfLongerPeriod(FixedPeriod period, Duration age, Duration remaining) {
-        Duration retention = age.plus(remaining);
-        return age.compareTo(period.spacing()) >= 0
-                && retention.compareTo(period.length()) > 0
-                && !period.isLongDay(retention);
-    }
-
-    /** Warns of a record that will block the next run, too, but must stay because its age is unknown. */
-    private static void warnIfBlocksNextRun(Call call, Optional<FixedPeriod> period, Duration remaining) {
-        boolean blocks = period.map(fixed -> remaining.compareTo(fixed.length()) > 0 && !fixed.isLongDay(remaining))
-                .or(() -> call.schedule()
-                        .untilNext()
-                        .map(left -> left.compareTo(Duration.ZERO) > 0 && remaining.compareTo(left) > 0))
-                .orElse(false);
-        if (blocks) {
-            call.operation()
-                    .warnings()
-                    .once(
-                            Message.RECORD_OF_UNKNOWN_AGE,
-                            "the record of an earlier run blocks the job for another " + readable(remaining)
-                                    + ", which is beyond its next run, and the store does not know when that run began."
-                                    + " To apply a changed period or schedule at once, give the operation another name");
+        if (runs.blocksNextRun(call, run.remaining())) {
+            warnOfUnknownAge(call, run.remaining());
         }
+        return false;
     }
 
-    /** Takes note of a run whose success is stored, and warns if its record will block the timer's next tick. */
-    void succeeded(Attempt attempt) {
-        Call call = attempt.call();
-        // Zero comes from a single-action timer. A negative time means that the next tick is already due.
-        Optional<Duration> untilNext = call.schedule()
-                .untilNext()
-                .filter(left -> !left.isZero())
-                .map(left -> Definition.longer(left, Duration.ZERO));
-        if (call.definition().followsSchedule()) {
-            scheduled.succeeded(call);
-            untilNext.ifPresent(gap -> gaps.put(attempt.operationName(), gap));
-            return;
+    private static void warnOfUnknownAge(Call call, Duration remaining) {
+        call.operation()
+                .warnings()
+                .once(
+                        Message.RECORD_OF_UNKNOWN_AGE,
+                        "the record of an earlier run blocks the job for another " + Durations.readable(remaining)
+                                + ", which is beyond its next run, and the store does not know when that run began."
+                                + " To apply a changed period or schedule at once, give the operation another name");
+    }
+
+    /**
+     * Takes note of how a run has ended, so that the job's next call can be planned.
+     *
+     * @param acquiredAt when the run acquired its key, by the {@code StoreClock}
+     */
+    public void ended(Call call, Outcome outcome, Hold hold, long acquiredAt) {
+        if (outcome == Outcome.EXECUTED) {
+            runsOf(call).succeeded(call, hold, acquiredAt);
+        } else if (outcome == Outcome.FREED) {
+            runsOf(call).failed(call);
         }
-        late.succeeded(attempt);
-        untilNext
-                .filter(left -> call.retention().compareTo(left) > 0)
-                .ifPresent(left -> attempt.warnings()
-                        .once(
-                                Message.SKIPPED_AFTER_LATE_RUN,
-                                "a run blocks the job for " + readable(call.retention()) + " (period = "
-                                        + Durations.format(
-                                                fixedPeriod(call).orElseThrow().length())
-                                        + "), but its timer fires again after " + readable(left)
-                                        + ", so that tick can be skipped. To run once per tick, set period ="
-                                        + " \"schedule\". If the job is meant to skip ticks, suppress this warning"));
-    }
-
-    /** Takes note of a run that has released its key, so that the next call runs. */
-    void failed(Attempt attempt) {
-        late.failed(attempt.call());
     }
 
     /**
@@ -172,35 +135,6 @@ public final class Ticks {
      * follow their schedule are listed.
      */
     public Map<String, Duration> gaps() {
-        return Map.copyOf(gaps);
-    }
-
-    /** Formats a measured time, for example as {@code 13d 23h 59m}. A time below ten seconds keeps its milliseconds. */
-    private static String readable(Duration time) {
-        if (time.toSeconds() < 10) {
-            return Durations.format(Duration.ofMillis(time.toMillis()));
-        }
-        Duration rounded = time.plusMillis(500);
-        return Stream.of(
-                        rounded.toDays() + "d",
-                        rounded.toHoursPart() + "h",
-                        rounded.toMinutesPart() + "m",
-                        rounded.toSecondsPart() + "s")
-                .filter(part -> !part.startsWith("0"))
-                .collect(Collectors.joining(" "));
-    }
-
-    private static Optional<FixedPeriod> fixedPeriod(Call call) {
-        return call.definition().period().flatMap(Period::fixed);
-    }
-
-    static Optional<JobStore> jobStore(Call call) {
-        try {
-            return LayeredStore.innermost(call.operation().store()) instanceof JobStore store
-                    ? Optional.of(store)
-                    : Optional.empty();
-        } catch (StoreUnavailableException unopened) {
-            return Optional.empty();
-        }
+        return scheduled.gaps();
     }
 }

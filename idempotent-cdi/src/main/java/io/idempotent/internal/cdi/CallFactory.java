@@ -13,8 +13,8 @@ import io.idempotent.internal.key.CollisionWarnings;
 import io.idempotent.internal.key.DigestEncoder;
 import io.idempotent.internal.key.KeyTemplate.CallKey;
 import io.idempotent.internal.operation.Call;
-import io.idempotent.internal.operation.Definition;
 import io.idempotent.internal.operation.Operation;
+import io.idempotent.internal.settings.Durations;
 import io.idempotent.internal.settings.Settings;
 import io.idempotent.internal.store.KeyText;
 import io.idempotent.spi.Digest;
@@ -104,7 +104,7 @@ final class CallFactory {
                 digest,
                 request.fingerprint(),
                 origin(tenant, name, request.key()),
-                Definition.longer(operation.definition().retention(), request.retention()),
+                Durations.longer(operation.definition().retention(), request.retention()),
                 request.usableUntil());
     }
 

@@ -265,6 +265,6 @@ public record Call(
     }
 
     private Bytes withNote(Bytes outcome) {
-        return definition().hasPeriod() ? new RunNote(retention, RunNote.Tick.of(schedule)).addedTo(outcome) : outcome;
+        return definition().hasPeriod() ? RunNote.of(retention, schedule).addedTo(outcome) : outcome;
     }
 }

@@ -195,7 +195,7 @@ public record Definition(
             Duration maximumHold = duration(
                     "maximumHold",
                     declared.maximumHold(),
-                    longer(defaults.maximumHold().orElse(period.isPresent() ? DAY : MAXIMUM_HOLD), lease),
+                    Durations.longer(defaults.maximumHold().orElse(period.isPresent() ? DAY : MAXIMUM_HOLD), lease),
                     lease,
                     TEN_YEARS,
                     LEASE_IS_LEAST);
@@ -394,11 +394,6 @@ public record Definition(
         private void problem(Message message, String text) {
             problems.add(new Problem(message, place, text));
         }
-    }
-
-    /** Returns the longer of two durations. */
-    public static Duration longer(Duration one, Duration other) {
-        return one.compareTo(other) > 0 ? one : other;
     }
 
     private static Duration shorter(Duration one, Duration other) {

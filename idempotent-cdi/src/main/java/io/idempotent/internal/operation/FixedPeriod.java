@@ -4,6 +4,8 @@ package io.idempotent.internal.operation;
 
 import java.time.Duration;
 
+import io.idempotent.internal.settings.Durations;
+
 /** A {@link Period} of a fixed length, such as {@code period = "5m"} or the interval of a timer. */
 public record FixedPeriod(Duration length) implements Period {
 
@@ -24,7 +26,7 @@ public record FixedPeriod(Duration length) implements Period {
      * so that a timer that fires a little early is not blocked.
      */
     public Duration spacing() {
-        return Definition.longer(length.minus(length.dividedBy(TOLERANCE_SHARE)), length.minus(MAX_TOLERANCE));
+        return Durations.longer(length.minus(length.dividedBy(TOLERANCE_SHARE)), length.minus(MAX_TOLERANCE));
     }
 
     /** Returns how long before the end of the period the job's next run may start. */

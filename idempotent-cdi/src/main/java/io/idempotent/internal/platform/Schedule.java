@@ -6,6 +6,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
+import io.idempotent.internal.settings.Durations;
+
 /**
  * The timing of the timer that triggered a call, as far as its scheduler reports it. A <em>tick</em> is one firing of
  * the timer.
@@ -36,5 +38,13 @@ public record Schedule(
     /** Creates a schedule whose timer is not identified. */
     public Schedule(Optional<Duration> untilNext, Optional<Duration> interval, boolean isCalendar) {
         this(untilNext, interval, isCalendar, Optional.empty());
+    }
+
+    /**
+     * Returns the time that is left until the next tick, which is zero if that tick is overdue. Returns empty if the next
+     * tick is unknown, and for a single-action timer, which reports an {@code untilNext} of zero.
+     */
+    public Optional<Duration> timeLeft() {
+        return untilNext.filter(left -> !left.isZero()).map(left -> Durations.longer(left, Duration.ZERO));
     }
 }

@@ -62,6 +62,11 @@ public record RunNote(Duration retention, Optional<Tick> tick) {
         }
     }
 
+    /** Creates the note for a run that a timer with the given schedule has started. */
+    public static RunNote of(Duration retention, Schedule schedule) {
+        return new RunNote(retention, Tick.of(schedule));
+    }
+
     /** Returns the outcome with this note, or unchanged if the outcome has no place for a note. */
     public Bytes addedTo(Bytes outcome) {
         if (offsetIn(outcome)

@@ -7,6 +7,8 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Parses and formats the durations in annotations and settings. */
 public final class Durations {
@@ -64,5 +66,25 @@ public final class Durations {
     /** Formats a range of durations for a message, for example "1s to 5m". */
     public static String range(Duration least, Duration most) {
         return format(least) + " to " + format(most);
+    }
+
+    /** Returns the longer of two durations. */
+    public static Duration longer(Duration one, Duration other) {
+        return one.compareTo(other) > 0 ? one : other;
+    }
+
+    /** Formats a measured time, for example as {@code 13d 23h 59m}. A time below ten seconds keeps its milliseconds. */
+    public static String readable(Duration time) {
+        if (time.toSeconds() < 10) {
+            return format(Duration.ofMillis(time.toMillis()));
+        }
+        Duration rounded = time.plusMillis(500);
+        return Stream.of(
+                        rounded.toDays() + "d",
+                        rounded.toHoursPart() + "h",
+                        rounded.toMinutesPart() + "m",
+                        rounded.toSecondsPart() + "s")
+                .filter(part -> !part.startsWith("0"))
+                .collect(Collectors.joining(" "));
     }
 }

@@ -6,9 +6,11 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Predicate;
 
+import io.idempotent.StoreUnavailableException;
 import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Digest;
 import io.idempotent.spi.Hold;
+import io.idempotent.spi.IdempotencyStore;
 import io.idempotent.spi.Transition;
 
 /**
@@ -16,6 +18,16 @@ import io.idempotent.spi.Transition;
  * needs both, so that the record of a late run or of an earlier schedule does not block the next run. No method throws.
  */
 public interface JobStore {
+
+    /** Returns the store behind any cache, or empty if that store does not support jobs or cannot be opened now. */
+    static Optional<JobStore> of(IdempotencyStore store) {
+        try {
+            return LayeredStore.innermost(store) instanceof JobStore jobs ? Optional.of(jobs) : Optional.empty();
+        } catch (StoreUnavailableException unopened) {
+            return Optional.empty();
+        }
+    }
+
     /**
      * Returns the record of a successful call, even if it has expired. Returns empty if there is none, or if the store
      * failed or does not retain expired records.
