@@ -66,8 +66,8 @@ public final class DeployedOperations {
     private static SortedMap<String, List<String>> deployed(Set<String> programmatic) {
         boolean hasTenants = !CDI.current().select(TenantResolver.class).isUnsatisfied();
         SortedMap<String, List<String>> all = new TreeMap<>();
-        for (DeployedOperation each : DeployedOperation.allOf(
-                CDI.current().select(IdempotencyRuntime.class).get())) {
+        for (DeployedOperation each :
+                CDI.current().select(IdempotencyRuntime.class).get().deployedOperations()) {
             if (each.method().isPresent() || programmatic.contains(each.name())) {
                 all.put(each.name().strip(), OperationShape.lines(each, hasTenants));
             }

@@ -42,7 +42,7 @@ final class CallFactory {
         this.tenants = server.bean(TenantResolver.class);
         this.callers = new CallerNames(server, settings);
         this.storesKeys = settings.records().storesKeys();
-        this.tenantCheck = new TenantCheck(tenants, server, settings.rejectsMissingIdentity());
+        this.tenantCheck = new TenantCheck(tenants, work -> () -> server.inRequestContext(work), settings.rejectsMissingIdentity());
     }
 
     TenantCheck tenantCheck() {

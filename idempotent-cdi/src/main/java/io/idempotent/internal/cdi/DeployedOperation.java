@@ -3,7 +3,6 @@
 package io.idempotent.internal.cdi;
 
 import java.lang.reflect.Type;
-import java.util.List;
 import java.util.Optional;
 
 import io.idempotent.internal.deployment.BeanMethod;
@@ -17,12 +16,6 @@ import io.idempotent.internal.operation.Operation;
  * @param method the annotated method; empty if the operation was defined with a builder
  */
 public record DeployedOperation(Operation operation, Type result, Optional<BeanMethod> method) {
-    /**
-     * Returns the operations of a running application that have been resolved so far. The test kit uses this method.
-     */
-    public static List<DeployedOperation> allOf(IdempotencyRuntime runtime) {
-        return runtime.started().operations().deployed();
-    }
 
     public String name() {
         return operation.name();

@@ -5,6 +5,7 @@ package io.idempotent.internal.cdi;
 import java.lang.reflect.Method;
 import java.lang.reflect.Type;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.Callable;
@@ -245,6 +246,11 @@ public class IdempotencyRuntime {
      */
     public Optional<MemoryStore> memory() {
         return started().operations().memory();
+    }
+
+    /** Returns the operations that have been resolved so far, for the test kit. */
+    public List<DeployedOperation> deployedOperations() {
+        return started().operations().deployed();
     }
 
     /**

@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.cdi;
 
+import java.util.function.UnaryOperator;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -25,10 +26,15 @@ final class TenantCheck {
     private final DefaultTenant defaultTenant;
     private final boolean rejectsLostTenant;
 
-    TenantCheck(Optional<TenantResolver> resolver, CdiLookup server, boolean rejectsLostTenant) {
+    /**
+     * Creates the check.
+     *
+     * @param inRequestContext wraps a call of the resolver, so that the call runs in a CDI request context
+     */
+    TenantCheck(Optional<TenantResolver> resolver, UnaryOperator<Callable<Optional<String>>> inRequestContext, boolean rejectsLostTenant) {
         this.rejectsLostTenant = rejectsLostTenant;
         this.resolver = resolver;
-        this.defaultTenant = new DefaultTenant(() -> server.inRequestContext(this::current));
+        this.defaultTenant = new DefaultTenant(inRequestContext.apply(this::current));
     }
 
     /**
