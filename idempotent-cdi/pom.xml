@@ -541,6 +541,7 @@
                   <targetTests>
                     <param>io.idempotent.internal.call.*Test</param>
                     <param>io.idempotent.internal.attempt.*Test</param>
+                    <param>io.idempotent.internal.job.*Test</param>
                     <param>io.idempotent.internal.operation.*Test</param>
                     <param>io.idempotent.internal.state.*Test</param>
                     <param>io.idempotent.internal.tiered.TieredStoreTest*</param>
@@ -563,10 +564,12 @@
                   <targetClasses>
                     <param>io.idempotent.internal.key.*</param>
                     <param>io.idempotent.internal.result.*</param>
+                    <param>io.idempotent.internal.outcome.*</param>
                   </targetClasses>
                   <targetTests>
                     <param>io.idempotent.internal.key.*Test</param>
                     <param>io.idempotent.internal.result.*Test</param>
+                    <param>io.idempotent.internal.outcome.*Test</param>
                   </targetTests>
                   <reportsDirectory>${project.build.directory}/pit-keys-and-results</reportsDirectory>
                 </configuration>

@@ -41,6 +41,8 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noMethods;
+import static java.util.stream.Collectors.counting;
+import static java.util.stream.Collectors.groupingBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
@@ -67,14 +69,17 @@ class ArchitectureTest {
     private static final String RESULT = ROOM + "result";
     private static final String CDI = ROOM + "cdi";
     private static final String STATE = ROOM + "state";
+    private static final Path INTERNAL = Path.of("src/main/java/io/idempotent/internal");
 
     /** The packages that make up the protocol of one call. */
-    private static final DescribedPredicate<JavaClass> PROTOCOL =
-            resideInAnyPackage(ROOM + "call", ROOM + "attempt", ROOM + "operation", STATE, ROOM + "store");
+    private static final DescribedPredicate<JavaClass> PROTOCOL = resideInAnyPackage(
+                    ROOM + "call", ROOM + "attempt", ROOM + "job", ROOM + "operation", STATE, ROOM + "store")
+            .or(assignableTo(ROOM + "job.timer.Period"));
 
     /** Each may use those after it, and the API; what stands on one line does not know each other. */
     private static final List<List<String>> ROOMS = List.of(
             List.of("cdi"),
+            List.of("changes", "shutdown"),
             List.of("deployment", "datasource"),
             List.of("tenant"),
             List.of("database"),
@@ -84,15 +89,19 @@ class ArchitectureTest {
             List.of("sql.schema"),
             List.of("sql.admin"),
             List.of("redis", "sql", "memory"),
+            List.of("sql.statement"),
             List.of("tx"),
             List.of("reconcile"),
             List.of("call"),
             List.of("attempt"),
+            List.of("job"),
             List.of("operation"),
             List.of("state"),
             List.of("store"),
-            List.of("key", "result"),
+            List.of("key", "outcome"),
+            List.of("result"),
             List.of("background", "bridge"),
+            List.of("job.timer"),
             List.of("platform"),
             List.of("settings"),
             List.of("types"));
@@ -214,32 +223,50 @@ class ArchitectureTest {
 
     /** Without a dependency, a server or provider can only be recognised by a string with one of its names. */
     @ArchTest
-    static void no_product_is_recognised_outside_platform(JavaClasses all) throws IOException {
+    static void no_product_is_recognised_outside_a_workaround(JavaClasses all) throws IOException {
         Pattern product = Pattern.compile(
                 "(io\\W+(quarkus|helidon|openliberty|agroal|smallrye\\W+health)"
                         + "|org\\W+(glassfish|jboss|wildfly|hibernate|eclipse\\W+(persistence|yasson)|apache\\W+(openejb|openjpa|johnzon|tomee))"
                         + "|com\\W+(sun|arjuna|ibm\\W+(ws|websphere|tx))|fish\\W+payara)[\\\\.]|java:jboss|_persistence_|_hibernate_");
-        Path internal = Path.of("src/main/java/io/idempotent/internal");
-        try (Stream<Path> files = Files.walk(internal)) {
-            assertThat(files.filter(Files::isRegularFile)
-                            .filter(file -> !file.startsWith(internal.resolve("platform"))))
+        try (Stream<Path> files = Files.walk(INTERNAL)) {
+            assertThat(files.filter(Files::isRegularFile).filter(file -> !isWorkaround(file)))
                     .isNotEmpty()
                     .allSatisfy(file -> assertThat(Files.readAllLines(file))
                             .as(file.toString())
                             .noneMatch(product.asPredicate()));
         }
-        assertThat(Files.readString(internal.resolve("platform/Quarkus.java"))).containsPattern(product);
+        assertThat(Files.readString(INTERNAL.resolve("platform/Quarkus.java"))).containsPattern(product);
     }
 
     @ArchTest
     static void every_workaround_names_its_products_and_tests(JavaClasses all) throws IOException {
-        try (Stream<Path> files = Files.list(Path.of("src/main/java/io/idempotent/internal/platform"))) {
-            assertThat(files.filter(file -> !file.endsWith("package-info.java")))
+        try (Stream<Path> files = Files.walk(INTERNAL)) {
+            assertThat(files.filter(ArchitectureTest::isWorkaround))
                     .isNotEmpty()
                     .allSatisfy(file -> assertThat(Files.readString(file))
                             .containsPattern("(?s)Products: [^.]*\\d.*Tests?:[\\s*]+\\{@code \\w+"));
         }
     }
+
+    /** Returns whether the file is a class of {@code platform}, or one that reads the schedule of a timer. */
+    private static boolean isWorkaround(Path file) {
+        return Stream.of("platform", "job/timer").map(INTERNAL::resolve).anyMatch(file.getParent()::equals)
+                && Stream.of("package-info.java", "Period.java", "FixedPeriod.java")
+                        .noneMatch(file::endsWith);
+    }
+
+    @ArchTest
+    static void no_package_has_more_than_35_files(JavaClasses all) throws IOException {
+        try (Stream<Path> files = Files.walk(INTERNAL)) {
+            assertThat(files.filter(Files::isRegularFile).collect(groupingBy(Path::getParent, counting())))
+                    .isNotEmpty()
+                    .allSatisfy((folder, count) ->
+                            assertThat(count).as(folder.toString()).isLessThanOrEqualTo(35));
+        }
+    }
+
+    @ArchTest
+    static final ArchRule keys_do_not_depend_on_results = only(ROOM + "key", not(resideInAPackage(RESULT)));
 
     @ArchTest
     static final ArchRule only_redis_knows_redisson = onlyOne(REDIS, "org.redisson..", "io.netty..");
@@ -282,10 +309,9 @@ class ArchitectureTest {
     static void no_vendor_is_named_outside_its_dialect(JavaClasses all) throws IOException {
         Pattern vendor = Pattern.compile(
                 "(?i)postgres|\\bpg_|bytea\\b|mariadb|mysql|innodb|\\bh2\\b|(?-i:Oracle)|sql ?server|\\bdb2\\b|derby");
-        Path internal = Path.of("src/main/java/io/idempotent/internal");
-        try (Stream<Path> files = Files.walk(internal)) {
+        try (Stream<Path> files = Files.walk(INTERNAL)) {
             assertThat(files.filter(Files::isRegularFile)
-                            .filter(file -> !file.startsWith(internal.resolve("sql/dialect"))))
+                            .filter(file -> !file.startsWith(INTERNAL.resolve("sql/dialect"))))
                     .isNotEmpty()
                     .allSatisfy(file -> assertThat(Files.readAllLines(file))
                             .as(file.toString())

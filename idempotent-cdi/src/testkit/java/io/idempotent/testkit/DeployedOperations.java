@@ -19,8 +19,8 @@ import java.util.stream.Collectors;
 import jakarta.enterprise.inject.spi.CDI;
 
 import io.idempotent.IdempotentOperation;
-import io.idempotent.internal.cdi.DeployedOperation;
 import io.idempotent.internal.cdi.IdempotencyRuntime;
+import io.idempotent.internal.changes.DeployedOperation;
 import io.idempotent.spi.TenantResolver;
 
 /** Catches a change to an application's operations that could make it forget its records, before that change is deployed. */

@@ -8,7 +8,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 
-import io.idempotent.internal.cdi.DeployedOperation;
+import io.idempotent.internal.changes.DeployedOperation;
 import io.idempotent.internal.deployment.BeanMethod;
 import io.idempotent.internal.key.Shapes;
 import io.idempotent.internal.operation.Definition;

@@ -12,7 +12,7 @@ import io.idempotent.KeyType;
 import io.idempotent.internal.operation.Call;
 import io.idempotent.internal.operation.TimeoutClassifier;
 import io.idempotent.internal.operation.TransactionRules;
-import io.idempotent.internal.result.OutcomeFormat;
+import io.idempotent.internal.outcome.OutcomeFormat;
 import io.idempotent.internal.settings.Warnings;
 import io.idempotent.internal.state.AttemptState;
 import io.idempotent.internal.state.AttemptState.Ownership;

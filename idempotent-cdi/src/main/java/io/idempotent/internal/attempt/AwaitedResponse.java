@@ -14,7 +14,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 import io.idempotent.internal.operation.Call;
-import io.idempotent.internal.result.OutcomeWithResponse;
+import io.idempotent.internal.outcome.OutcomeWithResponse;
 import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Hold;
 import io.idempotent.spi.Transition;

@@ -13,7 +13,7 @@ import io.idempotent.IdempotencyException;
 import io.idempotent.Refusal;
 import io.idempotent.TransactionLostException;
 import io.idempotent.internal.operation.Call;
-import io.idempotent.internal.result.OutcomeKind;
+import io.idempotent.internal.outcome.OutcomeKind;
 import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Reservation;
 

@@ -11,8 +11,9 @@ import java.util.function.UnaryOperator;
 
 import io.idempotent.IdempotencyEvent.Outcome;
 import io.idempotent.WhenSucceeded;
+import io.idempotent.internal.job.Ticks;
 import io.idempotent.internal.operation.Call;
-import io.idempotent.internal.result.OutcomeWithResponse;
+import io.idempotent.internal.outcome.OutcomeWithResponse;
 import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.state.AttemptState;
 import io.idempotent.internal.state.CallState;

@@ -5,7 +5,7 @@ package io.idempotent.internal.attempt;
 import java.util.Objects;
 
 import io.idempotent.ResultNotStorableException;
-import io.idempotent.internal.result.OutcomeFormat;
+import io.idempotent.internal.outcome.OutcomeFormat;
 import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.state.CallState;
 import io.idempotent.internal.state.MethodState;

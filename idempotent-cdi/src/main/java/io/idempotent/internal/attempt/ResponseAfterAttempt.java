@@ -5,9 +5,9 @@ package io.idempotent.internal.attempt;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 
+import io.idempotent.internal.outcome.OutcomeKind;
+import io.idempotent.internal.outcome.OutcomeWithResponse;
 import io.idempotent.internal.platform.CallersLoop;
-import io.idempotent.internal.result.OutcomeKind;
-import io.idempotent.internal.result.OutcomeWithResponse;
 import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.state.AttemptState;
 import io.idempotent.internal.state.CallState;

@@ -9,7 +9,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.LongSupplier;
 
-import io.idempotent.internal.result.OutcomeWithResponse;
+import io.idempotent.internal.outcome.OutcomeWithResponse;
 import io.idempotent.internal.state.AttemptState;
 import io.idempotent.internal.state.StoreState;
 import io.idempotent.internal.state.Transaction.End;

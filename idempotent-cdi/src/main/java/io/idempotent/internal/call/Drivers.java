@@ -13,8 +13,8 @@ import io.idempotent.internal.attempt.JoinedCalls;
 import io.idempotent.internal.attempt.OutcomeRecorder;
 import io.idempotent.internal.attempt.Renewals;
 import io.idempotent.internal.attempt.RunningCalls;
-import io.idempotent.internal.attempt.Ticks;
 import io.idempotent.internal.attempt.UnreleasedKeys;
+import io.idempotent.internal.job.Ticks;
 import io.idempotent.internal.operation.Operation;
 import io.idempotent.internal.state.Transaction;
 

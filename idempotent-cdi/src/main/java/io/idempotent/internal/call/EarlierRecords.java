@@ -5,7 +5,7 @@ package io.idempotent.internal.call;
 import java.util.concurrent.atomic.AtomicReference;
 
 import io.idempotent.internal.operation.Call;
-import io.idempotent.internal.result.OutcomeKind;
+import io.idempotent.internal.outcome.OutcomeKind;
 import io.idempotent.internal.store.UnknownEnd;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.EarlierFingerprints;

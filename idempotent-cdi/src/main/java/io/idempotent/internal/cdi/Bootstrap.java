@@ -56,6 +56,7 @@ import io.idempotent.internal.settings.Settings;
 import io.idempotent.internal.settings.SettingsReader;
 import io.idempotent.internal.settings.UndefinedVariables;
 import io.idempotent.internal.settings.Warnings;
+import io.idempotent.internal.shutdown.GracefulShutdown;
 import io.idempotent.internal.tx.CallingComponent;
 import io.idempotent.internal.tx.ServerTransactions;
 import io.idempotent.spi.Bytes;

@@ -17,6 +17,7 @@ import io.idempotent.internal.operation.Operation;
 import io.idempotent.internal.settings.Durations;
 import io.idempotent.internal.settings.Settings;
 import io.idempotent.internal.store.KeyText;
+import io.idempotent.internal.tenant.TenantCheck;
 import io.idempotent.spi.Digest;
 import io.idempotent.spi.KeyedRequest;
 import io.idempotent.spi.Reservation;
@@ -42,7 +43,8 @@ final class CallFactory {
         this.tenants = server.bean(TenantResolver.class);
         this.callers = new CallerNames(server, settings);
         this.storesKeys = settings.records().storesKeys();
-        this.tenantCheck = new TenantCheck(tenants, work -> () -> server.inRequestContext(work), settings.rejectsMissingIdentity());
+        this.tenantCheck = new TenantCheck(
+                tenants, work -> () -> server.inRequestContext(work), settings.rejectsMissingIdentity());
     }
 
     TenantCheck tenantCheck() {

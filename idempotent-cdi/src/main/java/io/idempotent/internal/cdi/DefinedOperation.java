@@ -23,6 +23,7 @@ import io.idempotent.internal.call.SyncDriver;
 import io.idempotent.internal.key.KeyTemplate;
 import io.idempotent.internal.operation.Call;
 import io.idempotent.internal.operation.Operation;
+import io.idempotent.internal.tenant.TenantCheck;
 import io.idempotent.internal.tx.OwnTransactions;
 import org.jspecify.annotations.Nullable;
 

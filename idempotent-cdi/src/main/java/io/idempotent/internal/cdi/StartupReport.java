@@ -17,8 +17,10 @@ import java.util.stream.Stream;
 
 import io.idempotent.IdempotencyKey;
 import io.idempotent.KeyType;
+import io.idempotent.internal.changes.DeployedOperation;
 import io.idempotent.internal.datasource.DatabasePerTenant;
 import io.idempotent.internal.datasource.Datasource;
+import io.idempotent.internal.datasource.WrongDatabaseCheck;
 import io.idempotent.internal.monitoring.ActivityLog;
 import io.idempotent.internal.monitoring.StoreStatus;
 import io.idempotent.internal.operation.Definition;

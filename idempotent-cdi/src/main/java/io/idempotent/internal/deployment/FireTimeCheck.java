@@ -10,10 +10,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 import io.idempotent.IdempotencyKey;
+import io.idempotent.internal.job.timer.Schedulers;
 import io.idempotent.internal.key.KeyTemplate;
 import io.idempotent.internal.key.SchedulerArguments;
 import io.idempotent.internal.operation.Definition;
-import io.idempotent.internal.platform.Schedulers;
 import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.types.ClassFile;
 

@@ -20,10 +20,10 @@ import io.idempotent.IdempotencyEvent.Outcome;
 import io.idempotent.IdempotencyRecords;
 import io.idempotent.PeriodicJob;
 import io.idempotent.internal.background.Background;
+import io.idempotent.internal.job.timer.FixedPeriod;
+import io.idempotent.internal.job.timer.Period;
 import io.idempotent.internal.monitoring.Instrument.Kind;
-import io.idempotent.internal.operation.FixedPeriod;
 import io.idempotent.internal.operation.Operation;
-import io.idempotent.internal.operation.Period;
 
 /**
  * Defines the metrics of periodic jobs. Whether a job is overdue is read from the database, so every node knows it,

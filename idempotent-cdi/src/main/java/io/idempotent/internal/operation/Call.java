@@ -10,9 +10,9 @@ import java.util.concurrent.Executor;
 import java.util.function.UnaryOperator;
 
 import io.idempotent.WhenSucceeded;
-import io.idempotent.internal.platform.Schedule;
-import io.idempotent.internal.result.OutcomeFormat;
-import io.idempotent.internal.result.RunNote;
+import io.idempotent.internal.job.timer.Schedule;
+import io.idempotent.internal.outcome.OutcomeFormat;
+import io.idempotent.internal.outcome.RunNote;
 import io.idempotent.internal.store.NoRecords;
 import io.idempotent.internal.store.ProvisionalClaim;
 import io.idempotent.internal.store.TransactionGuard;

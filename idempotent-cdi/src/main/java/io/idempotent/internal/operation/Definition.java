@@ -24,6 +24,8 @@ import io.idempotent.OnErrorStatus;
 import io.idempotent.Recovery;
 import io.idempotent.WhenInProgress;
 import io.idempotent.WhenSucceeded;
+import io.idempotent.internal.job.timer.FixedPeriod;
+import io.idempotent.internal.job.timer.Period;
 import io.idempotent.internal.settings.DeprecatedSettings;
 import io.idempotent.internal.settings.Durations;
 import io.idempotent.internal.settings.Message;

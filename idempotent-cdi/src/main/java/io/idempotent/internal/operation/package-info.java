@@ -7,7 +7,7 @@
  * <p>A {@code Definition} is what the application declares, with its configuration applied. An {@code Operation} is a
  * definition with its store, its result format and its {@code TransactionRules}, and is resolved once. A {@code Call}
  * is an operation with one key, and builds the reservation and the completion that the store receives. The other
- * classes each decide one thing: {@code Period} decides when a job is due again, {@code AsyncCommit} whether
+ * classes each decide one thing: {@code AsyncCommit} decides whether
  * reservations wait for the disk, {@code TimeoutClassifier} whether work may still be running after an exception, and
  * {@code ApplicationExceptions} how EJB treats an exception.
  *

@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  * are compared by their content, since a caller may rely only on the declared type, and not on the implementation. One
  * thread uses one instance for one result.
  */
-final class Comparison {
+public final class Comparison {
     /**
      * The class {@code JsonValue}, if it is present. JSON-P is optional, since an application with its own codec does
      * not need it.
@@ -491,7 +491,7 @@ final class Comparison {
     }
 
     /** Returns whether a field of the first object is null or zero, while the other object has a value there. */
-    static boolean lacks(Object object, Object other) {
+    public static boolean lacks(Object object, Object other) {
         return Arrays.stream(state(object))
                 .filter(field ->
                         Objects.equals(value(field, object), Array.get(Array.newInstance(field.getType(), 1), 0)))

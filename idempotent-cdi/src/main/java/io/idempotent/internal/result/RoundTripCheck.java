@@ -51,8 +51,8 @@ import org.jspecify.annotations.Nullable;
  * record that is stored as JSON, once an instance without nulls has passed. The record must contain only simple values
  * that JSON is known to preserve, and its constructor and accessors must leave them unchanged.
  */
-final class RoundTripCheck {
-    static final String REMEDY =
+public final class RoundTripCheck {
+    public static final String REMEDY =
             "return a record with what duplicates should get, set whenSucceeded = REJECT if they need no result, or"
                     + " provide a ResultCodec, which can also encrypt what must not be stored in clear text";
 
@@ -106,12 +106,12 @@ final class RoundTripCheck {
     private volatile boolean hasPassed;
     private volatile boolean metEntities;
 
-    RoundTripCheck(ResultCodec codec, Type type) {
+    public RoundTripCheck(ResultCodec codec, Type type) {
         this(codec, type, Integer.MAX_VALUE);
     }
 
     /** Creates the check for one result type. The limit is the size in bytes at which writing stops. */
-    RoundTripCheck(ResultCodec codec, Type type, int limit) {
+    public RoundTripCheck(ResultCodec codec, Type type, int limit) {
         this.limit = limit;
         this.codec = codec;
         this.type = type;
@@ -127,7 +127,7 @@ final class RoundTripCheck {
      * @param warnings what the log should say about this result, which is replayed nevertheless
      */
     @SuppressWarnings("ArrayRecordComponent") // This record's equals and hashCode are never used.
-    record Written(byte[] content, Optional<String> deviation, Map<Message, String> warnings) {
+    public record Written(byte[] content, Optional<String> deviation, Map<Message, String> warnings) {
         private Written(byte[] content, Optional<String> deviation) {
             this(content, deviation, Map.of());
         }
@@ -159,7 +159,7 @@ final class RoundTripCheck {
     }
 
     /** Writes and checks a result, and stores any field that its replay needs and that a public method may read. */
-    Written check(Object result) {
+    public Written check(Object result) {
         return check(result, Reach.COMPUTED_FROM);
     }
 
@@ -172,7 +172,7 @@ final class RoundTripCheck {
      * @throws UnusableValueException if the copy that is read back differs from the result
      * @throws RuntimeException if the result cannot be written, or cannot be read back
      */
-    Written check(Object result, Reach reach) {
+    public Written check(Object result, Reach reach) {
         if (!(codec instanceof JsonbResultCodec json)) {
             return verified(result, codec.write(result, type), Optional::empty);
         }
@@ -217,7 +217,7 @@ final class RoundTripCheck {
     }
 
     /** Returns whether the result can be written as JSON within the limit, even if it would not come back the same. */
-    boolean isWritableAsJson(Object result) {
+    public boolean isWritableAsJson(Object result) {
         try {
             return codec instanceof JsonbResultCodec json && json.writePlain(result, type, limit).length <= limit;
         } catch (RuntimeException | StackOverflowError | LinkageError | ServiceConfigurationError unwritable) {
@@ -333,7 +333,7 @@ final class RoundTripCheck {
      * Deserializes stored content. If the application's own codec has made a copy of a singleton or constant, the
      * original is returned instead.
      */
-    Object read(byte[] content, Type as) {
+    public Object read(byte[] content, Type as) {
         Object read = codec.read(content, as);
         return codec instanceof JsonbResultCodec || read == null ? read : Constants.original(read);
     }
@@ -387,7 +387,7 @@ final class RoundTripCheck {
     }
 
     /** Returns whether any result so far has held a JPA entity. */
-    boolean metEntities() {
+    public boolean metEntities() {
         return metEntities;
     }
 

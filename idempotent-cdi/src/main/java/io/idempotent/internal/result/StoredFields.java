@@ -22,14 +22,14 @@ import org.jspecify.annotations.Nullable;
  * as few such fields as possible are stored. {@link RoundTripCheck} rejects a result whose copy differs because a field
  * was left out. One thread uses one instance for one result.
  */
-final class StoredFields {
+public final class StoredFields {
     private static final PerClass<Map<Field, Readers>> READERS = new PerClass<>(StoredFields::readers);
 
     private final Reach reach;
     private final Set<String> computedFrom = new LinkedHashSet<>();
 
     /** Describes how much callers can learn about the value of a field, from most to least. */
-    enum Reach {
+    public enum Reach {
         /** The field is public, or an accessor returns its value. */
         RETURNED,
         /** No accessor returns the value, but a public method may compute something from it. */

@@ -2,11 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 
 /**
- * Turns the outcome of a call into the bytes that a store holds, and back.
- *
- * <p>Each operation has an {@link OutcomeFormat}. It serializes a result, an exception ({@link RejectionFormat}) or an
- * HTTP response, and adds a header with the {@link OutcomeKind}. {@link OutcomeCipher} may then encrypt these bytes. A
- * {@link OutcomeWithResponse} holds an outcome together with the response that was sent for it.
+ * Serializes a method's result, and checks that a duplicate would get an equal one.
  *
  * <p>Before a result is stored, {@link RoundTripCheck} reads it back, and {@link Comparison} compares the copy with the
  * original. {@link JsonbResultCodec} writes plain JSON if that passes the check. Otherwise {@link TypedJson} writes the

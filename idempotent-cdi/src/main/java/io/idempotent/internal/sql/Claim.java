@@ -5,6 +5,7 @@ package io.idempotent.internal.sql;
 import java.util.Optional;
 
 import io.idempotent.internal.sql.Row.State;
+import io.idempotent.internal.sql.statement.Parameters;
 import io.idempotent.internal.store.UnknownEnd;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Completion;
@@ -73,7 +74,7 @@ public record Claim(
                         < RetentionMargin.of(completion.retention()).toNanos();
     }
 
-    /** Returns the parameters of {@link SqlStatement#CLAIM}. */
+    /** Returns the parameters of {@code SqlStatement.CLAIM}. */
     public Parameters parameters() {
         return Row.parameters(reservation)
                 .and("state", presumed.outcome().isPresent() ? State.SUCCEEDED : State.RELEASED_BY_COMMIT)

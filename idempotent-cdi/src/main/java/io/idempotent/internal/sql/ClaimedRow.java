@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.idempotent.internal.sql.Row.State;
+import io.idempotent.internal.sql.statement.Parameters;
 import io.idempotent.spi.Completion;
 
 /**

@@ -15,8 +15,13 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
 
-import io.idempotent.internal.sql.Sql.Locks;
 import io.idempotent.internal.sql.SqlDatabase.Options;
+import io.idempotent.internal.sql.statement.NamedSql;
+import io.idempotent.internal.sql.statement.Parameters;
+import io.idempotent.internal.sql.statement.Sql;
+import io.idempotent.internal.sql.statement.Sql.Locks;
+import io.idempotent.internal.sql.statement.SqlStatement;
+import io.idempotent.internal.sql.statement.TextEncoding;
 import io.idempotent.internal.store.KeyHint;
 import io.idempotent.internal.store.TransactionGuard.Written;
 import io.idempotent.spi.Acquisition;

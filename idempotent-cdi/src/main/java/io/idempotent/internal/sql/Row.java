@@ -12,6 +12,10 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 import io.idempotent.Recovery;
+import io.idempotent.internal.sql.statement.Parameters;
+import io.idempotent.internal.sql.statement.SqlStatement;
+import io.idempotent.internal.sql.statement.Text;
+import io.idempotent.internal.sql.statement.TextEncoding;
 import io.idempotent.internal.store.ChildKeyUse;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Bytes;

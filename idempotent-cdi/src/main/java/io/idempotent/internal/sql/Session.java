@@ -13,6 +13,10 @@ import java.util.OptionalLong;
 
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.settings.Warnings;
+import io.idempotent.internal.sql.statement.NamedSql;
+import io.idempotent.internal.sql.statement.Parameters;
+import io.idempotent.internal.sql.statement.Sql;
+import io.idempotent.internal.sql.statement.Text;
 import io.idempotent.internal.tx.JtaTransaction;
 
 /**

@@ -37,6 +37,8 @@ import io.idempotent.internal.settings.Settings;
 import io.idempotent.internal.settings.Warnings;
 import io.idempotent.internal.sql.Dialect.Fault;
 import io.idempotent.internal.sql.Session.SqlFunction;
+import io.idempotent.internal.sql.statement.TableNames;
+import io.idempotent.internal.sql.statement.TextEncoding;
 import io.idempotent.internal.tx.CallingComponent;
 import io.idempotent.internal.tx.ContainerTransactions;
 import io.idempotent.internal.tx.OwnTransactions;

@@ -16,6 +16,8 @@ import java.util.function.Predicate;
 
 import io.idempotent.internal.operation.AsyncCommit;
 import io.idempotent.internal.sql.Row.State;
+import io.idempotent.internal.sql.statement.Parameters;
+import io.idempotent.internal.sql.statement.SqlStatement;
 import io.idempotent.internal.store.BatchStore;
 import io.idempotent.internal.store.ChildKeyUse;
 import io.idempotent.internal.store.HintedStore;

@@ -13,6 +13,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 
 import io.idempotent.internal.sql.Session.SqlFunction;
+import io.idempotent.internal.sql.statement.Parameters;
+import io.idempotent.internal.sql.statement.SqlStatement;
 import io.idempotent.internal.store.MisconfiguredStoreException;
 import io.idempotent.internal.store.TransactionGuard;
 import io.idempotent.spi.Digest;

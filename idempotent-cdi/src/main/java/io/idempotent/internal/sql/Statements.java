@@ -11,6 +11,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 import io.idempotent.internal.sql.SqlDatabase.Options;
+import io.idempotent.internal.sql.statement.NamedSql;
+import io.idempotent.internal.sql.statement.Sql;
+import io.idempotent.internal.sql.statement.TableNames;
 
 /** Turns {@link Sql} templates into the statement text for one database, and caches that text. Thread-safe. */
 public final class Statements {

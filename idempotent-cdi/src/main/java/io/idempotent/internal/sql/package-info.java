@@ -7,8 +7,8 @@
  * <p>{@link SqlStore} is the entry point. It reserves a key through {@code SqlAcquisition}, renews leases through
  * {@code SqlRenewal}, and leaves claims to the dialect. A reservation commits its row in a transaction of the library
  * before the method runs, whereas a claim inserts its row in the caller's transaction. {@link SqlDatabase} chooses the
- * transaction and hands each piece of work a {@link Session} on one connection. The session runs {@link Sql} templates
- * such as {@link SqlStatement}, which {@link Statements} renders for the dialect, and {@link Row} maps the columns.
+ * transaction and hands each piece of work a {@link Session} on one connection. The session runs {@code Sql} templates
+ * such as {@code SqlStatement}, which {@link Statements} renders for the dialect, and {@link Row} maps the columns.
  *
  * <p>Internal: may change any day.
  */

@@ -6,7 +6,7 @@ import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.Optional;
 
-import io.idempotent.internal.result.OutcomeKind;
+import io.idempotent.internal.outcome.OutcomeKind;
 import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Warnings;
 import io.idempotent.spi.Bytes;

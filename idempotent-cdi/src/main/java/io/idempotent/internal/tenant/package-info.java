@@ -9,6 +9,8 @@
  * {@code TenantOverview}, which queries all databases. Maintenance and queries both use {@code FanOut}, so that a
  * database that hangs does not block the others.
  *
+ * <p>{@code TenantCheck} also serves tenants that share a database. It checks that a call runs under its key's tenant.
+ *
  * <p>Internal: may change any day.
  */
 @NullMarked

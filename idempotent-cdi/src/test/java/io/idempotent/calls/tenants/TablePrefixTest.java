@@ -22,7 +22,7 @@ import io.idempotent.Durability;
 import io.idempotent.Idempotent;
 import io.idempotent.Recovery;
 import io.idempotent.internal.settings.TablePrefix;
-import io.idempotent.internal.sql.TableNames;
+import io.idempotent.internal.sql.statement.TableNames;
 import io.idempotent.testing.Application;
 import io.idempotent.testing.DatabaseSource;
 import io.idempotent.testing.JtaServer;

@@ -27,7 +27,7 @@ import io.idempotent.internal.attempt.Renewals;
 import io.idempotent.internal.operation.AsyncCommit;
 import io.idempotent.internal.operation.Call;
 import io.idempotent.internal.operation.Operation;
-import io.idempotent.internal.result.OutcomeFormat;
+import io.idempotent.internal.outcome.OutcomeFormat;
 import io.idempotent.internal.state.RequestMode;
 import io.idempotent.spi.Beginning;
 import io.idempotent.spi.Bytes;

@@ -12,7 +12,7 @@ import io.idempotent.internal.key.KeyTemplate;
 import io.idempotent.internal.operation.AsyncCommit;
 import io.idempotent.internal.operation.Definition;
 import io.idempotent.internal.operation.Operation;
-import io.idempotent.internal.result.OutcomeFormat;
+import io.idempotent.internal.outcome.OutcomeFormat;
 import io.idempotent.internal.settings.Settings;
 import io.idempotent.internal.settings.SettingsReader;
 import io.idempotent.spi.IdempotencyStore;

@@ -16,8 +16,8 @@ import io.idempotent.TransactionBoundary;
 import io.idempotent.internal.call.ManualTicker;
 import io.idempotent.internal.call.TestOperations;
 import io.idempotent.internal.memory.MemoryStore;
+import io.idempotent.internal.outcome.OutcomeFormat;
 import io.idempotent.internal.result.JsonbResultCodec;
-import io.idempotent.internal.result.OutcomeFormat;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;

@@ -22,7 +22,7 @@ import io.idempotent.internal.call.TestOperations;
 import io.idempotent.internal.call.TextCodec;
 import io.idempotent.internal.memory.MemoryStore;
 import io.idempotent.internal.operation.Operation;
-import io.idempotent.internal.result.OutcomeFormat;
+import io.idempotent.internal.outcome.OutcomeFormat;
 import io.idempotent.internal.settings.Settings;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Bytes;

@@ -11,6 +11,7 @@ import java.util.Optional;
 import jakarta.json.bind.annotation.JsonbTransient;
 
 import io.idempotent.ResultNotStorableException;
+import io.idempotent.internal.outcome.OutcomeFormat;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
 

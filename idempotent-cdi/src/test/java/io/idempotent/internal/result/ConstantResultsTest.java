@@ -12,6 +12,7 @@ import java.util.Set;
 
 import jakarta.json.bind.annotation.JsonbNumberFormat;
 
+import io.idempotent.internal.outcome.OutcomeFormat;
 import io.idempotent.spi.ResultCodec;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;

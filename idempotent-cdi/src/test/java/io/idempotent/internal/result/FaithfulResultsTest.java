@@ -15,6 +15,7 @@ import java.util.TimeZone;
 
 import jakarta.json.bind.annotation.JsonbNumberFormat;
 
+import io.idempotent.internal.outcome.OutcomeFormat;
 import io.idempotent.internal.types.DeclaredTypes;
 import org.junit.jupiter.api.Test;
 

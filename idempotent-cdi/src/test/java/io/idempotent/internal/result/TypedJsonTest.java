@@ -23,6 +23,7 @@ import jakarta.json.bind.JsonbException;
 import jakarta.json.bind.annotation.JsonbTransient;
 
 import io.idempotent.ResultNotStorableException;
+import io.idempotent.internal.outcome.OutcomeFormat;
 import io.idempotent.internal.types.UnusableValueException;
 import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.Test;

@@ -10,6 +10,8 @@ import java.util.Set;
 
 import io.idempotent.internal.sql.Dialect.Fault;
 import io.idempotent.internal.sql.dialect.Dialects;
+import io.idempotent.internal.sql.statement.NamedSql;
+import io.idempotent.internal.sql.statement.Parameters;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

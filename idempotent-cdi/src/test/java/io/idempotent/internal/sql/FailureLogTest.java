@@ -11,6 +11,7 @@ import javax.sql.DataSource;
 
 import io.idempotent.internal.settings.LogThrottle;
 import io.idempotent.internal.sql.admin.SqlAdmin;
+import io.idempotent.internal.sql.statement.SqlStatement;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Hold;
 import io.idempotent.spi.Renewal;

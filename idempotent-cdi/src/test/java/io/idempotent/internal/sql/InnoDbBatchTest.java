@@ -13,6 +13,8 @@ import java.util.stream.Stream;
 import io.agroal.api.AgroalDataSource;
 import io.agroal.api.configuration.AgroalConnectionFactoryConfiguration.TransactionIsolation;
 import io.idempotent.internal.sql.dialect.Dialects;
+import io.idempotent.internal.sql.statement.Parameters;
+import io.idempotent.internal.sql.statement.Sql;
 import io.idempotent.internal.store.KeyHint;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Acquisition.Acquired;

@@ -15,6 +15,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 
 import io.idempotent.internal.sql.admin.AdminStatement;
+import io.idempotent.internal.sql.statement.Sql;
+import io.idempotent.internal.sql.statement.SqlStatement;
 import io.idempotent.spi.Reservation;
 import io.idempotent.testing.OnDatabases;
 import io.idempotent.testing.OptionalMigration;

@@ -15,6 +15,7 @@ import io.agroal.api.AgroalDataSource;
 import io.idempotent.Recovery;
 import io.idempotent.internal.sql.Dialect.Fault;
 import io.idempotent.internal.sql.Row.FencingToken;
+import io.idempotent.internal.sql.statement.SqlStatement;
 import io.idempotent.internal.store.KeyHint;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Bytes;

@@ -5,6 +5,8 @@ package io.idempotent.internal.sql;
 import java.nio.ByteBuffer;
 import java.util.List;
 
+import io.idempotent.internal.sql.statement.Parameters;
+import io.idempotent.internal.sql.statement.SqlStatement;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Completion;
 import io.idempotent.spi.Digest;

@@ -16,6 +16,7 @@ import io.idempotent.internal.sql.SqlDatabase.Options;
 import io.idempotent.internal.sql.dialect.Dialects;
 import io.idempotent.internal.sql.schema.Schema;
 import io.idempotent.internal.sql.schema.SqlBackend;
+import io.idempotent.internal.sql.statement.Sql;
 import io.idempotent.internal.tx.ContainerTransactions;
 import io.idempotent.spi.Digest;
 import io.idempotent.spi.Fingerprint;

@@ -12,6 +12,7 @@ import io.idempotent.Recovery;
 import io.idempotent.internal.reconcile.InDoubtRecords.InDoubtRecord;
 import io.idempotent.internal.sql.admin.SqlAdmin;
 import io.idempotent.internal.sql.admin.SqlOperationNames;
+import io.idempotent.internal.sql.statement.TextEncoding;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Completion;

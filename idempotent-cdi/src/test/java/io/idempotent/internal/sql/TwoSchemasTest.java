@@ -6,6 +6,7 @@ import io.agroal.api.AgroalDataSource;
 import io.idempotent.internal.settings.SchemaMode;
 import io.idempotent.internal.settings.TablePrefix;
 import io.idempotent.internal.sql.schema.Schema;
+import io.idempotent.internal.sql.statement.TableNames;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Digest;
 import io.idempotent.testing.JtaServer;

@@ -20,9 +20,11 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
 import io.agroal.api.AgroalDataSource;
-import io.idempotent.internal.sql.Sql.Locks;
 import io.idempotent.internal.sql.SqlDatabase.Options;
 import io.idempotent.internal.sql.admin.SqlAdmin;
+import io.idempotent.internal.sql.statement.Parameters;
+import io.idempotent.internal.sql.statement.Sql;
+import io.idempotent.internal.sql.statement.Sql.Locks;
 import io.idempotent.internal.store.KeyHint;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Hold;

@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 import io.idempotent.internal.sql.Dialect;
-import io.idempotent.internal.sql.TableNames;
+import io.idempotent.internal.sql.statement.TableNames;
 
 /** The command line and the exit code. */
 public final class CheckCommand {

@@ -13,11 +13,11 @@ import java.util.function.Function;
 import io.idempotent.internal.settings.SchemaMode;
 import io.idempotent.internal.sql.Dialect;
 import io.idempotent.internal.sql.SqlDatabase;
-import io.idempotent.internal.sql.TableNames;
 import io.idempotent.internal.sql.admin.SqlAdmin;
 import io.idempotent.internal.sql.schema.HomeSchema;
 import io.idempotent.internal.sql.schema.SqlBackend;
 import io.idempotent.internal.sql.schema.StatementCheck;
+import io.idempotent.internal.sql.statement.TableNames;
 
 import static io.idempotent.testkit.internal.Report.require;
 

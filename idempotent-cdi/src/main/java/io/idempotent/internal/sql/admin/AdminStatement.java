@@ -4,8 +4,8 @@ package io.idempotent.internal.sql.admin;
 
 import java.util.Map;
 
-import io.idempotent.internal.sql.Sql;
-import io.idempotent.internal.sql.SqlStatement;
+import io.idempotent.internal.sql.statement.Sql;
+import io.idempotent.internal.sql.statement.SqlStatement;
 import io.idempotent.internal.store.ProvisionalClaim;
 
 /**

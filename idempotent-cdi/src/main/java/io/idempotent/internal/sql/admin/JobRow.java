@@ -11,7 +11,7 @@ import java.util.Optional;
 import io.idempotent.IdempotencyRecord;
 import io.idempotent.PeriodicJob;
 import io.idempotent.PeriodicJob.State;
-import io.idempotent.internal.result.RunNote;
+import io.idempotent.internal.outcome.RunNote;
 import io.idempotent.internal.sql.Row;
 import io.idempotent.spi.Bytes;
 

@@ -6,10 +6,10 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
 
-import io.idempotent.internal.sql.Parameters;
 import io.idempotent.internal.sql.Session;
 import io.idempotent.internal.sql.Session.SqlFunction;
-import io.idempotent.internal.sql.Sql;
+import io.idempotent.internal.sql.statement.Parameters;
+import io.idempotent.internal.sql.statement.Sql;
 
 /**
  * One page of rows that are ordered by a time column and then by id. The next page begins after the last row of this

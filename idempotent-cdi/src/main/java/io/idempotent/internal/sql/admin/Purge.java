@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.Map;
 
 import io.idempotent.internal.operation.Operation;
-import io.idempotent.internal.sql.Parameters;
 import io.idempotent.internal.sql.RedactedSqlError;
 import io.idempotent.internal.sql.Session;
 import io.idempotent.internal.sql.SqlDatabase;
-import io.idempotent.internal.sql.SqlStatement;
+import io.idempotent.internal.sql.statement.Parameters;
+import io.idempotent.internal.sql.statement.SqlStatement;
 
 /**
  * Removes records whose retention has expired, in small batches that each commit separately. Rows that another

@@ -15,10 +15,10 @@ import io.idempotent.internal.key.CanonicalValue;
 import io.idempotent.internal.key.DigestEncoder;
 import io.idempotent.internal.operation.Operation;
 import io.idempotent.internal.reconcile.InDoubtRecords;
-import io.idempotent.internal.sql.Parameters;
 import io.idempotent.internal.sql.RedactedSqlError;
 import io.idempotent.internal.sql.SqlDatabase;
 import io.idempotent.internal.sql.SqlStore;
+import io.idempotent.internal.sql.statement.Parameters;
 import io.idempotent.spi.Digest;
 import io.idempotent.spi.IdempotencyStore;
 

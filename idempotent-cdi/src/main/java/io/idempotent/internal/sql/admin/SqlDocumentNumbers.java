@@ -16,10 +16,10 @@ import io.idempotent.DocumentNumbersUnavailableException;
 import io.idempotent.internal.key.CanonicalValue;
 import io.idempotent.internal.key.DigestEncoder;
 import io.idempotent.internal.sql.Dialect.Fault;
-import io.idempotent.internal.sql.Parameters;
 import io.idempotent.internal.sql.Row;
 import io.idempotent.internal.sql.Session;
 import io.idempotent.internal.sql.SqlDatabase;
+import io.idempotent.internal.sql.statement.Parameters;
 import io.idempotent.internal.store.LruMaps;
 import io.idempotent.spi.Digest;
 

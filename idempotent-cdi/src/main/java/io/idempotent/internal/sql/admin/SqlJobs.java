@@ -13,15 +13,15 @@ import java.util.function.Function;
 import io.idempotent.IdempotencyRecord;
 import io.idempotent.PeriodicJob;
 import io.idempotent.PeriodicJob.State;
-import io.idempotent.internal.operation.FixedPeriod;
+import io.idempotent.internal.job.timer.FixedPeriod;
+import io.idempotent.internal.job.timer.Period;
 import io.idempotent.internal.operation.Operation;
-import io.idempotent.internal.operation.Period;
-import io.idempotent.internal.sql.Parameters;
 import io.idempotent.internal.sql.Row;
-import io.idempotent.internal.sql.Sql;
-import io.idempotent.internal.sql.Sql.Locks;
 import io.idempotent.internal.sql.SqlDatabase;
-import io.idempotent.internal.sql.SqlStatement;
+import io.idempotent.internal.sql.statement.Parameters;
+import io.idempotent.internal.sql.statement.Sql;
+import io.idempotent.internal.sql.statement.Sql.Locks;
+import io.idempotent.internal.sql.statement.SqlStatement;
 
 /**
  * Reads the rows of periodic jobs. A job reuses one row for each key, so that row describes its last run. Thread-safe.

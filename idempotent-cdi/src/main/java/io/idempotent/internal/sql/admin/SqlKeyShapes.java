@@ -15,11 +15,11 @@ import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.settings.Warnings;
 import io.idempotent.internal.sql.Dialect.Fault;
-import io.idempotent.internal.sql.Parameters;
 import io.idempotent.internal.sql.RedactedSqlError;
 import io.idempotent.internal.sql.Row;
 import io.idempotent.internal.sql.Session;
 import io.idempotent.internal.sql.SqlDatabase;
+import io.idempotent.internal.sql.statement.Parameters;
 
 /**
  * Detects that the structure of an operation's key (its shape) has changed since the last startup. The hash of each

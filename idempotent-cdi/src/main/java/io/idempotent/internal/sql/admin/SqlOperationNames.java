@@ -12,11 +12,11 @@ import java.util.stream.Stream;
 import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.settings.Warnings;
-import io.idempotent.internal.sql.Parameters;
 import io.idempotent.internal.sql.RedactedSqlError;
 import io.idempotent.internal.sql.Row;
 import io.idempotent.internal.sql.SqlDatabase;
-import io.idempotent.internal.sql.TextEncoding;
+import io.idempotent.internal.sql.statement.Parameters;
+import io.idempotent.internal.sql.statement.TextEncoding;
 
 /**
  * Detects renamed operations, by comparing the names of the deployed methods with the operation names in the newest

@@ -11,12 +11,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-import io.idempotent.internal.sql.NamedSql;
 import io.idempotent.internal.sql.Session;
-import io.idempotent.internal.sql.Sql;
 import io.idempotent.internal.sql.SqlDatabase.Options;
-import io.idempotent.internal.sql.TextEncoding;
 import io.idempotent.internal.sql.Undo;
+import io.idempotent.internal.sql.statement.NamedSql;
+import io.idempotent.internal.sql.statement.Sql;
+import io.idempotent.internal.sql.statement.TextEncoding;
 import io.idempotent.spi.Digest;
 
 /**

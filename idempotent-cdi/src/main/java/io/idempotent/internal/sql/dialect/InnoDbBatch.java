@@ -14,11 +14,11 @@ import java.util.stream.Collectors;
 
 import io.idempotent.internal.sql.Claim;
 import io.idempotent.internal.sql.ClaimedRow;
-import io.idempotent.internal.sql.Parameters;
 import io.idempotent.internal.sql.Row;
 import io.idempotent.internal.sql.Session;
-import io.idempotent.internal.sql.Sql;
-import io.idempotent.internal.sql.Sql.Locks;
+import io.idempotent.internal.sql.statement.Parameters;
+import io.idempotent.internal.sql.statement.Sql;
+import io.idempotent.internal.sql.statement.Sql.Locks;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Digest;

@@ -11,11 +11,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 import io.idempotent.internal.sql.Session;
-import io.idempotent.internal.sql.Sql;
-import io.idempotent.internal.sql.Sql.Locks;
 import io.idempotent.internal.sql.SqlDatabase.Options;
-import io.idempotent.internal.sql.SqlStatement;
 import io.idempotent.internal.sql.Undo;
+import io.idempotent.internal.sql.statement.Sql;
+import io.idempotent.internal.sql.statement.Sql.Locks;
+import io.idempotent.internal.sql.statement.SqlStatement;
 
 /** The dialect for MariaDB 10.6 and later, which can set timeouts for a single statement. */
 final class MariaDbDialect extends InnoDbDialect {

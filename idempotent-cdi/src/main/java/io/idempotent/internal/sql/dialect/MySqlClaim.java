@@ -10,10 +10,10 @@ import io.idempotent.internal.sql.Claim;
 import io.idempotent.internal.sql.ClaimedRow;
 import io.idempotent.internal.sql.Dialect;
 import io.idempotent.internal.sql.Dialect.Fault;
-import io.idempotent.internal.sql.Parameters;
 import io.idempotent.internal.sql.Session;
-import io.idempotent.internal.sql.Sql;
-import io.idempotent.internal.sql.Sql.Locks;
+import io.idempotent.internal.sql.statement.Parameters;
+import io.idempotent.internal.sql.statement.Sql;
+import io.idempotent.internal.sql.statement.Sql.Locks;
 import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Digest;
 

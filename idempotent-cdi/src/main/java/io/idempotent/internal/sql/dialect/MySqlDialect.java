@@ -9,10 +9,10 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 import io.idempotent.internal.sql.Claim;
-import io.idempotent.internal.sql.Parameters;
 import io.idempotent.internal.sql.Session;
-import io.idempotent.internal.sql.Sql;
 import io.idempotent.internal.sql.Undo;
+import io.idempotent.internal.sql.statement.Parameters;
+import io.idempotent.internal.sql.statement.Sql;
 import io.idempotent.spi.Digest;
 
 /**

@@ -9,11 +9,11 @@ import java.util.Optional;
 import io.idempotent.internal.sql.Claim;
 import io.idempotent.internal.sql.Dialect;
 import io.idempotent.internal.sql.Dialect.Fault;
-import io.idempotent.internal.sql.Parameters;
 import io.idempotent.internal.sql.Row;
 import io.idempotent.internal.sql.Row.State;
 import io.idempotent.internal.sql.Session;
-import io.idempotent.internal.sql.SqlStatement;
+import io.idempotent.internal.sql.statement.Parameters;
+import io.idempotent.internal.sql.statement.SqlStatement;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Digest;
 

@@ -5,9 +5,9 @@ package io.idempotent.internal.sql.dialect;
 import java.util.HashMap;
 import java.util.Map;
 
-import io.idempotent.internal.sql.Sql;
-import io.idempotent.internal.sql.SqlStatement;
 import io.idempotent.internal.sql.admin.AdminStatement;
+import io.idempotent.internal.sql.statement.Sql;
+import io.idempotent.internal.sql.statement.SqlStatement;
 
 /**
  * Rewrites the shared statements for {@link PortableDialect}, without GREATEST, LEAST and SKIP LOCKED. The time is the

@@ -12,12 +12,12 @@ import java.util.Set;
 
 import io.idempotent.internal.sql.Claim;
 import io.idempotent.internal.sql.FreshClaim;
-import io.idempotent.internal.sql.Parameters;
 import io.idempotent.internal.sql.Row;
 import io.idempotent.internal.sql.Session;
 import io.idempotent.internal.sql.Session.SqlFunction;
-import io.idempotent.internal.sql.Sql;
-import io.idempotent.internal.sql.Sql.Locks;
+import io.idempotent.internal.sql.statement.Parameters;
+import io.idempotent.internal.sql.statement.Sql;
+import io.idempotent.internal.sql.statement.Sql.Locks;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Digest;

@@ -5,11 +5,11 @@ package io.idempotent.internal.sql.dialect;
 import java.sql.SQLException;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-import io.idempotent.internal.sql.Parameters;
 import io.idempotent.internal.sql.Session;
-import io.idempotent.internal.sql.Sql;
-import io.idempotent.internal.sql.Sql.Locks;
-import io.idempotent.internal.sql.SqlStatement;
+import io.idempotent.internal.sql.statement.Parameters;
+import io.idempotent.internal.sql.statement.Sql;
+import io.idempotent.internal.sql.statement.Sql.Locks;
+import io.idempotent.internal.sql.statement.SqlStatement;
 
 /**
  * Writes a call's outcome in the method's transaction on PostgreSQL, by one of two statements. A plain UPDATE is

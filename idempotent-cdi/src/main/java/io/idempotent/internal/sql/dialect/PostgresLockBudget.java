@@ -11,10 +11,10 @@ import java.util.concurrent.atomic.AtomicLong;
 
 import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
-import io.idempotent.internal.sql.Parameters;
 import io.idempotent.internal.sql.Session;
-import io.idempotent.internal.sql.Sql;
-import io.idempotent.internal.sql.Sql.Locks;
+import io.idempotent.internal.sql.statement.Parameters;
+import io.idempotent.internal.sql.statement.Sql;
+import io.idempotent.internal.sql.statement.Sql.Locks;
 import org.jspecify.annotations.Nullable;
 
 /**

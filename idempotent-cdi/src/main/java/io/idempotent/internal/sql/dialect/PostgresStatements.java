@@ -4,10 +4,10 @@ package io.idempotent.internal.sql.dialect;
 
 import java.util.Map;
 
-import io.idempotent.internal.sql.Sql;
-import io.idempotent.internal.sql.Sql.Locks;
-import io.idempotent.internal.sql.SqlStatement;
 import io.idempotent.internal.sql.admin.AdminStatement;
+import io.idempotent.internal.sql.statement.Sql;
+import io.idempotent.internal.sql.statement.Sql.Locks;
+import io.idempotent.internal.sql.statement.SqlStatement;
 
 /** The statements and expressions that have their own text on PostgreSQL. */
 final class PostgresStatements {

@@ -9,7 +9,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 import io.idempotent.internal.sql.Dialect.Fault;
-import io.idempotent.internal.sql.TextEncoding;
+import io.idempotent.internal.sql.statement.TextEncoding;
 
 /**
  * Describes one database product for {@link PortableDialect}. A vendor supplies only expressions, error codes and

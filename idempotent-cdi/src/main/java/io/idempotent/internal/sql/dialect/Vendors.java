@@ -7,10 +7,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-import io.idempotent.internal.sql.TextEncoding;
 import io.idempotent.internal.sql.dialect.Vendor.Code;
 import io.idempotent.internal.sql.dialect.Vendor.Setting;
 import io.idempotent.internal.sql.dialect.Vendor.Syntax;
+import io.idempotent.internal.sql.statement.TextEncoding;
 
 import static io.idempotent.internal.sql.Dialect.Fault.DUPLICATE;
 import static io.idempotent.internal.sql.Dialect.Fault.LOCKED;

@@ -15,12 +15,12 @@ import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.sql.Dialect;
 import io.idempotent.internal.sql.Dialect.Fault;
-import io.idempotent.internal.sql.NamedSql;
 import io.idempotent.internal.sql.RedactedSqlError;
 import io.idempotent.internal.sql.Session;
-import io.idempotent.internal.sql.Sql;
 import io.idempotent.internal.sql.SqlDatabase;
 import io.idempotent.internal.sql.Statements;
+import io.idempotent.internal.sql.statement.NamedSql;
+import io.idempotent.internal.sql.statement.Sql;
 
 /**
  * Checks at startup that the database can run every statement that the store sends later. The tables must exist, and

@@ -7,13 +7,13 @@ import java.util.Optional;
 
 import io.idempotent.internal.sql.Dialect.Fault;
 import io.idempotent.internal.sql.DryRun;
-import io.idempotent.internal.sql.Parameters;
 import io.idempotent.internal.sql.Row;
-import io.idempotent.internal.sql.Sql;
-import io.idempotent.internal.sql.Sql.Locks;
 import io.idempotent.internal.sql.SqlDatabase;
-import io.idempotent.internal.sql.SqlStatement;
-import io.idempotent.internal.sql.Text;
+import io.idempotent.internal.sql.statement.Parameters;
+import io.idempotent.internal.sql.statement.Sql;
+import io.idempotent.internal.sql.statement.Sql.Locks;
+import io.idempotent.internal.sql.statement.SqlStatement;
+import io.idempotent.internal.sql.statement.Text;
 import io.idempotent.spi.Reservation;
 
 /**

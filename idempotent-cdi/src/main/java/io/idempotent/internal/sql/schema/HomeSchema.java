@@ -14,7 +14,7 @@ import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.sql.Dialect;
 import io.idempotent.internal.sql.SqlDatabase;
-import io.idempotent.internal.sql.TableNames;
+import io.idempotent.internal.sql.statement.TableNames;
 
 /**
  * Decides with which schema the statements qualify the library's tables. The statements then find the tables even if

@@ -15,13 +15,13 @@ import java.util.TreeSet;
 import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.settings.TablePrefix;
-import io.idempotent.internal.sql.Parameters;
 import io.idempotent.internal.sql.RedactedSqlError;
 import io.idempotent.internal.sql.Row;
 import io.idempotent.internal.sql.Session;
-import io.idempotent.internal.sql.Sql;
 import io.idempotent.internal.sql.SqlDatabase;
-import io.idempotent.internal.sql.TableNames;
+import io.idempotent.internal.sql.statement.Parameters;
+import io.idempotent.internal.sql.statement.Sql;
+import io.idempotent.internal.sql.statement.TableNames;
 import io.idempotent.internal.store.SecretRecords;
 
 /**

@@ -9,10 +9,10 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 
 import io.idempotent.internal.sql.Dialect.Fault;
-import io.idempotent.internal.sql.Parameters;
 import io.idempotent.internal.sql.Row;
 import io.idempotent.internal.sql.SqlDatabase;
-import io.idempotent.internal.sql.SqlStatement;
+import io.idempotent.internal.sql.statement.Parameters;
+import io.idempotent.internal.sql.statement.SqlStatement;
 import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Digest;
 import io.idempotent.spi.Fingerprint;

@@ -11,7 +11,7 @@ import io.idempotent.internal.sql.Insertion;
 import io.idempotent.internal.sql.Row;
 import io.idempotent.internal.sql.Session;
 import io.idempotent.internal.sql.SqlDatabase;
-import io.idempotent.internal.sql.TableNames;
+import io.idempotent.internal.sql.statement.TableNames;
 import io.idempotent.spi.Reservation;
 
 /**

@@ -19,7 +19,7 @@ import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.settings.SchemaMode;
 import io.idempotent.internal.sql.Migration;
 import io.idempotent.internal.sql.SqlDatabase;
-import io.idempotent.internal.sql.TableNames;
+import io.idempotent.internal.sql.statement.TableNames;
 
 /**
  * Creates, migrates or validates the tables, and reports to the {@link SqlDatabase} which {@link Migration}s have run.

@@ -11,7 +11,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.LockSupport;
 
-import io.idempotent.internal.sql.TableNames;
+import io.idempotent.internal.sql.statement.TableNames;
 import io.idempotent.spi.Digest;
 
 /**

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import io.idempotent.internal.settings.TablePrefix;
-import io.idempotent.internal.sql.TableNames;
+import io.idempotent.internal.sql.statement.TableNames;
 
 /**
  * Reads the DDL scripts of one database product from the library's jar. The scripts have the default names, which

@@ -8,12 +8,12 @@ import java.util.Optional;
 import java.util.function.Function;
 import javax.sql.DataSource;
 
-import io.idempotent.internal.result.OutcomeCipher;
+import io.idempotent.internal.outcome.OutcomeCipher;
 import io.idempotent.internal.settings.ServerLookup;
 import io.idempotent.internal.settings.Settings;
 import io.idempotent.internal.sql.Dialect;
 import io.idempotent.internal.sql.Migration;
-import io.idempotent.internal.sql.TableNames;
+import io.idempotent.internal.sql.statement.TableNames;
 import io.idempotent.internal.tx.ContainerTransactions;
 import io.idempotent.internal.tx.OwnTransactions;
 

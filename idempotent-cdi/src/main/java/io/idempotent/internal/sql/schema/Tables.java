@@ -17,7 +17,7 @@ import io.idempotent.internal.sql.Dialect;
 import io.idempotent.internal.sql.Dialect.IndexColumn;
 import io.idempotent.internal.sql.Migration;
 import io.idempotent.internal.sql.Row;
-import io.idempotent.internal.sql.TableNames;
+import io.idempotent.internal.sql.statement.TableNames;
 import io.idempotent.spi.Digest;
 import io.idempotent.spi.Fingerprint;
 import org.jspecify.annotations.Nullable;

@@ -1,0 +1,140 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.internal.job;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+import io.idempotent.IdempotencyEvent.Outcome;
+import io.idempotent.internal.operation.Call;
+import io.idempotent.internal.outcome.RunNote;
+import io.idempotent.internal.settings.Durations;
+import io.idempotent.internal.settings.Message;
+import io.idempotent.internal.store.JobStore;
+import io.idempotent.internal.store.JobStore.LastRun;
+import io.idempotent.internal.store.ProvisionalClaim;
+import io.idempotent.spi.Acquisition;
+import io.idempotent.spi.Bytes;
+import io.idempotent.spi.Hold;
+import io.idempotent.spi.Transition;
+
+/**
+ * Decides how long the record of a periodic job's run blocks the job. A <em>tick</em> is one firing of the job's timer.
+ * Thread-safe.
+ *
+ * <p>Before a call, {@link #plan} sets the retention of the record that the call may write. If the call finds the
+ * record of an earlier run, {@link #recheck} checks whether that record should still block it. What depends on the kind
+ * of period is left to {@link JobRuns}.
+ */
+public final class Ticks {
+    private final ScheduledRuns scheduled;
+    private final FixedPeriodRuns fixed;
+
+    public Ticks(LongSupplier ticker) {
+        this.scheduled = new ScheduledRuns(ticker);
+        this.fixed = new FixedPeriodRuns(ticker);
+    }
+
+    private JobRuns runsOf(Call call) {
+        return call.definition().followsSchedule() ? scheduled : fixed;
+    }
+
+    /**
+     * Returns the call of a periodic job with the retention that ends when the next run is due. This method may wait
+     * for the store.
+     *
+     * @throws io.idempotent.IdempotencyException if the job follows its schedule, and no timer has made the call
+     */
+    public Call plan(Call call) {
+        return runsOf(call).plan(call);
+    }
+
+    /**
+     * Returns the outcome of the run that has already served the tick of a very late call. The store would let such a call
+     * run, because the record expires just before the next tick. This method may wait for the store.
+     */
+    public Optional<Bytes> finishedRun(Call call) {
+        return runsOf(call).finishedRun(call);
+    }
+
+    /**
+     * Returns the store's reply to a call, unless the call is a job that has found the record of a run whose period is
+     * over. This method then makes that record expire, and asks the store again. Such a record remains after a change of
+     * the schedule or period, or if this node's clock is ahead.
+     *
+     * @param ask reserves or claims the key
+     * @param claims whether {@code ask} works in the caller's transaction
+     */
+    public Acquisition recheck(Call call, Acquisition reply, Supplier<Acquisition> ask, boolean claims) {
+        if (!(reply instanceof Acquisition.Succeeded found)
+                || !call.definition().hasPeriod()
+                || ProvisionalClaim.timeOf(found.outcome()).isPresent()
+                || !mayBeOver(call, found)) {
+            return reply;
+        }
+        Transition expired = JobStore.of(call.operation().store())
+                .map(store -> store.expireIf(call.digest(), run -> isOver(call, run), claims))
+                .orElse(Transition.NOT_OWNER);
+        if (expired.isUnavailable()) {
+            return Acquisition.unavailable(expired.cause().orElseThrow());
+        }
+        return expired == Transition.APPLIED ? ask.get() : reply;
+    }
+
+    /**
+     * Returns whether it is worth reading the record again, together with its exact age. That is not so for most
+     * duplicates, whose record has a {@link RunNote} that fits the call.
+     */
+    private boolean mayBeOver(Call call, Acquisition.Succeeded found) {
+        return RunNote.in(found.outcome()).isEmpty()
+                || isOver(call, new LastRun(found.outcome(), found.remainingRetention(), Optional.empty()));
+    }
+
+    private boolean isOver(Call call, LastRun run) {
+        JobRuns runs = runsOf(call);
+        Optional<RunNote> note = RunNote.in(run.outcome());
+        Optional<Duration> age =
+                run.age().or(() -> note.map(known -> known.retention().minus(run.remaining())));
+        if (age.isPresent()) {
+            return runs.isOver(call, note, age.get(), run.remaining());
+        }
+        if (runs.blocksNextRun(call, run.remaining())) {
+            warnOfUnknownAge(call, run.remaining());
+        }
+        return false;
+    }
+
+    private static void warnOfUnknownAge(Call call, Duration remaining) {
+        call.operation()
+                .warnings()
+                .once(
+                        Message.RECORD_OF_UNKNOWN_AGE,
+                        "the record of an earlier run blocks the job for another " + Durations.readable(remaining)
+                                + ", which is beyond its next run, and the store does not know when that run began."
+                                + " To apply a changed period or schedule at once, give the operation another name");
+    }
+
+    /**
+     * Takes note of how a run has ended, so that the job's next call can be planned.
+     *
+     * @param acquiredAt when the run acquired its key, by the {@code StoreClock}
+     */
+    public void ended(Call call, Outcome outcome, Hold hold, long acquiredAt) {
+        if (outcome == Outcome.EXECUTED) {
+            runsOf(call).succeeded(call, hold, acquiredAt);
+        } else if (outcome == Outcome.FREED) {
+            runsOf(call).failed(call);
+        }
+    }
+
+    /**
+     * Returns the time from the last successful run on this node to its timer's next tick, by operation. Only jobs that
+     * follow their schedule are listed.
+     */
+    public Map<String, Duration> gaps() {
+        return scheduled.gaps();
+    }
+}

@@ -1,0 +1,77 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.internal.outcome;
+
+import java.lang.reflect.Type;
+import java.util.Optional;
+import java.util.Set;
+
+import io.idempotent.internal.result.JsonbResultCodec;
+import io.idempotent.internal.types.DeclaredTypes;
+import io.idempotent.internal.types.UnusableValueException;
+import io.idempotent.spi.AnswerFormat;
+import io.idempotent.spi.Bytes;
+import io.idempotent.spi.PendingAnswer;
+import io.idempotent.spi.ResultCodec;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Serializes an HTTP response that a method returns to a Java caller, and not to the JAX-RS runtime. The library cannot
+ * observe such a response being sent. So it stores the response as soon as the method returns, and fails the call if
+ * that is impossible.
+ *
+ * @param limit the size of the largest response that is stored, in bytes
+ */
+public record ResponseResults(AnswerFormat format, int limit) implements AnswerFormat {
+
+    /**
+     * Returns whether the application's own codec can write and read HTTP responses. If it can, the library lets that
+     * codec store them, as earlier releases did, so that those releases can still read the records.
+     */
+    public static boolean areStoredBy(ResultCodec codec, AnswerFormat format, Type type) {
+        try {
+            return !(codec instanceof JsonbResultCodec)
+                    && DeclaredTypes.raw(type)
+                            .isInstance(codec.read(codec.write(format.as(format.ofJson("{}"), type), type), type));
+        } catch (RuntimeException | StackOverflowError | LinkageError unsupported) {
+            return false;
+        }
+    }
+
+    @Override
+    public Optional<Bytes> write(@Nullable Object result) {
+        Optional<Bytes> written = format.write(result).filter(content -> content.length() <= limit);
+        if (written.isEmpty()) {
+            throw new UnusableValueException(
+                    "its response is larger than idempotent.max-result, or has an entity that can only"
+                            + " be stored while it is sent, which a call from Java code rules out; give it a"
+                            + " String or a byte[] within that limit");
+        }
+        return written;
+    }
+
+    @Override
+    public boolean covers(Type declared) {
+        return format.covers(declared);
+    }
+
+    @Override
+    public PendingAnswer.Kind kind(Object result, Set<Integer> replayStatuses) {
+        return format.kind(result, replayStatuses);
+    }
+
+    @Override
+    public Optional<Object> read(Bytes content) {
+        return format.read(content);
+    }
+
+    @Override
+    public Object ofJson(String json) {
+        return format.ofJson(json);
+    }
+
+    @Override
+    public Object as(Object response, Type declared) {
+        return format.as(response, declared);
+    }
+}
