@@ -47,32 +47,27 @@ public final class OutcomeRecorder {
     private final PendingEnds ends;
     private final EventPublisher events;
     private final UnreleasedKeys unreleased;
-    private final Ticks ticks;
-    private final RunningCalls running = new RunningCalls();
+    private final Ticks jobs;
+    private final RunningCalls running;
     private final StageGuard stages;
     private final ResponseRenewals responses;
 
-    public OutcomeRecorder(Renewals renewals, Executor background, EventPublisher events, UnreleasedKeys unreleased) {
+    public OutcomeRecorder(
+            Renewals renewals,
+            Executor background,
+            EventPublisher events,
+            UnreleasedKeys unreleased,
+            RunningCalls running,
+            Ticks jobs) {
         this.renewals = renewals;
         this.ends = new PendingEnds(background);
         this.stages = new StageGuard(background);
         this.events = events;
         this.unreleased = unreleased;
-        this.ticks = new Ticks(renewals.ticker());
+        this.running = running;
+        this.jobs = jobs;
         this.responses = new ResponseRenewals(background, renewals.ticker());
         renewals.afterEachRound(responses::renewWhatIsDue);
-    }
-
-    public Ticks ticks() {
-        return ticks;
-    }
-
-    public RunningCalls running() {
-        return running;
-    }
-
-    public UnreleasedKeys unreleased() {
-        return unreleased;
     }
 
     /**
@@ -401,7 +396,7 @@ public final class OutcomeRecorder {
         EndingWarnings.log(attempt);
         stages.finished(attempt);
         if (attempt.call().definition().hasPeriod()) {
-            ticks.ended(attempt.call(), outcome, attempt.hold(), attempt.acquiredAt());
+            jobs.ended(attempt.call(), outcome, attempt.hold(), attempt.acquiredAt());
         }
         events.ended(attempt, outcome, committedType.or(() -> thrownType));
         running.remove(attempt);

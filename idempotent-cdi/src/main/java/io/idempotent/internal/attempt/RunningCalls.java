@@ -22,8 +22,6 @@ public final class RunningCalls {
     private final Set<Attempt> attempts = threads.keySet();
     private final OpenRequests requests = new OpenRequests();
 
-    RunningCalls() {}
-
     public void add(Attempt attempt) {
         threads.put(attempt, Thread.currentThread());
     }

@@ -16,10 +16,8 @@ import java.util.function.Supplier;
 
 import io.idempotent.internal.attempt.Attempt;
 import io.idempotent.internal.attempt.CommitPoint;
-import io.idempotent.internal.attempt.EventPublisher;
 import io.idempotent.internal.attempt.JoinedCalls;
 import io.idempotent.internal.attempt.MethodRuns;
-import io.idempotent.internal.attempt.OutcomeRecorder;
 import io.idempotent.internal.operation.Call;
 import io.idempotent.internal.platform.CallersLoop;
 import io.idempotent.internal.platform.EventLoop;
@@ -46,14 +44,8 @@ public final class AsyncDriver extends CallDriver {
 
     private final Executor background;
 
-    AsyncDriver(
-            Supplier<Optional<Transaction>> transactions,
-            Gate gate,
-            OutcomeRecorder recorder,
-            EventPublisher events,
-            Supplier<Optional<JoinedCalls>> joinedCalls,
-            Executor background) {
-        super(transactions, gate, recorder, events, joinedCalls);
+    AsyncDriver(DriverContext context, Supplier<Optional<JoinedCalls>> joinedCalls, Executor background) {
+        super(context, joinedCalls);
         this.background = background;
     }
 
@@ -72,7 +64,7 @@ public final class AsyncDriver extends CallDriver {
      * because a worker thread could not see the enclosing call.
      */
     private boolean isPartOfRunning(Call call) {
-        return gate.innermost()
+        return stack.innermost()
                 .filter(around -> around.call().digest().equals(call.digest())
                         && around.state().isInProgress()
                         && around.state().transaction() instanceof TransactionState.None)
@@ -169,7 +161,7 @@ public final class AsyncDriver extends CallDriver {
     @Override
     public @Nullable Object atMethod(Attempt attempt, Callable<? extends @Nullable Object> method) throws Exception {
         transactions.get().filter(Transaction::isActive).ifPresent(found -> recorder.followStart(attempt, found));
-        return gate.during(attempt, () -> MethodRuns.start(attempt, method)) instanceof CompletionStage<?> stage
+        return stack.during(attempt, () -> MethodRuns.start(attempt, method)) instanceof CompletionStage<?> stage
                 ? MethodRuns.reporting(attempt, stage)
                 : null;
     }
@@ -239,7 +231,7 @@ public final class AsyncDriver extends CallDriver {
             Attempt attempt, CompletionStage<? extends @Nullable Object> stage, boolean mayBlock) {
         CompletableFuture<@Nullable Object> callers = new CompletableFuture<>();
         Thread caller = Thread.currentThread();
-        Optional<Attempt> outer = gate.innermost();
+        Optional<Attempt> outer = stack.innermost();
         AtomicBoolean hasReturned = new AtomicBoolean();
         Optional<AnswerFormat> http = attempt.outcomes().http();
         stage.whenComplete((result, failure) -> {

@@ -64,16 +64,11 @@ public final class BatchDriver {
     private final AtomicReference<OptionalInt> current = new AtomicReference<>(OptionalInt.empty());
     private final AtomicReference<@Nullable Call> timedOut = new AtomicReference<>();
 
-    BatchDriver(
-            Supplier<Optional<Transaction>> transactions,
-            Gate gate,
-            OutcomeRecorder recorder,
-            EventPublisher events,
-            SyncDriver driver) {
-        this.transactions = transactions;
-        this.gate = gate;
-        this.recorder = recorder;
-        this.events = events;
+    BatchDriver(DriverContext context, SyncDriver driver) {
+        this.transactions = context.transactions();
+        this.gate = context.gate();
+        this.recorder = context.recorder();
+        this.events = context.events();
         this.driver = driver;
         this.begin = events.begin();
     }
@@ -274,7 +269,7 @@ public final class BatchDriver {
      */
     private Optional<Gate.Decision> decisionOn(Call call) throws Exception {
         if (!waiting.containsKey(call.digest())) {
-            return unlessDuplicate(call, () -> gate.admit(call, begin));
+            return unlessDuplicate(call, () -> gate.admit(call, Gate.Entry.BATCH_ITEM, begin));
         }
         return waiting.remove(call.digest());
     }

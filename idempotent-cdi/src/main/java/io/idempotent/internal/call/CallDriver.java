@@ -36,21 +36,20 @@ import org.jspecify.annotations.Nullable;
  */
 public abstract sealed class CallDriver permits SyncDriver, AsyncDriver {
     final Supplier<Optional<Transaction>> transactions;
-    final Gate gate;
+    final AttemptStack stack;
     final OutcomeRecorder recorder;
+    private final Gate gate;
+    private final JobGate jobGate;
     private final EventPublisher events;
     private final Supplier<Optional<JoinedCalls>> joinedCalls;
 
-    CallDriver(
-            Supplier<Optional<Transaction>> transactions,
-            Gate gate,
-            OutcomeRecorder recorder,
-            EventPublisher events,
-            Supplier<Optional<JoinedCalls>> joinedCalls) {
-        this.transactions = transactions;
-        this.gate = gate;
-        this.recorder = recorder;
-        this.events = events;
+    CallDriver(DriverContext context, Supplier<Optional<JoinedCalls>> joinedCalls) {
+        this.transactions = context.transactions();
+        this.gate = context.gate();
+        this.jobGate = context.jobGate();
+        this.stack = context.stack();
+        this.recorder = context.recorder();
+        this.events = context.events();
         this.joinedCalls = joinedCalls;
     }
 
@@ -129,7 +128,9 @@ public abstract sealed class CallDriver permits SyncDriver, AsyncDriver {
         long begin = events.begin();
         Gate.Decision decision;
         try {
-            decision = gate.admit(call, caller, begin);
+            decision = call.definition().hasPeriod()
+                    ? jobGate.admit(call, caller, begin)
+                    : gate.admit(call, Gate.Entry.CALL, begin);
         } catch (OperationInProgressException inProgress) {
             if (call.definition().whenInProgress() == WhenInProgress.SKIP) {
                 skipped.accept(inProgress);
@@ -208,7 +209,7 @@ public abstract sealed class CallDriver permits SyncDriver, AsyncDriver {
             callers.filter(this::mayBeOfResource)
                     .flatMap(any -> joinedCalls.get())
                     .ifPresent(calls -> calls.add(attempt));
-            return gate.during(attempt, () -> invocation.proceed(Optional.of(attempt)));
+            return stack.during(attempt, () -> invocation.proceed(Optional.of(attempt)));
         };
     }
 
@@ -220,7 +221,7 @@ public abstract sealed class CallDriver permits SyncDriver, AsyncDriver {
      * A rollback of that transaction would not prevent the outer call from being recorded as done.
      */
     private boolean mayBeOfResource(Transaction callers) {
-        return gate.innermost().map(outer -> outer.state().isIn(callers)).orElse(true);
+        return stack.innermost().map(outer -> outer.state().isIn(callers)).orElse(true);
     }
 
     private @Nullable Object replayed(Call call, Bytes outcome, long begin) throws Exception {

@@ -24,8 +24,8 @@ import io.idempotent.internal.state.Transaction;
  * {@link OutcomeRecorder}. Thread-safe.
  */
 public final class Drivers {
-    private final Gate gate;
-    private final RunningCalls running;
+    private final AttemptStack stack = new AttemptStack();
+    private final RunningCalls running = new RunningCalls();
     private final Ticks ticks;
     private final SyncDriver sync;
     private final AsyncDriver async;
@@ -64,15 +64,23 @@ public final class Drivers {
             Supplier<Optional<JoinedCalls>> joinedCalls) {
         UnreleasedKeys unreleased = new UnreleasedKeys(background, ticker);
         renewals.afterEachRound(unreleased::retry);
-        OutcomeRecorder recorder = new OutcomeRecorder(renewals, background, events, unreleased);
-        this.running = recorder.running();
-        this.ticks = recorder.ticks();
+        this.ticks = new Ticks(ticker);
+        OutcomeRecorder recorder = new OutcomeRecorder(renewals, background, events, unreleased, running, ticks);
         renewals.afterEachRound(running::dropAbandoned);
-        this.gate = new Gate(transactions, renewals, waiting, new RecordReads(background), ticker, events, recorder);
-        this.sync = new SyncDriver(transactions, gate, recorder, events, joinedCalls);
-        this.async = new AsyncDriver(transactions, gate, recorder, events, joinedCalls, background);
-        this.http = new HttpDriver(transactions, gate, recorder, events, sync, async);
-        this.batches = () -> new BatchDriver(transactions, gate, recorder, events, sync);
+
+        RecordReads reads = new RecordReads(background);
+        StoreClient store = new StoreClient(recorder, new SkipCheck(unreleased, reads), ticks, ticker);
+        DuplicateWait duplicates =
+                new DuplicateWait(store, waiting, new TransactionWaiters(waiting, reads), stack, running);
+        AttemptStarter starter = new AttemptStarter(renewals, recorder, unreleased, ticker);
+        Gate gate = new Gate(transactions, stack, store, duplicates, starter, running, ticker, events);
+
+        DriverContext context =
+                new DriverContext(transactions, gate, new JobGate(gate, ticks), stack, recorder, events);
+        this.sync = new SyncDriver(context, joinedCalls);
+        this.async = new AsyncDriver(context, joinedCalls, background);
+        this.http = new HttpDriver(context, sync, async);
+        this.batches = () -> new BatchDriver(context, sync);
     }
 
     public Ticks ticks() {
@@ -107,6 +115,6 @@ public final class Drivers {
 
     /** Returns the innermost attempt that runs on the calling thread. */
     public Optional<Attempt> innermost() {
-        return gate.innermost();
+        return stack.innermost();
     }
 }

@@ -35,17 +35,11 @@ public final class HttpDriver {
     private final SyncDriver sync;
     private final AsyncDriver async;
 
-    HttpDriver(
-            Supplier<Optional<Transaction>> transactions,
-            Gate gate,
-            OutcomeRecorder recorder,
-            EventPublisher events,
-            SyncDriver sync,
-            AsyncDriver async) {
-        this.transactions = transactions;
-        this.gate = gate;
-        this.recorder = recorder;
-        this.events = events;
+    HttpDriver(DriverContext context, SyncDriver sync, AsyncDriver async) {
+        this.transactions = context.transactions();
+        this.gate = context.gate();
+        this.recorder = context.recorder();
+        this.events = context.events();
         this.sync = sync;
         this.async = async;
     }
@@ -112,7 +106,7 @@ public final class HttpDriver {
 
     private Beginning begin(Call call, RequestMode mode, Caller caller) {
         long begin = events.begin();
-        Gate.Decision decision = gate.admitRequest(call, begin);
+        Gate.Decision decision = gate.admit(call, Gate.Entry.RESERVING_CALL, begin);
         if (decision instanceof Gate.Decision.Replay replay) {
             return replayed(call, replay.outcome(), begin);
         }

@@ -31,7 +31,13 @@ final class SkipCheck {
     private static final Duration PAUSE = Duration.ofMillis(50);
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(2);
 
-    private SkipCheck() {}
+    private final UnreleasedKeys unreleased;
+    private final RecordReads reads;
+
+    SkipCheck(UnreleasedKeys unreleased, RecordReads reads) {
+        this.unreleased = unreleased;
+        this.reads = reads;
+    }
 
     /** Returns whether the call's operation has {@code whenInProgress = SKIP}. */
     static boolean appliesTo(Call call) {
@@ -42,7 +48,7 @@ final class SkipCheck {
      * Tries to acquire the key of a call that would be skipped if the key is in progress. Returns "in progress" only if
      * the store behind any cache confirms that another call holds the key.
      */
-    static Acquisition ask(Call call, UnreleasedKeys unreleased, Function<IdempotencyStore, Acquisition> step) {
+    Acquisition verified(Call call, Function<IdempotencyStore, Acquisition> step) {
         IdempotencyStore store = call.operation().store();
         // If an earlier release of the key has failed, retry it before claiming the key. Afterwards it could be too
         // late: from its first read on, the transaction may see a snapshot that does not show the release.
@@ -93,7 +99,7 @@ final class SkipCheck {
      * Replaces the reply "stale snapshot" if the caller's transaction has survived it, and another call really has the
      * key or has done the work. A call that has failed is no reason to skip, so the reply stands in that case.
      */
-    static Acquisition pastSnapshot(Call call, Acquisition reply, RecordReads reads) {
+    Acquisition pastSnapshot(Call call, Acquisition reply) {
         if (!StaleSnapshotException.isSurvived(reply)) {
             return reply;
         }

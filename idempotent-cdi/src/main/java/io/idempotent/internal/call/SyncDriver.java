@@ -10,17 +10,14 @@ import io.idempotent.Durability;
 import io.idempotent.Recovery;
 import io.idempotent.internal.attempt.Attempt;
 import io.idempotent.internal.attempt.CommitPoint;
-import io.idempotent.internal.attempt.EventPublisher;
 import io.idempotent.internal.attempt.JoinedCalls;
 import io.idempotent.internal.attempt.MethodRuns;
-import io.idempotent.internal.attempt.OutcomeRecorder;
 import io.idempotent.internal.operation.Operation;
 import io.idempotent.internal.state.AttemptState;
 import io.idempotent.internal.state.CallState;
 import io.idempotent.internal.state.CompletionDecision;
 import io.idempotent.internal.state.CompletionDecision.CallerResult;
 import io.idempotent.internal.state.ResultState;
-import io.idempotent.internal.state.Transaction;
 import io.idempotent.internal.state.Transaction.End;
 import io.idempotent.internal.state.TransactionState;
 import org.jspecify.annotations.Nullable;
@@ -32,13 +29,8 @@ import org.jspecify.annotations.Nullable;
 public final class SyncDriver extends CallDriver {
     private final CommitPoint commitPoint;
 
-    SyncDriver(
-            Supplier<Optional<Transaction>> transactions,
-            Gate gate,
-            OutcomeRecorder recorder,
-            EventPublisher events,
-            Supplier<Optional<JoinedCalls>> joinedCalls) {
-        super(transactions, gate, recorder, events, joinedCalls);
+    SyncDriver(DriverContext context, Supplier<Optional<JoinedCalls>> joinedCalls) {
+        super(context, joinedCalls);
         this.commitPoint = new CommitPoint(transactions, recorder);
     }
 
@@ -82,7 +74,7 @@ public final class SyncDriver extends CallDriver {
             require(attempt, decided);
             throw failure;
         }
-        returned(attempt, gate.innermost(), result);
+        returned(attempt, stack.innermost(), result);
         return result;
     }
 

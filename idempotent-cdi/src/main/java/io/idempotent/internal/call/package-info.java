@@ -6,10 +6,12 @@
  *
  * <p>Interceptors and filters hand each {@code Call} to a driver: {@code SyncDriver} for an ordinary method,
  * {@code AsyncDriver} for a method that returns a stage, {@code HttpDriver} for a key that comes with a request, and
- * {@code BatchDriver} for a batch. {@code Drivers} creates the drivers of one application. A driver first asks the
- * {@code Gate}, which acquires the key from the store, and then starts an {@code Attempt}, replays a stored outcome or
- * rejects the call. Duplicates that wait for the first call do so in {@code Waiters}. While the method runs, the driver
- * reports each event to the attempt. A request's filters do that through a {@code RequestAttempt}.
+ * {@code BatchDriver} for a batch. {@code Drivers} creates the drivers of one application.
+ *
+ * <p>A driver first asks the {@code Gate}, which tries to acquire the key through {@code StoreClient}. The call then
+ * runs ({@code AttemptStarter}), gets a replay, waits ({@code DuplicateWait}) or is rejected ({@code CallRejections}).
+ * A periodic job passes {@code JobGate} before that. While the method runs, its attempt is on the {@code AttemptStack},
+ * and the driver reports each event to it. A request's filters do that through a {@code RequestAttempt}.
  *
  * <p>Internal: may change any day.
  */

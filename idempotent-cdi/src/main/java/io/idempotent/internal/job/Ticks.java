@@ -61,7 +61,7 @@ public final class Ticks {
     }
 
     /**
-     * Returns the store's reply to a call, unless the call is a job that has found the record of a run whose period is
+     * Returns the store's reply to a call of a periodic job, unless it has found the record of a run whose period is
      * over. This method then makes that record expire, and asks the store again. Such a record remains after a change of
      * the schedule or period, or if this node's clock is ahead.
      *
@@ -70,7 +70,6 @@ public final class Ticks {
      */
     public Acquisition recheck(Call call, Acquisition reply, Supplier<Acquisition> ask, boolean claims) {
         if (!(reply instanceof Acquisition.Succeeded found)
-                || !call.definition().hasPeriod()
                 || ProvisionalClaim.timeOf(found.outcome()).isPresent()
                 || !mayBeOver(call, found)) {
             return reply;

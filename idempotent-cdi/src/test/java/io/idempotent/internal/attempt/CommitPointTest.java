@@ -18,6 +18,7 @@ import io.idempotent.internal.call.StagedApplication;
 import io.idempotent.internal.call.StagedStore;
 import io.idempotent.internal.call.StagedTransaction;
 import io.idempotent.internal.call.TextCodec;
+import io.idempotent.internal.job.Ticks;
 import io.idempotent.internal.operation.Call;
 import io.idempotent.internal.state.Transaction;
 import io.idempotent.internal.state.TransactionState;
@@ -338,7 +339,9 @@ class CommitPointTest {
                 application.renewals,
                 Runnable::run,
                 EventPublisher.NONE,
-                new UnreleasedKeys(Runnable::run, System::nanoTime));
+                new UnreleasedKeys(Runnable::run, System::nanoTime),
+                new RunningCalls(),
+                new Ticks(System::nanoTime));
         assertThatThrownBy(() -> recorder.follow(attempt, racing, TransactionState.Scope.OWN))
                 .isInstanceOf(IllegalStateException.class);
         assertThat(attempt.state().transaction().endedAs(Transaction.End.ROLLED_BACK))

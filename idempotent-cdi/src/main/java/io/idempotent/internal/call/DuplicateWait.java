@@ -1,0 +1,147 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.internal.call;
+
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Function;
+
+import io.idempotent.WhenInProgress;
+import io.idempotent.internal.attempt.CommitPoint;
+import io.idempotent.internal.attempt.RunningCalls;
+import io.idempotent.internal.operation.Call;
+import io.idempotent.internal.outcome.OutcomeWithResponse;
+import io.idempotent.internal.state.Transaction;
+import io.idempotent.spi.Acquisition;
+import io.idempotent.spi.Bytes;
+import io.idempotent.spi.Owner;
+
+/**
+ * Decides whether a duplicate waits for the first call with its key, and for how long. The wait itself takes place in
+ * {@link Waiters}, or inside a transaction in {@link TransactionWaiters}. Thread-safe.
+ */
+final class DuplicateWait {
+    private final StoreClient store;
+    private final Waiters waiters;
+    private final TransactionWaiters waitersInTransaction;
+    private final AttemptStack stack;
+    private final RunningCalls running;
+    private final Clock clock = Clock.systemUTC();
+
+    DuplicateWait(
+            StoreClient store,
+            Waiters waiters,
+            TransactionWaiters waitersInTransaction,
+            AttemptStack stack,
+            RunningCalls running) {
+        this.store = store;
+        this.waiters = waiters;
+        this.waitersInTransaction = waitersInTransaction;
+        this.stack = stack;
+        this.running = running;
+    }
+
+    /**
+     * Waits if the reply {@code first} to a reservation shows a call that is worth waiting for. Returns the store's last
+     * reply, which is {@code first} if there was no wait.
+     */
+    Acquisition afterReservation(Call call, Optional<Transaction> transaction, Acquisition first, long askedAt) {
+        if (transaction.isPresent()) {
+            return waitsInTransaction(call, first)
+                    ? awaitIn(transaction.get(), call, first, false, released -> store.reserveAgain(call, askedAt))
+                    : first;
+        }
+        return waitLimit(call, first)
+                .filter(any -> !wouldWaitForItself(call))
+                .map(limit -> waiters.until(
+                        limit, untilSent(call, first), () -> untilSent(call, store.reserveAgain(call, askedAt))))
+                .orElse(first);
+    }
+
+    /**
+     * Waits if the reply {@code first} to a claim shows a call that is worth waiting for. Returns the store's last
+     * reply, or empty if there was no wait.
+     */
+    Optional<Acquisition> afterClaim(Call call, Transaction transaction, Acquisition first) {
+        return waitsInTransaction(call, first)
+                ? Optional.of(awaitIn(transaction, call, first, true, released -> store.claimAgain(call, released)))
+                : Optional.empty();
+    }
+
+    /**
+     * Returns how long a duplicate waits for the first call, or empty if it does not wait. It waits if
+     * {@code whenInProgress} is {@code WAIT}.
+     *
+     * <p>With any other setting, it waits in one case: the first call has committed, and only its HTTP response has yet
+     * to be stored. This requires an outcome that can still be replayed if that response is never stored.
+     */
+    private Optional<Duration> waitLimit(Call call, Acquisition reply) {
+        if (call.definition().whenInProgress() == WhenInProgress.WAIT
+                && untilSent(call, reply) instanceof Acquisition.InProgress) {
+            return Optional.of(call.definition().waitLimit());
+        }
+        return reply instanceof Acquisition.Succeeded done
+                ? awaited(call, done.outcome())
+                        .filter(OutcomeWithResponse::isReplayableWithoutResponse)
+                        .map(any -> OutcomeWithResponse.RESPONSE_TIMEOUT)
+                : Optional.empty();
+    }
+
+    private boolean waitsInTransaction(Call call, Acquisition first) {
+        return call.definition().waitsInTransaction()
+                && TransactionWaiters.canOutwait(untilSent(call, first))
+                && !wouldWaitForItself(call);
+    }
+
+    /**
+     * Returns whether the calling thread holds the key, in an enclosing call or in a suspended transaction. The key
+     * then cannot be released while the thread waits.
+     */
+    private boolean wouldWaitForItself(Call call) {
+        return stack.find(call.digest()).isPresent() || running.isInTransactionOfThisThread(call.digest());
+    }
+
+    private Acquisition awaitIn(
+            Transaction transaction,
+            Call call,
+            Acquisition first,
+            boolean claims,
+            Function<Optional<Owner>, Acquisition> askAgain) {
+        Acquisition last = waitersInTransaction.await(
+                call,
+                transaction,
+                untilSent(call, first),
+                new TransactionWaiters.Retry(claims, askAgain, reply -> untilSent(call, reply)));
+        // The transaction may have timed out during the wait. An acquired key goes on to its attempt, which notices
+        // that and releases the key.
+        if (call.operation().joins() && !transaction.isActive() && !(last instanceof Acquisition.Acquired)) {
+            throw CommitPoint.lost(call.operation().name());
+        }
+        return last;
+    }
+
+    /** Turns a success into "in progress" while the HTTP response of the first call has yet to be stored. */
+    private Acquisition untilSent(Call call, Acquisition reply) {
+        return reply instanceof Acquisition.Succeeded done && isResponsePending(call, done.outcome())
+                ? new Acquisition.InProgress(OutcomeWithResponse.RESPONSE_TIMEOUT)
+                : reply;
+    }
+
+    /** Returns whether the first call has committed this outcome, but its HTTP response has yet to be stored. */
+    boolean isResponsePending(Call call, Bytes outcome) {
+        return awaited(call, outcome).isPresent();
+    }
+
+    /** Returns the parsed outcome if {@link #isResponsePending} is true for it, and otherwise empty. */
+    private Optional<OutcomeWithResponse> awaited(Call call, Bytes outcome) {
+        return call.operation()
+                .outcomes()
+                .http()
+                .filter(any -> OutcomeWithResponse.isFiltered(outcome))
+                .flatMap(any -> call.operation().cipher().tryDecrypt(call.digest(), outcome))
+                .flatMap(OutcomeWithResponse::read)
+                .filter(parsed ->
+                        parsed.isAwaited(clock.instant(), call.definition().lease()));
+    }
+}

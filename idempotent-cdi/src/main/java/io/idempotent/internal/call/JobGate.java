@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.internal.call;
+
+import io.idempotent.Durability;
+import io.idempotent.internal.job.Ticks;
+import io.idempotent.internal.operation.Call;
+
+/** Takes the call of a periodic job through the {@link Gate}, after {@link Ticks} has planned it. Thread-safe. */
+final class JobGate {
+    private final Gate gate;
+    private final Ticks ticks;
+
+    JobGate(Gate gate, Ticks ticks) {
+        this.gate = gate;
+        this.ticks = ticks;
+    }
+
+    /** Decides whether a job runs. A call for a tick that a run has already served is a duplicate of that run. */
+    Gate.Decision admit(Call call, CallDriver.Caller caller, long begin) {
+        Call planned = ticks.plan(call);
+        return gate.reported(
+                planned,
+                begin,
+                () -> ticks.finishedRun(planned)
+                        .map(outcome -> gate.replay(planned, outcome))
+                        .orElseGet(() -> gate.decide(planned, entryOf(planned, caller))));
+    }
+
+    /**
+     * Lets a job that an EJB timer calls reserve its key with a lease, instead of claiming it in the timer's transaction.
+     * A transaction timeout or a DDL statement would end such a claim, and the next run could then overlap this run.
+     */
+    private static Gate.Entry entryOf(Call call, CallDriver.Caller caller) {
+        return caller == CallDriver.Caller.WITHOUT_TRANSACTION
+                        && call.definition().durability() != Durability.CLAIMED
+                ? Gate.Entry.RESERVING_CALL
+                : Gate.Entry.CALL;
+    }
+}
