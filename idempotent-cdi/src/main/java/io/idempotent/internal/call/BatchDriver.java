@@ -294,7 +294,7 @@ public final class BatchDriver {
      */
     private void requireDone(Call call, Bytes outcome) throws Exception {
         try {
-            call.operation().outcomes().replay(outcome);
+            call.operation().outcomes().reader().replay(outcome);
             events.replayed(call, outcome, begin);
         } catch (IdempotencyException rejection) {
             events.rejected(call, rejection, begin);

@@ -227,7 +227,7 @@ public abstract sealed class CallDriver permits SyncDriver, AsyncDriver {
     private @Nullable Object replayed(Call call, Bytes outcome, long begin) throws Exception {
         Object result;
         try {
-            result = call.operation().outcomes().replay(outcome);
+            result = call.operation().outcomes().reader().replay(outcome);
         } catch (IdempotencyException noResult) {
             events.rejected(call, noResult, begin);
             throw noResult;

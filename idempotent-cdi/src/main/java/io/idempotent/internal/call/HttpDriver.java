@@ -119,7 +119,7 @@ public final class HttpDriver {
 
     private Beginning replayed(Call call, Bytes outcome, long begin) {
         try {
-            Beginning stored = call.operation().outcomes().beginning(outcome);
+            Beginning stored = call.operation().outcomes().reader().beginning(outcome);
             events.replayed(call, outcome, begin);
             return stored;
         } catch (IdempotencyException noResponse) {

@@ -3,7 +3,6 @@
 package io.idempotent.internal.outcome;
 
 import java.lang.invoke.MethodType;
-import java.lang.reflect.Array;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.nio.charset.StandardCharsets;
@@ -18,7 +17,6 @@ import java.util.function.Supplier;
 
 import io.idempotent.IdempotencyEvent.Outcome;
 import io.idempotent.IdempotencyException;
-import io.idempotent.Refusal;
 import io.idempotent.ResultNotStorableException;
 import io.idempotent.internal.outcome.OutcomeWithResponse.Rule;
 import io.idempotent.internal.result.JsonbResultCodec;
@@ -27,7 +25,6 @@ import io.idempotent.internal.result.StoredFields;
 import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.types.UnusableValueException;
 import io.idempotent.spi.AnswerFormat;
-import io.idempotent.spi.Beginning;
 import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Completion;
 import io.idempotent.spi.PendingAnswer;
@@ -36,12 +33,10 @@ import io.idempotent.spi.ServedRequest;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serializes and replays the outcomes of one operation. Each outcome is stored in an <em>envelope</em>, whose header
- * has the format version and the {@link OutcomeKind}.
+ * Serializes the outcomes of one operation, which its {@link OutcomeReader} replays. Each outcome is stored in an
+ * <em>envelope</em>, whose header has the format version and the {@link OutcomeKind}.
  */
 public final class OutcomeFormat {
-    /** At most this many causes of a codec's failure are reported, because causes can form a cycle. */
-    private static final int MAX_CAUSES = 10;
 
     private static final byte[] EMPTY = new byte[0];
     private static final byte[] NO_RESULT = new byte[1];
@@ -200,6 +195,11 @@ public final class OutcomeFormat {
         return request;
     }
 
+    /** Returns the reader that replays the outcomes of this format. */
+    public OutcomeReader reader() {
+        return new OutcomeReader(operation, type, roundTrip, rejections, responses, request, warnings);
+    }
+
     /**
      * Serializes the result of a normal return.
      *
@@ -355,7 +355,7 @@ public final class OutcomeFormat {
     }
 
     public boolean returnsNothing() {
-        return type == void.class || type == Void.class;
+        return OutcomeReader.isVoid(type);
     }
 
     public static boolean isOptional(Type type) {
@@ -496,7 +496,7 @@ public final class OutcomeFormat {
             throw new ResultNotStorableException(
                     operation,
                     "it cannot be written as " + type.getTypeName() + remedy + ".",
-                    redacted(failure, MAX_CAUSES));
+                    CodecFailures.redacted(failure));
         }
     }
 
@@ -564,164 +564,6 @@ public final class OutcomeFormat {
 
     private Bytes envelope(OutcomeKind kind, byte[] content) {
         return kind.envelope(content, trace.get());
-    }
-
-    /**
-     * Replays an outcome.
-     *
-     * @param outcome the stored bytes of the outcome
-     * @return the result
-     * @throws Exception the first call's exception, if {@code replayOn} lists it; or an {@code IdempotencyException} if
-     *     nothing can be replayed
-     */
-    @Nullable
-    public Object replay(Bytes outcome) throws Exception {
-        if (request.isEmpty()) {
-            return withoutRequest(outcome);
-        }
-        Object result = request.get()
-                .replay(
-                        OutcomeKind.of(outcome) == OutcomeKind.NOTHING
-                                ? Beginning.ended(() -> withoutRequest(outcome))
-                                : beginning(outcome));
-        // The result is null if only the HTTP response was stored. The intercepted method must still return something,
-        // so return its type's default value, such as 0 or null. The library's JAX-RS filter discards that value and
-        // sends the stored response.
-        return result == null && type instanceof Class<?> declared && !returnsNothing()
-                ? Array.get(Array.newInstance(declared, 1), 0)
-                : result;
-    }
-
-    private @Nullable Object withoutRequest(Bytes outcome) throws Exception {
-        return switch (OutcomeKind.of(outcome)) {
-            case NOTHING -> nothing(OutcomeKind.content(outcome).length > 0);
-            case RESULT -> read(OutcomeKind.content(outcome), type);
-            case REJECTION -> throw rejection(OutcomeKind.content(outcome));
-            case CODED_REJECTION -> throw rejection(decoded(outcome));
-            case FAILURE -> throw IdempotencyException.of(Refusal.FAILED, operation);
-            case GONE -> throw IdempotencyException.of(Refusal.ANSWER_GONE, operation);
-            case RESPONSE -> response(OutcomeKind.content(outcome));
-            case CODED_RESPONSE -> response(decoded(outcome));
-            case FILTERED, FILTERED_REJECTION, EXACT_REJECTION ->
-                withoutRequest(filtered(outcome).unfiltered());
-            case EXACT ->
-                withoutRequest(
-                        filtered(outcome).isReplayableWithoutResponse()
-                                ? filtered(outcome).unfiltered()
-                                : gone());
-        };
-    }
-
-    /**
-     * Prepares the replay of an outcome to an HTTP request.
-     *
-     * @param outcome the stored bytes of the outcome
-     * @return the stored response, result or exception from which the duplicate's response is built
-     * @throws io.idempotent.IdempotencyException if the outcome cannot be replayed
-     */
-    public Beginning beginning(Bytes outcome) {
-        return switch (OutcomeKind.of(outcome)) {
-            case NOTHING -> Beginning.ended(() -> null);
-            case RESULT -> given(read(OutcomeKind.content(outcome), type));
-            case REJECTION -> rejected(rejection(OutcomeKind.content(outcome)));
-            case CODED_REJECTION -> rejected(rejection(decoded(outcome)));
-            case FAILURE -> throw IdempotencyException.of(Refusal.FAILED, operation);
-            case GONE -> throw IdempotencyException.of(Refusal.ANSWER_GONE, operation);
-            case RESPONSE -> Beginning.answered(Bytes.of(OutcomeKind.content(outcome)));
-            case CODED_RESPONSE -> Beginning.answered(Bytes.of(decoded(outcome)));
-            case FILTERED, FILTERED_REJECTION, EXACT, EXACT_REJECTION -> beginning(filtered(outcome));
-        };
-    }
-
-    private Beginning beginning(OutcomeWithResponse outcome) {
-        if (outcome.response().length() > 0) {
-            if (outcome.rule() != Rule.TIMED && OutcomeKind.of(outcome.response()) == OutcomeKind.GONE) {
-                warnings.accept(
-                        Message.RESULT_WITHHELD,
-                        "a retry gets answer-gone, because the first response was never sent, or was too large. If a filter"
-                                + " or writer has thrown, the server's log has its exception. For a large response, raise"
-                                + " idempotent.max-result");
-            }
-            return new Beginning(
-                    Optional.empty(),
-                    beginning(outcome.response()).content(),
-                    () -> withoutRequest(outcome.unfiltered()));
-        }
-        if (!outcome.isReplayableWithoutResponse()) {
-            warnings.accept(
-                    Message.RESULT_WITHHELD,
-                    "a retry gets answer-gone, because the first response was never sent, or was too large. It is a"
-                            + " stream, or an opaque provider could have hidden a part of it."
-                            + " Declare the providers that warning 480 names repeatable,"
-                            + " if they do not depend on the method");
-            throw IdempotencyException.of(Refusal.ANSWER_GONE, operation);
-        }
-        return beginning(outcome.unfiltered());
-    }
-
-    private OutcomeWithResponse filtered(Bytes outcome) {
-        return OutcomeWithResponse.read(outcome)
-                .orElseThrow(() -> IdempotencyException.of(Refusal.ANSWER_GONE, operation));
-    }
-
-    private Object response(byte[] content) {
-        return responses
-                .flatMap(format -> format.read(Bytes.of(content)).map(response -> format.as(response, type)))
-                .orElseThrow(() -> IdempotencyException.of(Refusal.ANSWER_GONE, operation));
-    }
-
-    private static Beginning given(Object result) {
-        return Beginning.ended(() -> result);
-    }
-
-    private static Beginning rejected(Exception rejection) {
-        return Beginning.ended(() -> {
-            throw rejection;
-        });
-    }
-
-    private Exception rejection(byte[] content) {
-        return rejections.read(content).orElseThrow(() -> IdempotencyException.of(Refusal.ANSWER_GONE, operation));
-    }
-
-    /**
-     * Replays a stored null result. The duplicate is rejected instead if the method's return type has changed since:
-     * the method was void and now returns a value, or it now returns a primitive.
-     */
-    private @Nullable Object nothing(boolean hadNoResult) {
-        boolean isPrimitive = type instanceof Class<?> simple && simple.isPrimitive();
-        if (!returnsNothing() && (hadNoResult || isPrimitive)) {
-            throw IdempotencyException.of(Refusal.ANSWER_GONE, operation);
-        }
-        return null;
-    }
-
-    private byte[] decoded(Bytes all) {
-        return (byte[]) read(OutcomeKind.content(all), byte[].class);
-    }
-
-    private Object read(byte[] content, Type as) {
-        try {
-            return roundTrip.read(content, as);
-        } catch (RuntimeException | StackOverflowError | LinkageError unreadable) {
-            throw IdempotencyException.of(Refusal.ANSWER_GONE, operation, redacted(unreadable, MAX_CAUSES));
-        }
-    }
-
-    /**
-     * Copies a codec's exception and its causes without their messages, because a message could reveal the result's
-     * data. The copy retains the class names and stack traces. Only the message of a {@code LinkageError} is retained,
-     * because it names a missing class and no data.
-     */
-    private static Throwable redacted(Throwable failure, int most) {
-        Throwable cause = failure.getCause();
-        Throwable redacted = new IllegalStateException(
-                failure instanceof LinkageError
-                        ? failure.toString()
-                        : failure.getClass().getName() + ", whose message is left out since it can quote the result",
-                cause == null || most == 1 ? null : redacted(cause, most - 1));
-        redacted.setStackTrace(failure.getStackTrace());
-        return redacted;
     }
 
     /** Returns the log message for a call that has had its effect, but whose result cannot be stored. */

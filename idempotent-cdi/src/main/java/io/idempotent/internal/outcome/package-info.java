@@ -6,7 +6,7 @@
  * <p>Each operation has an {@link OutcomeFormat}. It serializes a result (through the package {@code result}), an
  * exception ({@link RejectionFormat}) or an HTTP response, and adds a header with the {@link OutcomeKind}.
  * {@link OutcomeCipher} may then encrypt these bytes. An {@link OutcomeWithResponse} holds an outcome together with the
- * response that was sent for it.
+ * response that was sent for it. {@link OutcomeReader} turns the bytes into what a duplicate gets.
  *
  * <p>Internal: may change any day.
  */

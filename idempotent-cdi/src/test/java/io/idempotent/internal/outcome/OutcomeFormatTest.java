@@ -49,15 +49,15 @@ class OutcomeFormatTest {
     @Test
     void nothing_isTwoBytes() throws Exception {
         assertThat(hex(format.returned(null))).isEqualTo("0100");
-        assertThat(format.replay(envelope("0100"))).isNull();
-        assertThat(format(void.class).replay(envelope("0100"))).isNull();
+        assertThat(format.reader().replay(envelope("0100"))).isNull();
+        assertThat(format(void.class).reader().replay(envelope("0100"))).isNull();
     }
 
     @Test
     void result_isWhatTheCodecWrote() throws Exception {
         assertThat(hex(format.returned("abc"))).isEqualTo("0101616263");
-        assertThat(format.replay(envelope("0101616263"))).isEqualTo("abc");
-        assertThat(format.replay(envelope("0101"))).isEqualTo("");
+        assertThat(format.reader().replay(envelope("0101616263"))).isEqualTo("abc");
+        assertThat(format.reader().replay(envelope("0101"))).isEqualTo("");
     }
 
     @Test
@@ -66,10 +66,10 @@ class OutcomeFormatTest {
                 new OutcomeFormat("pay", new JsonbResultCodec(), String.class, 100, List.of(NoStock.class));
         assertThat(hex(json.thrown(new NoStock("out")))).isEqualTo(NO_STOCK + "01" + "6f7574");
         assertThat(hex(json.thrown(new NoStock(null)))).isEqualTo(NO_STOCK + "00");
-        assertThatThrownBy(() -> format.replay(envelope(NO_STOCK + "01" + "6f7574")))
+        assertThatThrownBy(() -> format.reader().replay(envelope(NO_STOCK + "01" + "6f7574")))
                 .isExactlyInstanceOf(NoStock.class)
                 .hasMessage("out");
-        assertThatThrownBy(() -> format.replay(envelope(NO_STOCK + "00")))
+        assertThatThrownBy(() -> format.reader().replay(envelope(NO_STOCK + "00")))
                 .isExactlyInstanceOf(NoStock.class)
                 .hasMessage(null);
     }
@@ -80,13 +80,13 @@ class OutcomeFormatTest {
         OutcomeFormat own = new OutcomeFormat("pay", new Reversing(), String.class, 100, List.of(NoStock.class));
 
         assertThat(hex(own.thrown(new NoStock("out")))).isEqualTo("0107" + reversed);
-        assertThatThrownBy(() -> own.replay(envelope("0107" + reversed)))
+        assertThatThrownBy(() -> own.reader().replay(envelope("0107" + reversed)))
                 .isExactlyInstanceOf(NoStock.class)
                 .hasMessage("out");
         assertThat(hex(own.answered(Bytes.of(new byte[] {1, 2})))).isEqualTo("01060201");
-        assertThat(own.beginning(envelope("01060201")).content()).contains(Bytes.of(new byte[] {1, 2}));
+        assertThat(own.reader().beginning(envelope("01060201")).content()).contains(Bytes.of(new byte[] {1, 2}));
         // What was written before the application had a codec.
-        assertThat(own.beginning(envelope("01050102")).content()).contains(Bytes.of(new byte[] {1, 2}));
+        assertThat(own.reader().beginning(envelope("01050102")).content()).contains(Bytes.of(new byte[] {1, 2}));
     }
 
     /** Stands for one that encrypts. */
@@ -125,7 +125,7 @@ class OutcomeFormatTest {
     void otherFailureThatCommitted_isTwoBytes() {
         assertThat(hex(format.thrown(new IllegalStateException("secret")))).isEqualTo("0103");
         assertThatExceptionOfType(IdempotencyException.class)
-                .isThrownBy(() -> format.replay(envelope("0103")))
+                .isThrownBy(() -> format.reader().replay(envelope("0103")))
                 .hasFieldOrPropertyWithValue("refusal", Refusal.FAILED)
                 .satisfies(failure -> assertThat(failure.operation()).isEqualTo("pay"));
     }
@@ -156,7 +156,7 @@ class OutcomeFormatTest {
         String whole = NO_STOCK + "01" + "6f7574";
         for (int length = 0; length < whole.length(); length += 2) {
             String cut = whole.substring(0, length);
-            assertThatThrownBy(() -> format.replay(envelope(cut)))
+            assertThatThrownBy(() -> format.reader().replay(envelope(cut)))
                     .satisfiesAnyOf(
                             gone -> assertThat(gone).hasFieldOrPropertyWithValue("refusal", Refusal.ANSWER_GONE),
                             shorter -> assertThat(shorter).isInstanceOf(NoStock.class));
@@ -166,7 +166,7 @@ class OutcomeFormatTest {
     private void assertGone(String hex) {
         assertThatExceptionOfType(IdempotencyException.class)
                 .as(hex)
-                .isThrownBy(() -> format.replay(envelope(hex)))
+                .isThrownBy(() -> format.reader().replay(envelope(hex)))
                 .hasFieldOrPropertyWithValue("refusal", Refusal.ANSWER_GONE)
                 .satisfies(gone -> assertThat(gone.operation()).isEqualTo("pay"));
     }
@@ -174,12 +174,12 @@ class OutcomeFormatTest {
     @Test
     void resultThatCannotBeRead_isGone_andReportsWhy_withoutTheMessageOfTheCodec() {
         assertThatExceptionOfType(IdempotencyException.class)
-                .isThrownBy(() -> format.replay(format.returned(TextCodec.UNREADABLE)))
+                .isThrownBy(() -> format.reader().replay(format.returned(TextCodec.UNREADABLE)))
                 .hasFieldOrPropertyWithValue("refusal", Refusal.ANSWER_GONE)
                 .havingCause()
                 .withMessage(IllegalArgumentException.class.getName() + LEFT_OUT);
         assertThatExceptionOfType(IdempotencyException.class)
-                .isThrownBy(() -> format.replay(format.returned(TextCodec.BOTTOMLESS)))
+                .isThrownBy(() -> format.reader().replay(format.returned(TextCodec.BOTTOMLESS)))
                 .hasFieldOrPropertyWithValue("refusal", Refusal.ANSWER_GONE)
                 .havingCause()
                 .withMessage(StackOverflowError.class.getName() + LEFT_OUT);
@@ -189,16 +189,16 @@ class OutcomeFormatTest {
     void nothing_isGoneForAMethodThatHasGotAResultSince() throws Exception {
         Bytes ofNoResult = format(void.class).returned(null);
 
-        assertThat(format(Void.class).replay(ofNoResult)).isNull();
+        assertThat(format(Void.class).reader().replay(ofNoResult)).isNull();
         assertThatExceptionOfType(IdempotencyException.class)
-                .isThrownBy(() -> format.replay(ofNoResult))
+                .isThrownBy(() -> format.reader().replay(ofNoResult))
                 .hasFieldOrPropertyWithValue("refusal", Refusal.ANSWER_GONE);
     }
 
     @Test
     void nothing_isGoneForAMethodThatReturnsAPrimitiveNow() {
         assertThatExceptionOfType(IdempotencyException.class)
-                .isThrownBy(() -> format(long.class).replay(envelope("0100")))
+                .isThrownBy(() -> format(long.class).reader().replay(envelope("0100")))
                 .hasFieldOrPropertyWithValue("refusal", Refusal.ANSWER_GONE);
     }
 

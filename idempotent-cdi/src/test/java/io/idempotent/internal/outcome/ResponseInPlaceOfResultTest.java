@@ -102,14 +102,14 @@ class ResponseInPlaceOfResultTest {
 
         assertThat(OutcomeWithResponse.isFiltered(committed)).isTrue();
         assertThat(forRequest.returned(WITH_ENUM)).isEqualTo(committed);
-        assertThat(forRequest.beginning(sent).content()).contains(RESPONSE);
+        assertThat(forRequest.reader().beginning(sent).content()).contains(RESPONSE);
         assertThat(warnings)
                 .singleElement()
                 .asString()
                 .contains("only the sent response", "an entry of a map holds a java.time.DayOfWeek");
         for (Bytes outcome : List.of(committed, sent)) {
             assertThatExceptionOfType(IdempotencyException.class)
-                    .isThrownBy(() -> forJava.replay(outcome))
+                    .isThrownBy(() -> forJava.reader().replay(outcome))
                     .matches(rejection -> rejection.refusal() == Refusal.ANSWER_GONE);
         }
     }

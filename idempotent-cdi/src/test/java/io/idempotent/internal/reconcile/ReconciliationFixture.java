@@ -126,7 +126,7 @@ abstract class ReconciliationFixture {
 
     Object replayed(int key) throws Exception {
         Acquisition.Succeeded answer = (Acquisition.Succeeded) store.acquire(reservation(key));
-        return operation().outcomes().replay(answer.outcome());
+        return operation().outcomes().reader().replay(answer.outcome());
     }
 
     @SuppressWarnings("unchecked") // the type is erased

@@ -177,7 +177,7 @@ class ComputingResultsTest {
     private <T> T replayed(T result, Class<T> type) throws Exception {
         assertThat(ResultTypes.problem(type, ResultTypes.Use.JSON, Optional.of(JSON), Assertions::fail))
                 .isEmpty();
-        return type.cast(format(type).replay(format(type).returned(result)));
+        return type.cast(format(type).reader().replay(format(type).returned(result)));
     }
 
     @Test

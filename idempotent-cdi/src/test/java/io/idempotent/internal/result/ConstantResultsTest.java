@@ -116,7 +116,7 @@ class ConstantResultsTest {
     private Object replayed(Object result, Type type) throws Exception {
         assertThat(ResultTypes.problem(type, ResultTypes.Use.JSON, Optional.of(JSON), Assertions::fail))
                 .isEmpty();
-        return format(JSON, type).replay(format(JSON, type).returned(result));
+        return format(JSON, type).reader().replay(format(JSON, type).returned(result));
     }
 
     private static Object read(String stored, Type type) {
@@ -166,8 +166,9 @@ class ConstantResultsTest {
     @Test
     void constantOfARecord_isFoundAfterOtherResultsHavePassed() throws Exception {
         OutcomeFormat format = format(JSON, Priced.class);
-        assertThat(format.replay(format.returned(new Priced(new Money(5))))).isEqualTo(new Priced(new Money(5)));
-        assertThat(((Priced) format.replay(format.returned(new Priced(Money.ZERO)))).price())
+        assertThat(format.reader().replay(format.returned(new Priced(new Money(5)))))
+                .isEqualTo(new Priced(new Money(5)));
+        assertThat(((Priced) format.reader().replay(format.returned(new Priced(Money.ZERO)))).price())
                 .isSameAs(Money.ZERO);
     }
 
@@ -216,7 +217,7 @@ class ConstantResultsTest {
     @Test
     void singletonThatACodecCopies_isReplayedAsItself_orNotAtAll() throws Exception {
         OutcomeFormat whole = format(readingAs(new Declined()), Payment.class);
-        assertThat(whole.replay(whole.returned(Declined.INSTANCE))).isSameAs(Declined.INSTANCE);
+        assertThat(whole.reader().replay(whole.returned(Declined.INSTANCE))).isSameAs(Declined.INSTANCE);
         assertThat(warnings).isEmpty();
 
         OutcomeFormat inList = format(readingAs(List.of(new Declined())), List.class);

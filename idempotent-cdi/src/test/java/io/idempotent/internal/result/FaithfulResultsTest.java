@@ -56,7 +56,7 @@ class FaithfulResultsTest {
     }
 
     private Object replayed(Object result, Type type) throws Exception {
-        return format(type).replay(format(type).returned(result));
+        return format(type).reader().replay(format(type).returned(result));
     }
 
     @Test
@@ -95,8 +95,8 @@ class FaithfulResultsTest {
     @Test
     void resultThatWouldDiffer_commitsWithoutAReplay() throws Exception {
         OutcomeFormat trimmed = format(Trimmed.class);
-        assertThat(trimmed.replay(trimmed.returned(new Trimmed("a")))).isEqualTo(new Trimmed("a"));
-        assertThat(trimmed.replay(trimmed.returned(new Trimmed(" a")))).isEqualTo(new Trimmed(" a"));
+        assertThat(trimmed.reader().replay(trimmed.returned(new Trimmed("a")))).isEqualTo(new Trimmed("a"));
+        assertThat(trimmed.reader().replay(trimmed.returned(new Trimmed(" a")))).isEqualTo(new Trimmed(" a"));
         Counted counted = new Counted();
         counted.count = 1;
         assertThat(List.of(
