@@ -74,7 +74,7 @@ final class Accessors {
      * value object, which is a class with a single field.
      */
     static List<Method> others(Class<?> type) {
-        List<Field> fields = List.of(Comparison.stateOf(type));
+        List<Field> fields = List.of(ResultFields.stateOf(type));
         return READERS.get(type).stream()
                 .filter(method -> fields.stream().noneMatch(field -> isNamedLike(method, field)))
                 .filter(method -> !OF_EVERY_OBJECT.contains(method.getName()) || isConversion(method, type))
@@ -87,7 +87,7 @@ final class Accessors {
     }
 
     private static boolean isConversion(Method method, Class<?> type) {
-        return Comparison.stateOf(type).length == 1
+        return ResultFields.stateOf(type).length == 1
                 && CONVERSION.matcher(method.getName()).matches();
     }
 
@@ -98,8 +98,8 @@ final class Accessors {
      */
     static @Nullable Object peek(Method accessor, Object owner) throws ReflectiveOperationException {
         Map<Field, @Nullable Object> before = new HashMap<>();
-        if (!Comparison.isEntity(owner)) {
-            ASSIGNABLE.get(owner.getClass()).forEach(field -> before.put(field, Comparison.value(field, owner)));
+        if (!ResultFields.isEntity(owner)) {
+            ASSIGNABLE.get(owner.getClass()).forEach(field -> before.put(field, ResultFields.value(field, owner)));
         }
         try {
             return accessor.invoke(owner);
@@ -122,7 +122,7 @@ final class Accessors {
     }
 
     private static boolean isAssigned(Field field, Object owner, @Nullable Object before) {
-        Object now = Comparison.value(field, owner);
+        Object now = ResultFields.value(field, owner);
         return field.getType().isPrimitive() ? !Objects.equals(before, now) : before != now;
     }
 }

@@ -31,8 +31,11 @@ import io.idempotent.internal.types.JdkClasses;
 import io.idempotent.internal.types.JsonTree;
 import io.idempotent.internal.types.Kotlin;
 import io.idempotent.internal.types.PerClass;
-import io.idempotent.internal.types.Transients;
 import org.jspecify.annotations.Nullable;
+
+import static io.idempotent.internal.result.ResultFields.place;
+import static io.idempotent.internal.result.ResultFields.state;
+import static io.idempotent.internal.result.ResultFields.value;
 
 /**
  * Compares a result with its deserialized copy, field by field and regardless of {@code equals}. Collections and maps
@@ -56,16 +59,8 @@ public final class Comparison {
                     .isPresent()
             || DeclaredTypes.hierarchy(type).stream().anyMatch(each -> WITH_VALUE_EQUALITY.contains(each.getName())));
 
-    private static final PerClass<Field[]> STATE = new PerClass<>(Comparison::state);
-
     private static final PerClass<List<Field>> VISIBLE_TRANSIENTS = new PerClass<>(Comparison::visibleTransients);
 
-    private static final PerClass<List<Field>> CACHES = new PerClass<>(Comparison::caches);
-
-    private static final Set<String> MANAGED = Set.of(
-            "jakarta.persistence.Entity", "jakarta.persistence.MappedSuperclass", "jakarta.persistence.Embeddable");
-
-    private static final PerClass<Boolean> IS_ENTITY = new PerClass<>(Comparison::isManaged);
     /**
      * Caches the properties that each class hides from JSON. This is a lambda, because a method reference would load
      * {@link Visibility} and JSON-B even if the application has no JSON-B.
@@ -284,7 +279,7 @@ public final class Comparison {
         return ownFields(first, again);
     }
 
-    /** Returns whether an object is compared by its {@link #state}, and not by {@code equals} or by its elements. */
+    /** Returns whether an object is compared by its fields, and not by {@code equals} or by its elements. */
     static boolean isComparedByFields(Object object) {
         return !isValue(object)
                 && !JdkClasses.contains(object.getClass())
@@ -333,7 +328,7 @@ public final class Comparison {
             return null;
         }
         identity(first, again);
-        metEntity |= IS_ENTITY.get(type);
+        metEntity |= ResultFields.isEntity(first);
         metInitializedField |= isStoredAsJson && InitializedFields.areIn(first);
         for (Field field : VISIBLE_TRANSIENTS.get(type)) {
             if (!Objects.equals(visible(field, first), visible(field, again))) {
@@ -348,7 +343,7 @@ public final class Comparison {
                 difference = difference == null ? null : at(place(field, first), difference);
             }
         }
-        for (Field field : CACHES.get(type)) {
+        for (Field field : ResultFields.cachesOf(type)) {
             if (difference == null && value(field, first) != null) {
                 difference = at(
                         place(field, first),
@@ -356,11 +351,6 @@ public final class Comparison {
             }
         }
         return difference;
-    }
-
-    /** Names a field and its object's class in a message. */
-    static String place(Field field, Object owner) {
-        return "'" + field.getName() + "' of " + nameOf(owner);
     }
 
     /** Notes it if only one of two distinct objects is one of the {@link Constants}, or if they are two constants. */
@@ -464,7 +454,7 @@ public final class Comparison {
 
     /**
      * Returns the transient {@code int} fields that callers can read. They need a separate comparison, because
-     * {@link #isState} takes every transient {@code int} for a cached hash code and skips it.
+     * {@link ResultFields} takes every transient {@code int} for a cached hash code and skips it.
      */
     private static List<Field> visibleTransients(Class<?> type) {
         return DeclaredTypes.superclasses(type).stream()
@@ -510,81 +500,5 @@ public final class Comparison {
                         && !Collection.class.isAssignableFrom(parent)
                         && !Map.class.isAssignableFrom(parent))
                 .isPresent();
-    }
-
-    /** Returns the fields that make up the state of an object. */
-    static Field[] state(Object owner) {
-        return STATE.get(owner.getClass());
-    }
-
-    /** Returns the fields that make up the state of each instance of a class. */
-    static Field[] stateOf(Class<?> type) {
-        return STATE.get(type);
-    }
-
-    static @Nullable Object value(Field field, Object owner) {
-        try {
-            return field.get(owner);
-        } catch (IllegalAccessException closed) {
-            throw new IllegalStateException(closed);
-        }
-    }
-
-    /** Finds the state fields of a class and its superclasses outside the JDK. It fails if they are inaccessible. */
-    private static Field[] state(Class<?> type) {
-        return DeclaredTypes.superclasses(type).stream()
-                .takeWhile(each -> !JdkClasses.contains(each))
-                .flatMap(each -> Arrays.stream(each.getDeclaredFields()))
-                .filter(Comparison::isState)
-                .filter(field -> !isCache(field, type))
-                .peek(field -> field.setAccessible(true))
-                .toArray(Field[]::new);
-    }
-
-    private static List<Field> caches(Class<?> type) {
-        return DeclaredTypes.superclasses(type).stream()
-                .takeWhile(each -> !JdkClasses.contains(each))
-                .flatMap(each -> DeclaredTypes.fields(each).stream())
-                .filter(field -> isState(field) && isCache(field, type) && field.trySetAccessible())
-                .toList();
-    }
-
-    /**
-     * Returns whether a field is meant to be computed again instead of stored. That applies to a lazy Kotlin property,
-     * and to a transient field that is not public and has no accessor with its name.
-     */
-    private static boolean isCache(Field field, Class<?> type) {
-        return Kotlin.isLazy(field)
-                || (Transients.isDropped(field, type)
-                        && !Modifier.isPublic(field.getModifiers())
-                        && Accessors.namedAfter(field, type).isEmpty());
-    }
-
-    /** Returns whether the object is a JPA entity or embeddable. */
-    static boolean isEntity(Object object) {
-        return IS_ENTITY.get(object.getClass());
-    }
-
-    /**
-     * Returns whether a field is part of an object's state, and so must be compared. Static and synthetic fields are
-     * not, nor are cached hash codes and the fields that JPA providers weave in.
-     */
-    private static boolean isState(Field field) {
-        int modifiers = field.getModifiers();
-        return !Modifier.isStatic(modifiers)
-                && !(Modifier.isTransient(modifiers) && field.getType() == int.class)
-                && !Weaving.isWoven(field)
-                && !field.getName().startsWith("$");
-    }
-
-    /**
-     * Returns whether the class is a JPA entity, mapped superclass or embeddable. The annotations are compared by name,
-     * since JPA is optional.
-     */
-    private static boolean isManaged(Class<?> type) {
-        return DeclaredTypes.superclasses(type).stream()
-                .flatMap(each -> Arrays.stream(each.getAnnotations()))
-                .anyMatch(annotation ->
-                        MANAGED.contains(annotation.annotationType().getName()));
     }
 }

@@ -164,7 +164,7 @@ final class Constants {
     private boolean hasSingletonShape() {
         return isClosed()
                 && constructors().allMatch(constructor -> constructor.getParameterCount() == 0)
-                && Arrays.stream(Comparison.stateOf(type))
+                && Arrays.stream(ResultFields.stateOf(type))
                         .allMatch(field -> field.getDeclaringClass() != type && Modifier.isFinal(field.getModifiers()));
     }
 
@@ -193,14 +193,14 @@ final class Constants {
      */
     List<Object> alike(Object value) {
         if (holders.isEmpty()
-                || !Arrays.stream(Comparison.stateOf(type)).allMatch(Constants::isImmutable)
+                || !Arrays.stream(ResultFields.stateOf(type)).allMatch(Constants::isImmutable)
                 || (isComparedByIdentity() && !isClosed())) {
             return List.of();
         }
         return all().stream()
-                .filter(constant -> Arrays.stream(Comparison.stateOf(type))
+                .filter(constant -> Arrays.stream(ResultFields.stateOf(type))
                         .allMatch(field ->
-                                Objects.equals(Comparison.value(field, constant), Comparison.value(field, value))))
+                                Objects.equals(ResultFields.value(field, constant), ResultFields.value(field, value))))
                 .toList();
     }
 

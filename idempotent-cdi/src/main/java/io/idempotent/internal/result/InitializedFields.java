@@ -34,7 +34,7 @@ final class InitializedFields {
      */
     static boolean areIn(Object owner) {
         return OF.get(owner.getClass()).stream()
-                .map(field -> Comparison.value(field, owner))
+                .map(field -> ResultFields.value(field, owner))
                 .anyMatch(value -> value != null && !Comparison.isEmpty(value));
     }
 
@@ -44,8 +44,8 @@ final class InitializedFields {
      */
     static Optional<Field> lostTime(Object created) {
         Class<?> type = created.getClass();
-        return Arrays.stream(Comparison.state(created))
-                .filter(field -> isTime(field) && Comparison.value(field, created) != null)
+        return Arrays.stream(ResultFields.state(created))
+                .filter(field -> isTime(field) && ResultFields.value(field, created) != null)
                 .filter(field -> StoredFields.isShown(field, type)
                         ? isFinal(field) && !ResultClasses.isStoredByFields(type) && !isSetByJsonb(field, type)
                         : !StoredFields.mayBeStored(field, type))
@@ -60,7 +60,7 @@ final class InitializedFields {
     private static List<Field> find(Class<?> type) {
         return type.isRecord()
                 ? List.of()
-                : Arrays.stream(Comparison.stateOf(type))
+                : Arrays.stream(ResultFields.stateOf(type))
                         .filter(field -> (isFinal(field) || isTime(field)) && !isSetByJsonb(field, type))
                         .toList();
     }

@@ -140,7 +140,7 @@ final class ResultClasses {
      * the class was compiled with parameter names. Otherwise it gets the first unused field of a suitable type.
      */
     private static @Nullable Object[] arguments(Constructor<?> constructor, Map<Field, @Nullable Object> values) {
-        List<Field> unused = new ArrayList<>(List.of(Comparison.stateOf(constructor.getDeclaringClass())));
+        List<Field> unused = new ArrayList<>(List.of(ResultFields.stateOf(constructor.getDeclaringClass())));
         Parameter[] parameters = constructor.getParameters();
         @Nullable Object[] arguments = new Object[parameters.length];
         for (int i = 0; i < parameters.length; i++) {
@@ -159,7 +159,7 @@ final class ResultClasses {
         for (Map.Entry<Field, @Nullable Object> value : values.entrySet()) {
             // Leave a field alone if the constructor has already given it an equal value. That value may be an
             // unmodifiable copy, which should not be replaced.
-            if (!new Comparison().isEqual(value.getValue(), Comparison.value(value.getKey(), built))) {
+            if (!new Comparison().isEqual(value.getValue(), ResultFields.value(value.getKey(), built))) {
                 clearMisplaced(built, value.getValue(), values);
                 value.getKey().set(built, value.getValue());
             }
@@ -173,10 +173,10 @@ final class ResultClasses {
      */
     private static void clearMisplaced(Object built, @Nullable Object value, Map<Field, @Nullable Object> stored)
             throws IllegalAccessException {
-        for (Field other : Comparison.stateOf(built.getClass())) {
+        for (Field other : ResultFields.stateOf(built.getClass())) {
             if (!stored.containsKey(other)
                     && !other.getType().isPrimitive()
-                    && new Comparison().isEqual(value, Comparison.value(other, built))) {
+                    && new Comparison().isEqual(value, ResultFields.value(other, built))) {
                 other.set(built, null);
             }
         }

@@ -348,7 +348,7 @@ public final class ResultTypes {
             // A JSON-B format annotation may round the made-up values of a sample, which would look like data loss. So
             // check only the types of the fields.
             doubting(() -> {
-                Arrays.stream(Comparison.stateOf(type)).forEach(this::of);
+                Arrays.stream(ResultFields.stateOf(type)).forEach(this::of);
                 Arrays.stream(type.getConstructors())
                         .filter(each -> each.getParameterCount() == 0)
                         .forEach(this::created);
@@ -474,7 +474,7 @@ public final class ResultTypes {
      */
     private @Nullable Object constructed(Class<?> type) {
         Map<Field, @Nullable Object> values = new LinkedHashMap<>();
-        for (Field field : Comparison.stateOf(type)) {
+        for (Field field : ResultFields.stateOf(type)) {
             Object value = Modifier.isTransient(field.getModifiers()) ? null : of(field);
             // Leave a field out of the sample result if callers can neither read it nor pass it to a constructor. The
             // constructor may compute that field from the other fields, and a made-up value would contradict it.
@@ -528,7 +528,7 @@ public final class ResultTypes {
     private boolean fill(Object bean) {
         boolean isFilled = false;
         Set<String> seen = new HashSet<>();
-        for (Field field : Comparison.state(bean)) {
+        for (Field field : ResultFields.state(bean)) {
             // Give no sample value to a field if a subclass declares a field of the same name, because the setters
             // never reach the superclass's field.
             boolean isOpen =

@@ -263,7 +263,7 @@ public final class RoundTripCheck {
 
     private static boolean hasOrdinaryComponents(Object record) {
         try {
-            Field[] fields = Comparison.state(record);
+            Field[] fields = ResultFields.state(record);
             List<Method> accessors = ACCESSORS.get(record.getClass());
             for (int i = 0; i < fields.length; i++) {
                 Object value = fields[i].get(record);
@@ -357,7 +357,7 @@ public final class RoundTripCheck {
             return true;
         }
         try {
-            Field[] components = Comparison.state(value);
+            Field[] components = ResultFields.state(value);
             @Nullable Object[] values = new Object[components.length];
             for (int i = 0; i < values.length; i++) {
                 values[i] = components[i].get(value);

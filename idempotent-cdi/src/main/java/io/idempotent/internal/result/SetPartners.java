@@ -125,9 +125,9 @@ final class SetPartners {
         }
         List<@Nullable Object> values = new ArrayList<>();
         if (Comparison.isComparedByFields(value)) {
-            for (Field field : Comparison.state(value)) {
+            for (Field field : ResultFields.state(value)) {
                 if (!Modifier.isTransient(field.getModifiers())) {
-                    values.add(Comparison.value(field, value));
+                    values.add(ResultFields.value(field, value));
                 }
             }
         }

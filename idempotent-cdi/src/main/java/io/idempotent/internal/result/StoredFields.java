@@ -70,10 +70,10 @@ public final class StoredFields {
             boolean isComputedFrom = found == Reach.COMPUTED_FROM;
             boolean isWholeValue = isComputedFrom && isValueOf(owner.getClass(), field, its);
             if (found.compareTo(reach) <= 0 || isWholeValue) {
-                Object value = Comparison.value(field, owner);
+                Object value = ResultFields.value(field, owner);
                 stored.put(field, value);
                 if (isComputedFrom && (isWholeValue ? value instanceof String : value != null)) {
-                    computedFrom.add(Comparison.place(field, owner));
+                    computedFrom.add(ResultFields.place(field, owner));
                 }
             }
         });
@@ -85,7 +85,7 @@ public final class StoredFields {
      * is the result itself, and is always stored.
      */
     private static boolean isValueOf(Class<?> type, Field field, Readers readers) {
-        return Comparison.stateOf(type).length == 1
+        return ResultFields.stateOf(type).length == 1
                 && readers.methods().stream().anyMatch(method -> hasTypeOf(field, method));
     }
 
@@ -106,7 +106,7 @@ public final class StoredFields {
             boolean isObserved = readers.areOwn() || (hasTypeOf(field, method) && Accessors.isCallable(method, type));
             if (isObserved) {
                 Object shown = readers.areOwn() ? returned.get(method) : Accessors.peekOrNull(method, owner);
-                if (reveals(shown, Comparison.value(field, owner))) {
+                if (reveals(shown, ResultFields.value(field, owner))) {
                     return Reach.RETURNED;
                 }
             }
@@ -156,7 +156,7 @@ public final class StoredFields {
     private static Map<Field, Readers> readers(Class<?> type) {
         List<Method> others = Accessors.others(type);
         Map<Field, Readers> readers = new LinkedHashMap<>();
-        for (Field field : Comparison.stateOf(type)) {
+        for (Field field : ResultFields.stateOf(type)) {
             if (!Modifier.isTransient(field.getModifiers()) && !Visibility.isHidden(type, field.getName())) {
                 List<Method> own = Accessors.namedAfter(field, type).stream()
                         .filter(method -> !isHidden(method, type))

@@ -144,7 +144,7 @@ final class TypedJson {
         for (Map.Entry<Field, @Nullable Object> shown : storedFields.of(owner).entrySet()) {
             out.add(separator + '"' + shown.getKey().getName() + "\":");
             at(
-                    () -> Comparison.place(shown.getKey(), owner),
+                    () -> ResultFields.place(shown.getKey(), owner),
                     () -> write(shown.getValue(), typeOf(shown.getKey(), type), out, depth));
             separator = ",";
         }
@@ -265,7 +265,7 @@ final class TypedJson {
      */
     private Object readFields(JsonObject json, Type type, Class<?> raw) {
         Map<Field, @Nullable Object> values = new LinkedHashMap<>();
-        for (Field field : Comparison.stateOf(raw)) {
+        for (Field field : ResultFields.stateOf(raw)) {
             JsonValue stored = json.get(field.getName());
             if (stored != null) {
                 values.put(field, read(stored, typeOf(field, type)));
@@ -294,7 +294,7 @@ final class TypedJson {
         Object constant = constants.named(name).orElseThrow(TypedJson::changed);
         if (values.entrySet().stream()
                 .allMatch(stored ->
-                        new Comparison().isEqual(Comparison.value(stored.getKey(), constant), stored.getValue()))) {
+                        new Comparison().isEqual(ResultFields.value(stored.getKey(), constant), stored.getValue()))) {
             return constant;
         }
         if (constants.isClosed()) {

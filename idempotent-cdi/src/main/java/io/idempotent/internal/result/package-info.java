@@ -7,8 +7,8 @@
  * <p>Before a result is stored, {@link RoundTripCheck} reads it back, and {@link Comparison} compares the copy with the
  * original. {@link JsonbResultCodec} writes plain JSON if that passes the check. Otherwise {@link TypedJson} writes the
  * result by the {@link Shape} of its declared type. Stored data never chooses a class that the declared type does not
- * allow. {@link StoredFields} chooses the fields to write, and {@link Constants} finds the objects that are replayed as
- * themselves.
+ * allow. {@link ResultFields} finds an object's fields, {@link StoredFields} chooses those to write, and
+ * {@link Constants} finds the objects that are replayed as themselves.
  *
  * <p>At deployment, {@link ResultTypes} runs the same check on a sample, and {@link EntityRelations} warns of JPA
  * relations.
