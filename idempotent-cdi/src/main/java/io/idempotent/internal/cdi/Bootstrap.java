@@ -2,14 +2,12 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.cdi;
 
-import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -17,7 +15,6 @@ import jakarta.enterprise.inject.spi.DeploymentException;
 
 import io.idempotent.DocumentNumbers;
 import io.idempotent.DocumentNumbersUnavailableException;
-import io.idempotent.IdempotencyEvent;
 import io.idempotent.IdempotencyRecords;
 import io.idempotent.StoreUnavailableException;
 import io.idempotent.internal.attempt.EventPublisher;
@@ -35,12 +32,6 @@ import io.idempotent.internal.deployment.BeanMethod;
 import io.idempotent.internal.deployment.DefinitionCheck;
 import io.idempotent.internal.deployment.OverrideCheck;
 import io.idempotent.internal.monitoring.ActivityLog;
-import io.idempotent.internal.monitoring.Instrument;
-import io.idempotent.internal.monitoring.JobMetrics;
-import io.idempotent.internal.monitoring.Metrics;
-import io.idempotent.internal.monitoring.MicrometerMetrics;
-import io.idempotent.internal.monitoring.NodeMonitoring;
-import io.idempotent.internal.monitoring.StoreStatus;
 import io.idempotent.internal.monitoring.Telemetry;
 import io.idempotent.internal.platform.Quarkus;
 import io.idempotent.internal.platform.RequestThreads;
@@ -51,7 +42,6 @@ import io.idempotent.internal.settings.Findings;
 import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.OlderLevel;
 import io.idempotent.internal.settings.Problem;
-import io.idempotent.internal.settings.ServerLookup;
 import io.idempotent.internal.settings.Settings;
 import io.idempotent.internal.settings.SettingsReader;
 import io.idempotent.internal.settings.UndefinedVariables;
@@ -94,7 +84,6 @@ record Bootstrap(
         Runnable registerMeters,
         GracefulShutdown shutdown,
         List<AutoCloseable> resources) {
-    private static final Clock CLOCK = Clock.systemUTC();
 
     static final Problem NO_STORE = new Problem(
             Message.NO_STORE,
@@ -191,14 +180,25 @@ record Bootstrap(
         }
         failDeployment(problems);
         TenantResolverCheck.warning(server).ifPresent(findings::warn);
-        Optional<Telemetry> telemetry = ServerLookup.hasClass("io.opentelemetry.api.OpenTelemetry")
-                ? Telemetry.of(server, CLOCK)
-                : Optional.empty();
+        Optional<Telemetry> telemetry = MonitoringSetup.telemetry(server);
         Supplier<Bytes> trace =
                 telemetry.<Supplier<Bytes>>map(found -> found::trace).orElse(Bytes::empty);
         Operations operations = new Operations(settings, stores, application, trace);
         problems.addAll(operations.prepare(inUse));
         failDeployment(problems);
+        return Optional.of(assembled(application, settings, stores, operations, findings, telemetry, resources));
+    }
+
+    /** Creates the components of a deployment that has passed its checks, and starts their background work. */
+    private static Bootstrap assembled(
+            DeployedApplication application,
+            Settings settings,
+            Stores stores,
+            Operations operations,
+            Findings findings,
+            Optional<Telemetry> telemetry,
+            List<AutoCloseable> resources) {
+        CdiLookup server = application.server();
         Renewals renewals = Renewals.started(System::nanoTime, DaemonThreads.of(server, "renewals"));
         resources.add(0, renewals);
         Optional<Databases> databases = stores.databases();
@@ -208,33 +208,19 @@ record Bootstrap(
                 ? Background.unbounded(server)
                 : Background.of(server);
         resources.add(0, background);
+
         StartupReport report = new StartupReport(application, settings, stores, operations);
         CallingComponent.warning().ifPresent(findings::warn);
         OlderLevel.notice(ConfigProvider.getConfig()).ifPresent(ActivityLog::olderLevel);
         report.logWhenReady(findings);
+
         Datasources datasources = stores.datasources();
         DatasourceStatus status = new DatasourceStatus(datasources, DaemonThreads.of(server, "datasources"));
-        NodeMonitoring monitoring = new NodeMonitoring(
-                settings.isInMemory() ? "memory" : "database",
-                () -> datasources.all().isEmpty() ? stores.memory().map(StoreStatus::of) : Optional.of(status),
-                stores.redis(),
-                report::deployed,
-                CLOCK);
-        List<Consumer<IdempotencyEvent>> monitors = new ArrayList<>();
-        monitors.add(ActivityLog::decided);
-        settings.http().operatorsRole().ifPresent(role -> monitors.add(monitoring));
-        telemetry.ifPresent(monitors::add);
-        Optional<MicrometerMetrics> micrometer =
-                settings.usesMicrometer() && ServerLookup.hasClass("io.micrometer.core.instrument.MeterRegistry")
-                        ? MicrometerMetrics.of(server, telemetry.isPresent())
-                        : Optional.empty();
         IdempotencyRecords records = new DatasourceRecords(datasources, status);
-        JobMetrics jobMetrics = new JobMetrics(operations.byName(), CLOCK, System::nanoTime);
-        if (telemetry.isPresent() || micrometer.isPresent()) {
-            monitors.add(jobMetrics);
-            jobMetrics.startOn(background, records);
-        }
-        EventPublisher events = server.events(monitors, micrometer);
+        MonitoringSetup monitors = new MonitoringSetup(server, settings, stores, operations, status, report, telemetry);
+        monitors.watchJobs(background, records);
+        EventPublisher events = monitors.events();
+
         Optional<ReconciliationJob> reconciliation = stores.memory()
                 .map(doubts -> new ReconciliationJob(
                         doubts, operations.reconciled(), server::reconcile, events, settings.reconcile()));
@@ -248,6 +234,7 @@ record Bootstrap(
         resources.addAll(0, List.of(datasources, status));
         datasources.startOn(background);
         status.startOn(background, settings.reconcile().interval());
+
         Waiters waiting = new Waiters(
                 settings.waiting().maxCalls().orElseGet(() -> RequestThreads.maxWaiting(application.server())),
                 Bootstrap::pause,
@@ -261,23 +248,11 @@ record Bootstrap(
                 System::nanoTime,
                 events,
                 () -> requests.flatMap(HttpBridge::joinedCalls));
-        List<Instrument> instruments = new ArrayList<>(new Metrics(CLOCK)
-                .instruments(
-                        () -> reconciliation.map(ReconciliationJob::inDoubt).orElseGet(status::inDoubtAtLastRound),
-                        waiting,
-                        renewals,
-                        stores.redis()));
-        instruments.addAll(status.instruments(operations.byName().keySet()));
-        instruments.addAll(jobMetrics.instruments(drivers.ticks()::gaps));
-        telemetry.ifPresent(present -> resources.addAll(present.observe(instruments)));
-        micrometer.ifPresent(present -> {
-            resources.add(present);
-            present.observe(instruments, background);
-        });
+        monitors.publish(monitors.instruments(reconciliation, waiting, renewals, drivers), background, resources);
         GracefulShutdown shutdown =
                 new GracefulShutdown(drivers.running(), settings.shutdownTimeout(), settings.shutdownAwaitsAllCalls());
         resources.add(0, shutdown);
-        return Optional.of(new Bootstrap(
+        return new Bootstrap(
                 drivers,
                 operations,
                 ServerTransactions.afterCommit(application.server()),
@@ -286,18 +261,10 @@ record Bootstrap(
                 databases.map(all -> series -> next(all, series)),
                 records,
                 report,
-                monitoring,
-                () -> micrometer.ifPresent(present -> present.applicationStarted()),
+                monitors.monitoring(),
+                monitors::registerMeters,
                 shutdown,
-                List.copyOf(resources)));
-    }
-
-    /**
-     * Returns the monitoring of an application that does not use the library yet, and so has no store that could be
-     * down.
-     */
-    static Monitoring withoutStores() {
-        return new NodeMonitoring("database", Optional::empty, Optional.empty(), List::of, CLOCK);
+                List.copyOf(resources));
     }
 
     private static long next(Databases databases, String series) {

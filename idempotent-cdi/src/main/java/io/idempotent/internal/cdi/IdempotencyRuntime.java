@@ -3,13 +3,10 @@
 package io.idempotent.internal.cdi;
 
 import java.lang.reflect.Method;
-import java.lang.reflect.Type;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.Callable;
-import java.util.function.Supplier;
 
 import jakarta.annotation.PreDestroy;
 import jakarta.annotation.Priority;
@@ -23,7 +20,6 @@ import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.Produces;
 import jakarta.enterprise.inject.spi.BeanContainer;
-import jakarta.enterprise.util.TypeLiteral;
 import jakarta.inject.Inject;
 import jakarta.interceptor.Interceptor;
 
@@ -31,10 +27,9 @@ import io.idempotent.DocumentNumbers;
 import io.idempotent.Idempotency;
 import io.idempotent.IdempotencyContext;
 import io.idempotent.IdempotencyRecords;
-import io.idempotent.OperationBuilder;
 import io.idempotent.TransactionBoundary;
 import io.idempotent.internal.attempt.Attempt;
-import io.idempotent.internal.attempt.OpenRequests;
+import io.idempotent.internal.attempt.RunningContext;
 import io.idempotent.internal.attempt.SecondDatasource;
 import io.idempotent.internal.call.Drivers;
 import io.idempotent.internal.changes.DeployedOperation;
@@ -49,11 +44,11 @@ import io.idempotent.internal.platform.GlassFish;
 import io.idempotent.internal.platform.Helidon;
 import io.idempotent.internal.platform.Quarkus;
 import io.idempotent.internal.settings.Message;
-import io.idempotent.internal.settings.Overrides;
 import io.idempotent.internal.settings.ServerLookup;
 import io.idempotent.internal.settings.Settings;
 import io.idempotent.internal.settings.Warnings;
 import io.idempotent.internal.shutdown.GracefulShutdown;
+import io.idempotent.internal.shutdown.ShutdownRequests;
 import io.idempotent.internal.tx.CallingComponent;
 import io.idempotent.internal.tx.ContainerTransactions;
 import io.idempotent.internal.tx.OwnTransactions;
@@ -322,7 +317,8 @@ public class IdempotencyRuntime {
                         .isPresent());
     }
 
-    private Bootstrap started(boolean namesDatasource) {
+    /** Returns the library. For an operation that names a datasource, it starts even without a configured store. */
+    Bootstrap started(boolean namesDatasource) {
         if (started == null && namesDatasource && startOnce().isEmpty()) {
             startOnce(true).filter(any -> hasApplicationStarted).ifPresent(Bootstrap::applicationStarted);
         }
@@ -402,26 +398,7 @@ public class IdempotencyRuntime {
      */
     @Produces
     RunningRequests runningRequests() {
-        return new RunningRequests() {
-            @Override
-            public Request begin() {
-                // A shutdown does not wait for a request that began before the library had started.
-                return shutdown()
-                        .map(GracefulShutdown::requests)
-                        .orElseGet(OpenRequests::new)
-                        .begin();
-            }
-
-            @Override
-            public void await() {
-                shutdown().ifPresent(GracefulShutdown::awaitRequests);
-            }
-
-            @Override
-            public boolean rejectsNew() {
-                return rejectsRequests;
-            }
-        };
+        return new ShutdownRequests(this::shutdown, () -> rejectsRequests);
     }
 
     @PreDestroy
@@ -476,89 +453,12 @@ public class IdempotencyRuntime {
         return startOnce()
                 .map(Bootstrap::monitoring)
                 .orElseGet(() -> new LateMonitoring(
-                        () -> startOnce().map(Bootstrap::monitoring).orElseGet(Bootstrap::withoutStores)));
+                        () -> startOnce().map(Bootstrap::monitoring).orElseGet(MonitoringSetup::withoutStores)));
     }
 
     @Produces
     @ApplicationScoped
     Idempotency idempotency() {
-        return new Idempotency() {
-            @Override
-            public OperationBuilder<Void> operation(String name) {
-                return builder(name, Void.class);
-            }
-
-            @Override
-            public <T> OperationBuilder<T> operation(String name, Class<T> result) {
-                return builder(name, result);
-            }
-
-            @Override
-            public <T> OperationBuilder<T> operation(String name, TypeLiteral<T> result) {
-                return builder(name, result.getType());
-            }
-
-            private <T> OperationBuilder<T> builder(String name, Type result) {
-                return new OperationBuilder<>(
-                        name,
-                        (members, boundary) -> new DefinedOperation<>(
-                                IdempotencyRuntime.this,
-                                started(members.containsKey(Overrides.DATASOURCE))
-                                        .operations()
-                                        .of(members, result, boundary),
-                                result != Void.class));
-            }
-        };
-    }
-
-    /**
-     * Implements {@link IdempotencyContext} by delegating to an attempt.
-     *
-     * @param attempt returns the attempt of the calling thread or, for a captured context, always the same attempt
-     */
-    private record RunningContext(Supplier<Optional<Attempt>> attempt) implements IdempotencyContext {
-        @Override
-        public boolean isActive() {
-            return attempt.get().isPresent();
-        }
-
-        private Attempt present() {
-            return attempt.get()
-                    .orElseThrow(() -> new IllegalStateException("No @Idempotent method runs on this thread"));
-        }
-
-        @Override
-        public String operation() {
-            return present().call().operation().name();
-        }
-
-        @Override
-        public boolean isOwner() {
-            return present().isOwner();
-        }
-
-        @Override
-        public OptionalLong fence() {
-            return present().fence();
-        }
-
-        @Override
-        public String childKey(String name) {
-            if (name.isBlank()) {
-                throw new IllegalArgumentException("A child key needs a name that is not blank");
-            }
-            return present().childKey(name);
-        }
-
-        @Override
-        public void markNotDone() {
-            present().markNotDone();
-        }
-
-        @Override
-        public IdempotencyContext capture() {
-            Optional<Attempt> captured = Optional.of(present());
-            return new RunningContext(() -> captured);
-        }
+        return new OperationBuilders(this);
     }
 }

@@ -42,7 +42,7 @@ public final class GracefulShutdown implements AutoCloseable {
         this.nanosLeft = new AtomicLong(timeout.toNanos());
     }
 
-    public OpenRequests requests() {
+    OpenRequests requests() {
         return running.requests();
     }
 
@@ -50,7 +50,7 @@ public final class GracefulShutdown implements AutoCloseable {
      * Waits for the HTTP requests that are running now. It does not wait for jobs, because a job may keep running until
      * the application is notified of the shutdown, which happens later.
      */
-    public void awaitRequests() {
+    void awaitRequests() {
         await(requests().begunSoFar());
     }
 

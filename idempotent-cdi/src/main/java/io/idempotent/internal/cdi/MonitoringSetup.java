@@ -1,0 +1,146 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.internal.cdi;
+
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+import io.idempotent.IdempotencyEvent;
+import io.idempotent.IdempotencyRecords;
+import io.idempotent.internal.attempt.EventPublisher;
+import io.idempotent.internal.attempt.Renewals;
+import io.idempotent.internal.background.Background;
+import io.idempotent.internal.call.Drivers;
+import io.idempotent.internal.call.Waiters;
+import io.idempotent.internal.datasource.DatasourceStatus;
+import io.idempotent.internal.monitoring.ActivityLog;
+import io.idempotent.internal.monitoring.Instrument;
+import io.idempotent.internal.monitoring.JobMetrics;
+import io.idempotent.internal.monitoring.Metrics;
+import io.idempotent.internal.monitoring.MicrometerMetrics;
+import io.idempotent.internal.monitoring.NodeMonitoring;
+import io.idempotent.internal.monitoring.StoreStatus;
+import io.idempotent.internal.monitoring.Telemetry;
+import io.idempotent.internal.reconcile.ReconciliationJob;
+import io.idempotent.internal.settings.ServerLookup;
+import io.idempotent.internal.settings.Settings;
+import io.idempotent.spi.Monitoring;
+
+/**
+ * Connects the events and metrics of one application to those who watch them: the activity log, the operators' console,
+ * OpenTelemetry and Micrometer. The last two are optional, so their adapters are created only if their API is present.
+ */
+final class MonitoringSetup {
+    private static final Clock CLOCK = Clock.systemUTC();
+
+    private final Stores stores;
+    private final Operations operations;
+    private final DatasourceStatus status;
+    private final Optional<Telemetry> telemetry;
+    private final Optional<MicrometerMetrics> micrometer;
+    private final NodeMonitoring node;
+    private final JobMetrics jobs;
+    private final EventPublisher events;
+
+    MonitoringSetup(
+            CdiLookup server,
+            Settings settings,
+            Stores stores,
+            Operations operations,
+            DatasourceStatus status,
+            StartupReport report,
+            Optional<Telemetry> telemetry) {
+        this.stores = stores;
+        this.operations = operations;
+        this.status = status;
+        this.telemetry = telemetry;
+        this.micrometer =
+                settings.usesMicrometer() && ServerLookup.hasClass("io.micrometer.core.instrument.MeterRegistry")
+                        ? MicrometerMetrics.of(server, telemetry.isPresent())
+                        : Optional.empty();
+        this.node = new NodeMonitoring(
+                settings.isInMemory() ? "memory" : "database",
+                () -> stores.datasources().all().isEmpty() ? stores.memory().map(StoreStatus::of) : Optional.of(status),
+                stores.redis(),
+                report::deployed,
+                CLOCK);
+        this.jobs = new JobMetrics(operations.byName(), CLOCK, System::nanoTime);
+        this.events = server.events(monitors(settings), micrometer);
+    }
+
+    /** Finds OpenTelemetry. That comes before the rest of the setup, because operations store the ids of traces. */
+    static Optional<Telemetry> telemetry(CdiLookup server) {
+        return ServerLookup.hasClass("io.opentelemetry.api.OpenTelemetry")
+                ? Telemetry.of(server, CLOCK)
+                : Optional.empty();
+    }
+
+    /**
+     * Returns the monitoring of an application that does not use the library yet, and so has no store that could be
+     * down.
+     */
+    static Monitoring withoutStores() {
+        return new NodeMonitoring("database", Optional::empty, Optional.empty(), List::of, CLOCK);
+    }
+
+    private List<Consumer<IdempotencyEvent>> monitors(Settings settings) {
+        List<Consumer<IdempotencyEvent>> monitors = new ArrayList<>();
+        monitors.add(ActivityLog::decided);
+        settings.http().operatorsRole().ifPresent(role -> monitors.add(node));
+        telemetry.ifPresent(monitors::add);
+        if (hasMetrics()) {
+            monitors.add(jobs);
+        }
+        return monitors;
+    }
+
+    private boolean hasMetrics() {
+        return telemetry.isPresent() || micrometer.isPresent();
+    }
+
+    Monitoring monitoring() {
+        return node;
+    }
+
+    EventPublisher events() {
+        return events;
+    }
+
+    /** Starts the periodic search for overdue jobs, unless the application has no metrics that could report them. */
+    void watchJobs(Background background, IdempotencyRecords records) {
+        if (hasMetrics()) {
+            jobs.startOn(background, records);
+        }
+    }
+
+    /** Defines the metrics that are read from the library's running components. */
+    List<Instrument> instruments(
+            Optional<ReconciliationJob> reconciliation, Waiters waiting, Renewals renewals, Drivers drivers) {
+        List<Instrument> instruments = new ArrayList<>(new Metrics(CLOCK)
+                .instruments(
+                        () -> reconciliation.map(ReconciliationJob::inDoubt).orElseGet(status::inDoubtAtLastRound),
+                        waiting,
+                        renewals,
+                        stores.redis()));
+        instruments.addAll(status.instruments(operations.byName().keySet()));
+        instruments.addAll(jobs.instruments(drivers.ticks()::gaps));
+        return instruments;
+    }
+
+    /** Publishes the metrics, and adds what must be closed at shutdown to {@code resources}. */
+    void publish(List<Instrument> instruments, Background background, List<AutoCloseable> resources) {
+        telemetry.ifPresent(present -> resources.addAll(present.observe(instruments)));
+        micrometer.ifPresent(present -> {
+            resources.add(present);
+            present.observe(instruments, background);
+        });
+    }
+
+    /** Registers the meters with Micrometer, once the application's startup code has configured its registry. */
+    void registerMeters() {
+        micrometer.ifPresent(present -> present.applicationStarted());
+    }
+}

@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.internal.cdi;
+
+import java.lang.reflect.Type;
+
+import jakarta.enterprise.util.TypeLiteral;
+
+import io.idempotent.Idempotency;
+import io.idempotent.OperationBuilder;
+import io.idempotent.internal.settings.Overrides;
+
+/** Implements {@link Idempotency}, whose builders create a {@link DefinedOperation}. Thread-safe. */
+record OperationBuilders(IdempotencyRuntime runtime) implements Idempotency {
+    @Override
+    public OperationBuilder<Void> operation(String name) {
+        return builder(name, Void.class);
+    }
+
+    @Override
+    public <T> OperationBuilder<T> operation(String name, Class<T> result) {
+        return builder(name, result);
+    }
+
+    @Override
+    public <T> OperationBuilder<T> operation(String name, TypeLiteral<T> result) {
+        return builder(name, result.getType());
+    }
+
+    private <T> OperationBuilder<T> builder(String name, Type result) {
+        return new OperationBuilder<>(
+                name,
+                (members, boundary) -> new DefinedOperation<>(
+                        runtime,
+                        runtime.started(members.containsKey(Overrides.DATASOURCE))
+                                .operations()
+                                .of(members, result, boundary),
+                        result != Void.class));
+    }
+}
