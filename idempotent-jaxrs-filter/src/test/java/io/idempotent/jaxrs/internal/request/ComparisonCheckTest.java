@@ -102,7 +102,10 @@ class ComparisonCheckTest {
     private static List<String> warnings(Class<?> type, String method) {
         List<String> warnings = new ArrayList<>();
         Resource resource = resource(type, method);
-        new ComparisonCheck(resource, (id, text) -> warnings.add(id + text.replaceFirst(".*?( \\w+ '.*?').*", "$1")))
+        new ComparisonCheck(
+                        resource,
+                        (message, text) ->
+                                warnings.add(message.number() + text.replaceFirst(".*?( \\w+ '.*?').*", "$1")))
                 .withRequestKey(ComparisonRules.of(resource), KeyHeader.NAME);
         return warnings;
     }
@@ -147,8 +150,9 @@ class ComparisonCheckTest {
     @Test
     void annotationWithoutARequestKey_isWarnedOf() {
         List<String> ids = new ArrayList<>();
-        new ComparisonCheck(resource(Methods.class, "plain"), (id, text) -> ids.add("plain")).warnIfAnnotated();
-        new ComparisonCheck(resource(Methods.class, "declared"), (id, text) -> ids.add(id)).warnIfAnnotated();
+        new ComparisonCheck(resource(Methods.class, "plain"), (message, text) -> ids.add("plain")).warnIfAnnotated();
+        new ComparisonCheck(resource(Methods.class, "declared"), (message, text) -> ids.add(message.number()))
+                .warnIfAnnotated();
 
         assertThat(ids).containsExactly("179");
     }
