@@ -153,7 +153,7 @@ public enum Jpa {
 
         @Override
         public URL getPersistenceUnitRootUrl() {
-            return Jpa.class.getProtectionDomain().getCodeSource().getLocation();
+            return Jars.urlOf(Jpa.class);
         }
 
         @Override

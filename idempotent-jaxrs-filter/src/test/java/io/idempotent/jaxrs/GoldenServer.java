@@ -34,6 +34,8 @@ import jakarta.ws.rs.SeBootstrap;
 import jakarta.ws.rs.core.Application;
 import jakarta.ws.rs.ext.Provider;
 
+import io.idempotent.testing.Jars;
+
 /**
  * Runs the application of the golden records on whichever release is on the class path. It is compiled from its sources, and
  * has a class loader in which the beans of the other tests are not discovered.
@@ -153,8 +155,7 @@ public final class GoldenServer implements AutoCloseable {
 
         @Override
         public Enumeration<URL> getResources(String name) throws IOException {
-            String hidden =
-                    GoldenServer.class.getProtectionDomain().getCodeSource().getLocation() + BEANS;
+            String hidden = Jars.urlOf(GoldenServer.class) + BEANS;
             List<URL> found = Collections.list(super.getResources(name));
             found.removeIf(url -> url.toString().equals(hidden));
             return Collections.enumeration(found);

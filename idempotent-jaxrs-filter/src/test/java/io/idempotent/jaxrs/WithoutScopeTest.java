@@ -35,6 +35,7 @@ import io.idempotent.internal.settings.Findings;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.settings.SettingsReader;
 import io.idempotent.jaxrs.internal.platform.EarRoot;
+import io.idempotent.testing.Jars;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -216,9 +217,7 @@ class WithoutScopeTest {
 
     @Test
     void httpJarWithoutTheCoreJar_isRejected() throws IOException {
-        URL[] jars = Stream.of(EarRoot.class, Extension.class)
-                .map(type -> type.getProtectionDomain().getCodeSource().getLocation())
-                .toArray(URL[]::new);
+        URL[] jars = Stream.of(EarRoot.class, Extension.class).map(Jars::urlOf).toArray(URL[]::new);
         try (URLClassLoader alone = new URLClassLoader(jars, null)) {
             assertThatThrownBy(() -> alone.loadClass(EarRoot.class.getName())
                             .getConstructor()

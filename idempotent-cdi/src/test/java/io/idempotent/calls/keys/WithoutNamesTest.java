@@ -16,6 +16,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import io.idempotent.Idempotent;
 import io.idempotent.Refusal;
 import io.idempotent.testing.Application;
+import io.idempotent.testing.Jars;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -64,15 +65,10 @@ class WithoutNamesTest {
 
     private void compile(String name, String annotation, String parameter) throws Exception {
         Path source = Files.writeString(folder.resolve(name + ".java"), BEAN.formatted(name, annotation, parameter));
-        String path = location(Idempotent.class) + File.pathSeparator + location(ApplicationScoped.class);
+        String path = Jars.jarOf(Idempotent.class) + File.pathSeparator + Jars.jarOf(ApplicationScoped.class);
         String[] options = {"-proc:none", "-g:none", "-cp", path, "-d", folder.toString(), source.toString()};
         int status = ToolProvider.getSystemJavaCompiler().run(null, null, null, options);
         assertThat(status).isZero();
-    }
-
-    private static String location(Class<?> type) throws Exception {
-        return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI())
-                .toString();
     }
 
     private Class<?> type(String name) throws ClassNotFoundException {

@@ -6,7 +6,6 @@ import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.net.URI;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
@@ -28,6 +27,7 @@ import jakarta.transaction.Transactional;
 import io.idempotent.Idempotent;
 import io.idempotent.internal.cdi.Discovery;
 import io.idempotent.testing.Application;
+import io.idempotent.testing.Jars;
 import io.idempotent.testing.LogBook;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -71,8 +71,7 @@ class KotlinTest {
                         Transactional.class,
                         Inject.class,
                         InterceptorBinding.class)
-                .map(type -> Path.of(URI.create(
-                        type.getProtectionDomain().getCodeSource().getLocation().toString())))
+                .map(Jars::jarOf)
                 .map(Path::toString)
                 .collect(Collectors.joining(
                         File.pathSeparator, COMPILER.resolve("kotlin-stdlib.jar") + File.pathSeparator, ""));

@@ -5,7 +5,6 @@ package io.idempotent.internal.key;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.math.BigDecimal;
-import java.net.URI;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
@@ -22,6 +21,7 @@ import jakarta.ejb.Schedule;
 import io.idempotent.IdempotencyKey;
 import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
+import io.idempotent.testing.Jars;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -561,7 +561,7 @@ class KeyCompilerTest {
                         null,
                         "-proc:none",
                         "-classpath",
-                        whereTheLibraryIs(),
+                        Jars.jarOf(IdempotencyKey.class).toString(),
                         "-d",
                         folder.toString(),
                         source.toString());
@@ -570,15 +570,5 @@ class KeyCompilerTest {
         URLClassLoader loader =
                 new URLClassLoader(new URL[] {folder.toUri().toURL()}, KeyCompilerTest.class.getClassLoader());
         return loader.loadClass("Nameless");
-    }
-
-    /** Asked of the class itself: the class path of the process is that of whatever launched the tests. */
-    private static String whereTheLibraryIs() {
-        return Path.of(URI.create(IdempotencyKey.class
-                        .getProtectionDomain()
-                        .getCodeSource()
-                        .getLocation()
-                        .toString()))
-                .toString();
     }
 }

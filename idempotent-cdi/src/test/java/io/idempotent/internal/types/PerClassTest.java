@@ -8,6 +8,7 @@ import java.net.URLClassLoader;
 import java.time.Duration;
 
 import io.idempotent.testing.Eventually;
+import io.idempotent.testing.Jars;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -40,12 +41,8 @@ class PerClassTest {
         }
     }
 
-    private static URL location(Class<?> type) {
-        return type.getProtectionDomain().getCodeSource().getLocation();
-    }
-
     private static WeakReference<ClassLoader> undeployed(Class<? extends Runnable> program) throws Exception {
-        URL[] classes = {location(PerClass.class), location(program)};
+        URL[] classes = {Jars.urlOf(PerClass.class), Jars.urlOf(program)};
         try (URLClassLoader application = new URLClassLoader(classes, ClassLoader.getPlatformClassLoader())) {
             ((Runnable) application
                             .loadClass(program.getName())

@@ -24,20 +24,20 @@ import jakarta.json.JsonObject;
 import io.idempotent.Idempotent;
 import io.idempotent.jaxrs.GoldenServer;
 import io.idempotent.testing.Eventually;
+import io.idempotent.testing.Jars;
 import io.idempotent.testing.RedisProcess;
 
 /** Writes the golden records of the release that is on the class path. The script {@code src/test/golden/write} starts it. */
 public final class GoldenWriter {
-    /** For five seconds after a commit, a duplicate still expects the first response. */
-    private static final Duration UNTIL_A_RESPONSE_IS_LOST = Duration.ofSeconds(5);
+    /** For at most one lease after a commit, a duplicate still expects the first response. */
+    private static final Duration UNTIL_A_RESPONSE_IS_LOST = Duration.ofSeconds(35);
 
     private GoldenWriter() {}
 
     /** The argument is the name of the release's directory. */
     public static void main(String[] arguments) {
         try {
-            System.out.println("Writing with "
-                    + Idempotent.class.getProtectionDomain().getCodeSource().getLocation());
+            System.out.println("Writing with " + Jars.urlOf(Idempotent.class));
             for (Store store : Store.values()) {
                 write(arguments[0], store);
             }

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 
+import io.idempotent.testing.Jars;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /** Packs a WAR for the benchmark, with the library's two jars and a pool on PostgreSQL. It is in this package to use {@link Ear}. */
@@ -32,7 +33,7 @@ public final class BenchWar {
 
     /** Returns the JDBC driver, which the server needs among its own libraries. */
     public static Path driver() {
-        return Installed.jarOf(PGSimpleDataSource.class);
+        return Jars.jarOf(PGSimpleDataSource.class);
     }
 
     /** Writes a WAR that contains the class {@code application} and the classes that are nested in it. */

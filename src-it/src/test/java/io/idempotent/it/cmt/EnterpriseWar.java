@@ -16,6 +16,7 @@ import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
 
 import io.idempotent.it.cmt.app.EnterpriseApplication;
+import io.idempotent.testing.Jars;
 
 /** The classes of the application beside this package, and some from the documentation, on the libraries of the sample. */
 final class EnterpriseWar {
@@ -103,10 +104,6 @@ final class EnterpriseWar {
     }
 
     private static Path classes() {
-        return Path.of(EnterpriseApplication.class
-                .getProtectionDomain()
-                .getCodeSource()
-                .getLocation()
-                .getPath());
+        return Jars.jarOf(EnterpriseApplication.class);
     }
 }

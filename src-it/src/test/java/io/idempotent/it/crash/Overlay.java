@@ -5,7 +5,6 @@ package io.idempotent.it.crash;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
-import java.net.URISyntaxException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
@@ -22,6 +21,7 @@ import io.idempotent.it.crash.node.database.StagedDatabase;
 import io.idempotent.it.crash.node.redis.StagedRedis;
 import io.idempotent.it.crash.node.remote.RemoteDesk;
 import io.idempotent.it.crash.node.upgrade.ShopApplication;
+import io.idempotent.testing.Jars;
 import io.idempotent.testing.Loopback;
 import io.idempotent.testing.Release;
 import org.postgresql.ds.PGSimpleDataSource;
@@ -112,7 +112,7 @@ final class Overlay {
                             PGSimpleDataSource.class.getName(), Loopback.HOST, port, ShopApplication.DATASOURCE));
             return List.of(
                     "--addlibs",
-                    sourceOf(PGSimpleDataSource.class).toString(),
+                    Jars.jarOf(PGSimpleDataSource.class).toString(),
                     "--postbootcommandfile",
                     commands.toString());
         } catch (IOException failed) {
@@ -133,7 +133,7 @@ final class Overlay {
                     .formatted(StagedDatabase.class.getName(), DATABASE));
             return List.of(
                     "--addlibs",
-                    driver + ":" + sourceOf(PGSimpleDataSource.class) + ":" + directory.resolve(SERVER_LIBRARIES),
+                    driver + ":" + Jars.jarOf(PGSimpleDataSource.class) + ":" + directory.resolve(SERVER_LIBRARIES),
                     "--postbootcommandfile",
                     commands.toString());
         } catch (IOException failed) {
@@ -153,7 +153,7 @@ final class Overlay {
 
     /** The class files of a package, without those below it. */
     private static void copy(Class<?> one, Path root) throws IOException {
-        Path from = sourceOf(one).resolve(one.getPackageName().replace('.', '/'));
+        Path from = Jars.jarOf(one).resolve(one.getPackageName().replace('.', '/'));
         Path to = Files.createDirectories(root.resolve(one.getPackageName().replace('.', '/')));
         for (Path file : classes(from)) {
             Files.copy(file, to.resolve(file.getFileName().toString()));
@@ -163,15 +163,6 @@ final class Overlay {
     private static List<Path> classes(Path directory) throws IOException {
         try (Stream<Path> files = Files.list(directory)) {
             return files.filter(file -> file.toString().endsWith(".class")).toList();
-        }
-    }
-
-    private static Path sourceOf(Class<?> type) {
-        try {
-            return Path.of(
-                    type.getProtectionDomain().getCodeSource().getLocation().toURI());
-        } catch (URISyntaxException impossible) {
-            throw new IllegalStateException(impossible);
         }
     }
 }

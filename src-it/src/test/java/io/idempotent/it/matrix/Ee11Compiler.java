@@ -5,7 +5,6 @@ package io.idempotent.it.matrix;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -19,6 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.idempotent.Idempotent;
+import io.idempotent.testing.Jars;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -63,11 +63,7 @@ final class Ee11Compiler {
     }
 
     private static String classPath() throws IOException {
-        Path library = Path.of(URI.create(Idempotent.class
-                .getProtectionDomain()
-                .getCodeSource()
-                .getLocation()
-                .toString()));
+        Path library = Jars.jarOf(Idempotent.class);
         try (Stream<Path> files =
                 Files.walk(Installed.file("wildfly-preview-" + Installed.version("wildfly") + "/modules"))) {
             return Stream.concat(

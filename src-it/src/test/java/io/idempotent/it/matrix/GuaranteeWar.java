@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 
 import io.idempotent.it.scenarios.callers.Route;
 import io.idempotent.jaxrs.guarantee.GeneratedShop;
+import io.idempotent.testing.Jars;
 import io.idempotent.testing.RedisProcess;
 import io.idempotent.testing.Resp;
 import io.idempotent.testing.guarantee.Oracle;
@@ -117,7 +118,7 @@ final class GuaranteeWar {
     GuaranteeWar with(GeneratedShop shop, RedisProcess redis) throws IOException {
         for (Class<?> library :
                 List.of(Uni.class, Assertions.class, AssertionFailedError.class, JUnitException.class)) {
-            Path jar = Installed.jarOf(library);
+            Path jar = Jars.jarOf(library);
             files.put(LIBRARIES + jar.getFileName(), Files.readAllBytes(jar));
         }
         files.putAll(Ear.classes(CLASSES, Resp.class));
@@ -125,7 +126,7 @@ final class GuaranteeWar {
         Path classes = Installed.newDirectory("wars");
         return with(shop.write(classes, datasource, redis))
                 .with(classes, ".*")
-                .with(Installed.jarOf(GeneratedShop.class), ".*/guarantee/(?!GeneratedShop).*");
+                .with(Jars.jarOf(GeneratedShop.class), ".*/guarantee/(?!GeneratedShop).*");
     }
 
     /** Adds the files of a directory whose paths match. */

@@ -4,7 +4,6 @@ package io.idempotent.it.matrix;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -60,12 +59,6 @@ final class Installed {
                 .map(name -> name.substring(prefix.length()).replaceFirst("\\.jar$", ""))
                 .findFirst()
                 .orElseThrow(() -> new IllegalStateException("No " + prefix + "* in " + program));
-    }
-
-    /** The jar or directory from which the tests have a class. */
-    static Path jarOf(Class<?> type) {
-        return Path.of(URI.create(
-                type.getProtectionDomain().getCodeSource().getLocation().toString()));
     }
 
     /** The version that the build names for one of its parts. */

@@ -13,6 +13,7 @@ import java.util.Locale;
 
 import com.mysql.cj.jdbc.MysqlDataSource;
 import com.mysql.cj.jdbc.MysqlXADataSource;
+import io.idempotent.testing.Jars;
 import io.idempotent.testing.TestDatabase;
 import org.mariadb.jdbc.MariaDbDataSource;
 import org.postgresql.ds.PGSimpleDataSource;
@@ -68,7 +69,7 @@ record Pool(String name, String url, boolean isXa, boolean isOfServer) {
     }
 
     Path driver() {
-        return Installed.jarOf(dataSource());
+        return Jars.jarOf(dataSource());
     }
 
     String user() {

@@ -9,6 +9,7 @@ import java.util.function.Supplier;
 
 import io.idempotent.it.matrix.Histories.Mappers;
 import io.idempotent.it.scenarios.callers.Route;
+import io.idempotent.testing.Jars;
 import io.idempotent.testing.RedisProcess;
 import io.idempotent.testing.Soak;
 import org.junit.jupiter.api.Order;
@@ -68,6 +69,7 @@ class ServerGuaranteeIT {
 
     /** Hibernate switches connections to the schema of its tenant, which does not have the business table. */
     @Test
+    @Tag("smoke")
     void quarkus() throws Exception {
         sampleOfProgram(
                 new GuaranteeRun(
@@ -81,7 +83,7 @@ class ServerGuaranteeIT {
 
     @Test
     void helidon() throws Exception {
-        HelidonServer server = new HelidonServer("Helidon MP guarantee", Jdk.from(21), Installed.jarOf(Route.class));
+        HelidonServer server = new HelidonServer("Helidon MP guarantee", Jdk.from(21), Jars.jarOf(Route.class));
         sampleOfProgram(new GuaranteeRun(server, NO_EJBS, NO_JPA, OBSERVER_JOINS_ENDED_TRANSACTION), Map.of());
     }
 

@@ -4,7 +4,6 @@ package io.idempotent.it.matrix;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +13,7 @@ import java.util.Map;
 import io.idempotent.Idempotent;
 import io.idempotent.it.matrix.shop.Ledger;
 import io.idempotent.it.matrix.shop.Shop;
+import io.idempotent.testing.Jars;
 import org.flywaydb.core.Flyway;
 
 /** A small WAR with the core jar, Flyway, and an empty database of its own in {@code java:app}. */
@@ -58,7 +58,7 @@ final class ShopWar {
         migration("V1__ledger.sql", "CREATE TABLE ledger (text VARCHAR(100));");
         with(Shop.class, Ledger.class);
         library("idempotent-cdi");
-        files.put("WEB-INF/lib/flyway.jar", jarOf(Flyway.class));
+        files.put("WEB-INF/lib/flyway.jar", readJar(Flyway.class));
     }
 
     ShopWar withHttpModule() {
@@ -129,11 +129,10 @@ final class ShopWar {
         }
     }
 
-    private static byte[] jarOf(Class<?> type) {
+    private static byte[] readJar(Class<?> type) {
         try {
-            return Files.readAllBytes(Path.of(
-                    type.getProtectionDomain().getCodeSource().getLocation().toURI()));
-        } catch (IOException | URISyntaxException failed) {
+            return Files.readAllBytes(Jars.jarOf(type));
+        } catch (IOException failed) {
             throw new IllegalStateException(failed);
         }
     }

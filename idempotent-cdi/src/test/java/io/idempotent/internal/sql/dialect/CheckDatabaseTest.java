@@ -36,6 +36,7 @@ import io.idempotent.internal.sql.statement.Sql;
 import io.idempotent.internal.sql.statement.SqlStatement;
 import io.idempotent.internal.sql.statement.TextEncoding;
 import io.idempotent.testing.DatabaseSource;
+import io.idempotent.testing.Jars;
 import io.idempotent.testing.TestDatabase;
 import io.idempotent.testkit.CheckDatabase;
 import io.idempotent.testkit.internal.CheckCommand;
@@ -320,10 +321,10 @@ class CheckDatabaseTest {
         execute(asOwner, "CREATE SCHEMA scratch", "CREATE TABLE idempotency_reservation (id INT)");
         String classPath = String.join(
                 File.pathSeparator,
-                location(Idempotent.class).toString(),
+                Jars.jarOf(Idempotent.class).toString(),
                 testKit(directory).toString(),
-                location(Status.class).toString(),
-                location(org.h2.Driver.class).toString());
+                Jars.jarOf(Status.class).toString(),
+                Jars.jarOf(org.h2.Driver.class).toString());
         ProcessBuilder java = new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",
@@ -344,13 +345,9 @@ class CheckDatabaseTest {
         assertThat(tables(asOwner)).containsExactly("idempotency_reservation");
     }
 
-    private static Path location(Class<?> type) throws Exception {
-        return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
-    }
-
     /** Only the test classes that the kit's jar has. */
     private static Path testKit(Path directory) throws Exception {
-        Path classes = location(CheckDatabase.class);
+        Path classes = Jars.jarOf(CheckDatabase.class);
         Path kit = directory.resolve("kit");
         Files.createDirectories(kit.resolve("io/idempotent"));
         try (Stream<Path> files = Files.walk(classes.resolve("io/idempotent/testkit"))) {

@@ -5,7 +5,6 @@ package io.idempotent.lite;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.net.URISyntaxException;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -25,16 +24,6 @@ final class Classes {
     private static final Map<Path, Index> LIBRARIES = new ConcurrentHashMap<>();
 
     private Classes() {}
-
-    /** Where a class comes from: a folder, or a jar. */
-    static Path origin(Class<?> type) {
-        try {
-            return Path.of(
-                    type.getProtectionDomain().getCodeSource().getLocation().toURI());
-        } catch (URISyntaxException impossible) {
-            throw new IllegalStateException(impossible);
-        }
-    }
 
     /** Everything in the library, and the classes of a program. */
     static IndexView index(Path library, Class<?>... program) {

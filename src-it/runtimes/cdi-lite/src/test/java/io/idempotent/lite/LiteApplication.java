@@ -10,6 +10,7 @@ import jakarta.enterprise.event.Startup;
 import jakarta.enterprise.inject.spi.CDI;
 
 import io.idempotent.Idempotent;
+import io.idempotent.testing.Jars;
 import io.quarkus.arc.Arc;
 import io.quarkus.arc.impl.ArcCDIProvider;
 
@@ -26,8 +27,8 @@ final class LiteApplication implements AutoCloseable {
     /** Starts what was built into a folder, with the settings that are known when it starts. */
     static LiteApplication start(Path folder, Map<String, String> settings) {
         ClassLoader test = LiteApplication.class.getClassLoader();
-        ApplicationLoader loader = new ApplicationLoader(
-                test, folder, Classes.origin(Idempotent.class), Classes.origin(LiteApplication.class));
+        ApplicationLoader loader =
+                new ApplicationLoader(test, folder, Jars.jarOf(Idempotent.class), Jars.jarOf(LiteApplication.class));
         LiteApplication application = new LiteApplication(loader, Entered.into(loader, settings));
         try {
             application.entered.run(LiteApplication::initialize);

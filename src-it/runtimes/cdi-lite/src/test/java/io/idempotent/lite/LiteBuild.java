@@ -12,6 +12,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.function.UnaryOperator;
 
 import io.idempotent.Idempotent;
+import io.idempotent.testing.Jars;
 import io.quarkus.arc.processor.BeanArchives;
 import io.quarkus.arc.processor.BeanProcessor;
 import io.quarkus.arc.processor.bcextensions.ExtensionsEntryPoint;
@@ -32,9 +33,9 @@ final class LiteBuild {
 
     /** The same where the application lacks some packages. */
     static void without(Set<String> missing, Path folder, Map<String, String> settings, Class<?>... program) {
-        Path library = Classes.origin(Idempotent.class);
+        Path library = Jars.jarOf(Idempotent.class);
         ClassLoader test = LiteBuild.class.getClassLoader();
-        try (ApplicationLoader loader = new ApplicationLoader(test, missing, library, Classes.origin(program[0]));
+        try (ApplicationLoader loader = new ApplicationLoader(test, missing, library, Jars.jarOf(program[0]));
                 Entered entered = Entered.into(loader, settings)) {
             entered.run(() -> process(folder, loader, Classes.index(library, program)));
         }

@@ -15,6 +15,7 @@ import javax.tools.ToolProvider;
 import jakarta.enterprise.context.ApplicationScoped;
 
 import io.idempotent.Idempotent;
+import io.idempotent.testing.Jars;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -205,7 +206,7 @@ class LiteTest {
                 classes.resolve("Nameless.java"),
                 "package io.idempotent.lite; @jakarta.enterprise.context.ApplicationScoped public class Nameless {"
                         + " @io.idempotent.Idempotent(key = \"#{order}\") public void pay(String order) {} }");
-        String path = Classes.origin(Idempotent.class) + File.pathSeparator + Classes.origin(ApplicationScoped.class);
+        String path = Jars.jarOf(Idempotent.class) + File.pathSeparator + Jars.jarOf(ApplicationScoped.class);
         String[] options = {"-proc:none", "-cp", path, "-d", classes.toString(), source.toString()};
         assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, options))
                 .isZero();

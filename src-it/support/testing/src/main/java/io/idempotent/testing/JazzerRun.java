@@ -4,7 +4,6 @@ package io.idempotent.testing;
 
 import java.io.File;
 import java.io.InputStream;
-import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -69,12 +68,12 @@ final class JazzerRun {
         try (InputStream content = JazzerEntry.class.getResourceAsStream("/" + entry)) {
             Files.copy(content, directory.resolve(entry), StandardCopyOption.REPLACE_EXISTING);
         }
-        return String.join(File.pathSeparator, directory.toString(), jarOf(JAZZER), jarOf(JAZZER_API));
+        return String.join(
+                File.pathSeparator, directory.toString(), classPathEntry(JAZZER), classPathEntry(JAZZER_API));
     }
 
-    private static String jarOf(String className) throws ClassNotFoundException, URISyntaxException {
+    private static String classPathEntry(String className) throws ClassNotFoundException {
         Class<?> type = Class.forName(className, false, JazzerRun.class.getClassLoader());
-        return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI())
-                .toString();
+        return Jars.jarOf(type).toString();
     }
 }

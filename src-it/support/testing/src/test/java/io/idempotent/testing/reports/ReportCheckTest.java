@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 
+import io.idempotent.testing.Jars;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -46,11 +47,7 @@ class ReportCheckTest {
     }
 
     private static Set<String> unreported(List<Report> reports) throws Exception {
-        Path classes = Path.of(ReportCheckTest.class
-                .getProtectionDomain()
-                .getCodeSource()
-                .getLocation()
-                .toURI());
+        Path classes = Jars.jarOf(ReportCheckTest.class);
         return ReportCheck.unreported(reports, classes, TYPE, "all");
     }
 }
