@@ -25,18 +25,13 @@
     </developer>
   </developers>
 
+  <!-- The published modules, and the versions that they import. The profile "tests" adds the others. -->
   <modules>
     <module>.build/bom</module>
     <module>src-it/support/dependencies</module>
-    <module>src-it/support/testing</module>
     <module>idempotent-cdi</module>
     <module>idempotent-cdi/junit</module>
     <module>idempotent-jaxrs-filter</module>
-    <module>sample-war</module>
-    <module>src-it/releases</module>
-    <module>src-it/runtimes/cdi-lite</module>
-    <module>src-it/scenarios</module>
-    <module>src-it</module>
   </modules>
 
   <properties>
@@ -74,6 +69,11 @@
     <!-- Which tests run. The profiles below select the others. -->
     <tests.groups>!long &amp; !slow &amp; !databases</tests.groups>
     <tests.tier>fast</tests.tier>
+
+    <!-- Where they can run: Redis, PostgreSQL and MariaDB come as native binaries. -->
+    <this.system>${os.name} on ${os.arch}</this.system>
+    <tests.systems>(Linux|Mac OS X) on (amd64|x86_64|aarch64)</tests.systems>
+    <systems.with-mariadb>Linux on amd64|Mac OS X on aarch64</systems.with-mariadb>
 
     <!-- Build -->
     <!-- When the jar of Javadoc is made: not for tests alone. The compiler checks the comments each time. -->
@@ -479,6 +479,94 @@
   </build>
 
   <profiles>
+    <!-- The sample and the tests are part of every build but that of the next profile. -->
+    <profile>
+      <id>tests</id>
+      <activation>
+        <property>
+          <name>!jarsOnly</name>
+        </property>
+      </activation>
+      <modules>
+        <module>src-it/support/testing</module>
+        <module>sample-war</module>
+        <module>src-it/releases</module>
+        <module>src-it/runtimes/cdi-lite</module>
+        <module>src-it/scenarios</module>
+        <module>src-it</module>
+      </modules>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <executions>
+              <!-- Maven builds this module before those that have code, so nothing has been compiled yet. -->
+              <execution>
+                <id>operating-system</id>
+                <inherited>false</inherited>
+                <phase>test</phase>
+                <goals>
+                  <goal>enforce</goal>
+                </goals>
+                <configuration>
+                  <skip>${skipTests}</skip>
+                  <rules>
+                    <requireProperty>
+                      <property>this.system</property>
+                      <regex>${tests.systems}</regex>
+                      <regexMessage>This command starts servers that have no binary for ${this.system}.
+The demo and "mvn verify" run on Linux and macOS, on x86-64 or Arm64. On Windows, run them in WSL.
+The tests with MariaDB, such as -Pfull, need Linux on x86-64 or macOS on Arm64.
+To install the library on any system, run: mvn -DjarsOnly install</regexMessage>
+                    </requireProperty>
+                  </rules>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- Builds the published jars without the tests or their dependencies: mvn -DjarsOnly install -->
+    <profile>
+      <id>jars-only</id>
+      <activation>
+        <property>
+          <name>jarsOnly</name>
+        </property>
+      </activation>
+      <properties>
+        <maven.test.skip>true</maven.test.skip>
+      </properties>
+      <!-- Maven would download a plugin even to skip it. -->
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>de.thetaphi</groupId>
+              <artifactId>forbiddenapis</artifactId>
+              <executions>
+                <execution>
+                  <id>forbidden-calls</id>
+                  <phase>none</phase>
+                </execution>
+              </executions>
+            </plugin>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-surefire-plugin</artifactId>
+              <executions>
+                <execution>
+                  <id>default-test</id>
+                  <phase>none</phase>
+                </execution>
+              </executions>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
+    </profile>
     <!-- The documentation as a site, in target/site: mvn -Psite -DskipTests -pl .build/site -am package -->
     <profile>
       <id>site</id>
@@ -551,6 +639,7 @@
       <properties>
         <tests.groups>(slow | databases | each-database) &amp; !long</tests.groups>
         <tests.tier>other</tests.tier>
+        <tests.systems>${systems.with-mariadb}</tests.systems>
       </properties>
     </profile>
     <!-- The tests of databases, with MySQL in MariaDB's place: mvn test -pl idempotent-cdi -am -Dmysqld=/path/to/mysqld -->
@@ -686,6 +775,7 @@
       <id>long</id>
       <properties>
         <tests.groups>long</tests.groups>
+        <tests.systems>${systems.with-mariadb}</tests.systems>
         <tests.tier/>
       </properties>
     </profile>
@@ -709,6 +799,7 @@
     <profile>
       <id>matrix</id>
       <properties>
+        <tests.systems>${systems.with-mariadb}</tests.systems>
         <maven.test.skip>true</maven.test.skip>
       </properties>
       <modules>
@@ -718,6 +809,20 @@
         <module>src-it/runtimes/quarkus-datasources</module>
         <module>src-it/runtimes/helidon</module>
         <module>src-it/support/kafka</module>
+      </modules>
+    </profile>
+    <!-- The part of the profiles full, matrix and crash that every commit runs. -->
+    <profile>
+      <id>smoke</id>
+      <properties>
+        <tests.groups>smoke</tests.groups>
+        <tests.tier/>
+        <tests.systems>${systems.with-mariadb}</tests.systems>
+      </properties>
+      <modules>
+        <module>src-it/support/redisson3</module>
+        <module>src-it/runtimes/quarkus</module>
+        <module>src-it/runtimes/quarkus-jackson</module>
       </modules>
     </profile>
     <!-- Only what the benchmark needs: no tests, no checks. The src-it module starts it. -->
