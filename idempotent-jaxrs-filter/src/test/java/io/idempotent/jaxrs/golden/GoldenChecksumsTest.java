@@ -15,20 +15,25 @@ import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Test;
 
+import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Golden records are only added to. */
 class GoldenChecksumsTest {
     /** Add an entry for a new directory. Never change or remove one. */
-    private static final Map<String, String> CHECKSUMS = Map.of(
-            "application", "1cfbd4c0ed8e27ed10fedbb2967507b9d009ac9c3b0e61825030289ee460850c",
-            "41bac4d0", "a634a9747a8e1ea49a59479a85573ea46b9458cb203e90bb5f90221ded78bf62",
-            "d084b77d", "51726052d623929af5ecb067a63d3e2980dded0250e110fa692ede1b111b3111",
-            "a220f44c", "c5e1a1fe33bf37804143c6fd5cd8eecdb38ba7adeaac9a11f0e387a3fbc2b4d0",
-            "91ca291f", "4cc006abb2e899ac5dd86ac92947988ac07db77051cc0629ab58888f4a99b6da",
-            "application-1.1", "2d0abe42163c389cb998392eff6dd44945b7a9879502fdd7a09deec6308aa493",
-            "8082cc0e", "2cdf2d14839553b5794e5dca4aac6ee6e5ab413a202b9f1ab353bfc380001a41",
-            "8082cc0e-encrypted", "44faffd0d237ff764b01b314eacadf4f20f6f597815033dfbf9bb00360a58bf9");
+    private static final Map<String, String> CHECKSUMS = Map.ofEntries(
+            entry("application", "1cfbd4c0ed8e27ed10fedbb2967507b9d009ac9c3b0e61825030289ee460850c"),
+            entry("41bac4d0", "a634a9747a8e1ea49a59479a85573ea46b9458cb203e90bb5f90221ded78bf62"),
+            entry("d084b77d", "51726052d623929af5ecb067a63d3e2980dded0250e110fa692ede1b111b3111"),
+            entry("a220f44c", "c5e1a1fe33bf37804143c6fd5cd8eecdb38ba7adeaac9a11f0e387a3fbc2b4d0"),
+            entry("91ca291f", "4cc006abb2e899ac5dd86ac92947988ac07db77051cc0629ab58888f4a99b6da"),
+            entry("application-1.1", "2d0abe42163c389cb998392eff6dd44945b7a9879502fdd7a09deec6308aa493"),
+            entry("8082cc0e", "2cdf2d14839553b5794e5dca4aac6ee6e5ab413a202b9f1ab353bfc380001a41"),
+            entry("8082cc0e-encrypted", "44faffd0d237ff764b01b314eacadf4f20f6f597815033dfbf9bb00360a58bf9"),
+            entry("application-1.2", "9ab4f7bff760fcdd20c255cbcef176f20d5d10f99d166f31f07cd1f6a8c6c234"),
+            entry("49d120ac", "bf6ebff991c4139f18309d410a979711946ecdff37f00d48c4a613322688acfb"),
+            entry("49d120ac-level-1.2", "272a4bfb78ae5a8ae7df3b336731fcacfbfe2bfcd76105b2109e41098eea7890"),
+            entry("49d120ac-encrypted", "fb3a927042b0ad6646310816d37f5c98c25ef3cfcc45defd6c143bb083ff5ee5"));
 
     @Test
     void noFile_isChangedOrRemoved() throws Exception {

@@ -24,13 +24,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Starts on the tables and Redis values that a release left, and responds to retries as that release did. */
+@Tag("smoke")
 class GoldenRecordsTest {
     static Stream<Arguments> installations() throws IOException {
-        return releasesOn(Store.H2);
-    }
-
-    static Stream<Arguments> installationsOnRedis() throws IOException {
-        return releasesOn(Store.REDIS);
+        return releasesOn(Store.H2, Store.REDIS);
     }
 
     static Stream<Arguments> installationsOnDatabaseServers() throws IOException {
@@ -50,13 +47,12 @@ class GoldenRecordsTest {
         recordsOfARelease_areReplayed(release, store);
     }
 
-    @Tag("slow")
-    @ParameterizedTest(name = "{0} on {1}")
-    @MethodSource("installationsOnRedis")
-    void recordsInRedisAlone_areReplayed(String release, Store store) throws Exception {
-        recordsOfARelease_areReplayed(release, store);
+    @Test
+    void recordsOfTheLastRelease_areReplayed() throws Exception {
+        recordsOfARelease_areReplayed("49d120ac-encrypted", Store.H2);
     }
 
+    @Tag("slow")
     @ParameterizedTest(name = "{0} on {1}")
     @MethodSource("installations")
     void recordsOfARelease_areReplayed(String release, Store store) throws Exception {

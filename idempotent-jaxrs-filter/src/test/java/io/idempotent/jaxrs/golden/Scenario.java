@@ -47,6 +47,53 @@ final class Scenario {
             filteredResponses(store);
             laterResultsAndPayloads();
         }
+        if (additions.contains("application-1.2")) {
+            boundResponses();
+            filesConstantsAndChildKeys();
+            scheduledJobs();
+        }
+    }
+
+    private void boundResponses() {
+        for (String user : List.of("ann", "guest")) {
+            for (String method : List.of("entity", "response", "map", "null", "shared")) {
+                Request request = from(user, post("tickets/" + method + "?key=of-" + user));
+                retried(request);
+                laterRequests.add(request.withHeader("X-User", "bob"));
+            }
+            for (String method : List.of("header", "declared")) {
+                Request request = from(user, keyed("tickets/" + method, "ticket"));
+                retried(request);
+                laterRequests.add(request.withHeader("X-Device", "other"));
+            }
+        }
+    }
+
+    /** Exact replay identifies a guest by all headers, so none may depend on the server's port or on the JDK. */
+    private static Request from(String user, Request request) {
+        return request.withHeader("X-User", user)
+                .withHeader("Host", "localhost")
+                .withHeader("User-Agent", "golden");
+    }
+
+    private void filesConstantsAndChildKeys() {
+        for (String method : List.of("file", "constant", "look-alike")) {
+            retried(post("archive/" + method));
+        }
+        laterRequests.add(post("archive/file?amount=500"));
+        firstRequests.add(post("archive/child-fails"));
+        laterRequests.add(post("archive/used-child?amount=500"));
+        laterRequests.add(post("archive/new-child?amount=500"));
+    }
+
+    private void scheduledJobs() {
+        for (String job : List.of("calendar", "interval", "counting")) {
+            retried(post("jobs/" + job));
+        }
+        // Only the tick in the record shows that the first of these calls is early, and that the second has a new
+        // schedule.
+        laterRequests.add(post("jobs/calendar?soon=true"));
+        laterRequests.add(post("jobs/calendar?soon=true&hour=5"));
     }
 
     private void filteredResponses(Store store) {
