@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
 
 import io.idempotent.it.ServerJvm;
 import io.idempotent.testing.Loopback;
@@ -22,6 +23,12 @@ final class GlassFishServer extends DroppingServer {
               <property name="databaseName" value="memory:glassfish"/>
               <property name="connectionAttributes" value=";create=true"/>
             </jdbc-connection-pool>""";
+
+    /** The default JMS host is "localhost", for which GlassFish listens on all addresses. */
+    private static final String JMS_SERVICE = """
+            <jms-service type="EMBEDDED" default-jms-host="default_JMS_host">
+              <jms-host name="default_JMS_host" host="%s" port="${JMS_PROVIDER_PORT}"/>
+            </jms-service>""".formatted(Loopback.HOST);
 
     GlassFishServer(String name, Optional<Jdk> jdk) {
         super(name, Installed.version("glassfish"), jdk);
@@ -87,6 +94,7 @@ final class GlassFishServer extends DroppingServer {
                 .replace("port=\"" + HTTP_PORT + '"', "port=\"" + port() + '"')
                 // The default of five threads cannot hold all requests of the shutdown test.
                 .replaceFirst("<thread-pool name=\"http-thread-pool\"", "$0 max-thread-pool-size=\"20\"")
+                .replaceFirst("<config name=\"server-config\">", "$0" + Matcher.quoteReplacement(JMS_SERVICE))
                 .replace("telnet.port=6666", "telnet.port=" + Loopback.freePort())
                 .replace("value=\"" + JMS_PORT + '"', "value=\"" + Loopback.freePort() + '"');
         for (String other : OTHER_PORTS) {
