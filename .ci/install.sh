@@ -48,12 +48,3 @@ need_mysql() {
   MYSQLD=$tools/mysql-server/bin/mysqld
   [[ -x $MYSQLD ]] || from_conda_forge mysql-server 8.4 MYSQLD
 }
-
-# Installs ahead of the stages. A stage asks for its programs again, and reports what is missing.
-install_all() {
-  need_browser
-  need_node
-  need_galera
-  need_new_jdk
-  need_mysql
-}

@@ -102,7 +102,7 @@ jobs:
       - name: Show the server's log
         if: failure()
         run: docker logs --tail 200 database
-      - uses: actions/upload-artifact@v5
+      - uses: actions/upload-artifact@v6
         if: failure()
         with:
           name: test-reports-${{ strategy.job-index }}

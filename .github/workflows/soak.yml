@@ -1,4 +1,4 @@
-# The long runs of what .ci/run runs briefly, and the mutation tests. The number of the run is its seed.
+# The long runs of what ".ci/run all" runs briefly, and the mutation tests. The number of the run is its seed.
 name: soak
 
 on:
@@ -40,7 +40,7 @@ jobs:
           java-version: 17
           cache: maven
       - run: mvn ${{ matrix.arguments }} -Dsoak.seed=${{ github.run_number }} -Dfuzz.seed=${{ github.run_number }}
-      - uses: actions/upload-artifact@v5
+      - uses: actions/upload-artifact@v6
         if: failure()
         with:
           name: reports-${{ matrix.name }}

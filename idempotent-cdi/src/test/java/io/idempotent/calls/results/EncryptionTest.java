@@ -31,6 +31,7 @@ import io.idempotent.spi.Verdict;
 import io.idempotent.testing.Application;
 import io.idempotent.testing.Eventually;
 import io.idempotent.testing.LogBook;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -48,6 +49,7 @@ public class EncryptionTest {
 
     @ParameterizedTest
     @EnumSource(names = {"MEMORY", "REDIS", "TIERED"})
+    @Tag("slow")
     void largestResultAndException_areReplayed(OnStore store) throws Exception {
         try (OnStore.Deployed deployed = store.deploy(SETTINGS)) {
             IdempotentOperation<String> pay = deployed.bean(Idempotency.class)

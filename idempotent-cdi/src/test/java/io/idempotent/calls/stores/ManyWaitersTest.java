@@ -23,11 +23,13 @@ import io.idempotent.calls.Steps;
 import io.idempotent.testing.RedisProcess;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Two hundred duplicates of one call that wait at once. Nobody tells them of its end: they ask. */
+@Tag("slow")
 class ManyWaitersTest {
     private static final int WAITERS = 200;
 

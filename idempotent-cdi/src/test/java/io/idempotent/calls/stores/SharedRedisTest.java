@@ -19,6 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** One program, deployed with several databases and one Redis: as for two customers, or for production and staging. */
+@Tag("slow")
 class SharedRedisTest {
     private static final String IDENTITY = "SELECT series FROM idempotency_series WHERE series LIKE '(id of%'";
 

@@ -14,6 +14,7 @@ import io.idempotent.TransactionLostException;
 import io.idempotent.WhenSucceeded;
 import io.idempotent.internal.operation.Call;
 import io.idempotent.spi.Transition;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -296,6 +297,7 @@ class AttemptCompletionTest extends CompletionFixture {
     }
 
     @Test
+    @Tag("slow")
     void manyRoundsOfEverything_leaveNothing() throws Exception {
         for (int round = 0; round < 3_000; round++) {
             Call call = application.call(round);

@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -54,7 +55,20 @@ class GuaranteeTest {
     }
 
     @Test
-    void sample() throws Exception {
+    void everyEntryAndEveryEnding() throws Exception {
+        Predicate<Combination> behindRedis = it -> it.has(Store.DATABASE_AND_REDIS) && it.rules() == Rules.LEVEL_1_1;
+        check(
+                TestDatabase.H2,
+                Stream.concat(
+                                Combinations.each(behindRedis, it -> List.of(it.entry())).stream(),
+                                Combinations.each(behindRedis, it -> List.of(it.ending())).stream())
+                        .distinct()
+                        .toList());
+    }
+
+    @Test
+    @Tag("slow")
+    void everyEntryWithEveryEnding() throws Exception {
         check(
                 TestDatabase.H2,
                 Combinations.each(it -> it.has(Store.DATABASE_AND_REDIS), it -> List.of(it.entry(), it.ending())));
@@ -82,6 +96,7 @@ class GuaranteeTest {
     @ParameterizedTest
     @MethodSource("tunedDatabases")
     @Tag("databases")
+    @Tag("smoke")
     void everyPair(TestDatabase database) throws Exception {
         // One deployment at the old level has both a durable and a volatile store.
         check(

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
@@ -67,12 +68,23 @@ class CrashIT {
         return Stream.of(
                         oneKill("callbacks", Point.AFTER_REDIS_ACQUIRE),
                         oneKill("callbacks", Point.AFTER_RESERVATION),
-                        oneKill("callbacks", Point.IN_METHOD, Point.BEFORE_COMMIT, Point.AFTER_COMMIT),
                         oneKill("callbacks", Point.BEFORE_RESPONSE),
                         oneKill("joined/callbacks", Point.BEFORE_COMMIT, Point.AFTER_COMMIT),
                         oneKill("claimed/callbacks", Point.BEFORE_COMMIT, Point.AFTER_COMMIT),
                         oneKill("remote", Point.BEFORE_REMOTE_CALL, Point.AFTER_REMOTE_CALL))
                 .flatMap(kills -> kills);
+    }
+
+    @Tag("smoke")
+    @ParameterizedTest(name = "{0} {1}")
+    @MethodSource("killsAroundTheCommit")
+    void nodeKilledAroundTheCommit_leavesNothingDoubledAndNothingLost(String resource, List<Point> points)
+            throws Exception {
+        killedNode_leavesNothingDoubledAndNothingLost(resource, points);
+    }
+
+    static Stream<Arguments> killsAroundTheCommit() {
+        return oneKill("callbacks", Point.IN_METHOD, Point.BEFORE_COMMIT, Point.AFTER_COMMIT);
     }
 
     /** With {@code -Dsoak}, each point has a kill of its own. */

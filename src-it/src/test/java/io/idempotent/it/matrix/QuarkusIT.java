@@ -28,6 +28,7 @@ import static org.junit.jupiter.api.Assertions.assertAll;
 
 /** The suite, and what only a runtime with event loops does, which labels answers as it writes them. */
 @Tag("matrix")
+@Tag("smoke")
 class QuarkusIT extends ServerSuite {
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 

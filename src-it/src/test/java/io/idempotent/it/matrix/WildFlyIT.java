@@ -36,6 +36,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** The suite, and what needs a full profile: messages, and timers on two nodes. */
 @Tag("matrix")
+@Tag("smoke")
 @Order(1)
 class WildFlyIT extends RedeploySuite {
     private static final String DEFAULT_DATABASE = "java:jboss/datasources/ExampleDS";

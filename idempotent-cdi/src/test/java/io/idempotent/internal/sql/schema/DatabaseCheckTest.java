@@ -256,6 +256,7 @@ class DatabaseCheckTest extends Samples {
 
     /** Each statement in turn is replaced by one that the database rejects. */
     @Test
+    @Tag("slow")
     void untestedDatabase_runsEveryStatement() {
         try (SqlFixture fixture = SqlFixture.start(TestDatabase.H2_ORACLE)) {
             assertThat(fixture.dialect().statements())
