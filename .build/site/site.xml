@@ -47,6 +47,8 @@
       <item name="First method" href="docs/guide/first-method.html"/>
       <item name="Keys" href="docs/guide/keys.html"/>
       <item name="Failures" href="docs/guide/failures.html"/>
+      <item name="Tokens" href="docs/guide/tokens.html"/>
+      <item name="Adding Redis" href="docs/guide/redis.html"/>
       <item name="Remote calls" href="docs/guide/remote-calls.html"/>
       <item name="Testing" href="docs/guide/testing.html"/>
     </menu>
