@@ -30,9 +30,11 @@ import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 import io.idempotent.internal.cdi.Discovery;
+import io.idempotent.internal.sql.SqlDatabase;
 
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.equivalentTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.name;
@@ -136,7 +138,7 @@ class ArchitectureTest {
             Map.entry("io.idempotent.internal.cdi.RequestState.offer", "guarded by this"),
             Map.entry("io.idempotent.internal.cdi.RequestState.serving", "guarded by this"),
             Map.entry("io.idempotent.internal.cdi.RequestState.requestAttempt", "guarded by this"),
-            Map.entry("io.idempotent.internal.sql.Session.timeouts", "of one thread"),
+            Map.entry("io.idempotent.internal.sql.JdbcSession.timeouts", "of one thread"),
             Map.entry("io.idempotent.internal.background.Background$HandOffs.closed", "guarded by its lock"),
             Map.entry("io.idempotent.internal.background.Background$HandOffs.open", "guarded by its lock"),
             Map.entry("io.idempotent.internal.types.ClassFile.bootstrapMethods", "one thread reads one class"),
@@ -293,6 +295,12 @@ class ArchitectureTest {
             .haveNameNotMatching(".*\\.(Dialects|package-info)")
             .should()
             .bePackagePrivate();
+
+    @ArchTest
+    static final ArchRule a_dialect_does_not_know_the_database_that_uses_it = noClasses()
+            .that(assignableTo(SQL + ".Dialect"))
+            .should()
+            .transitivelyDependOnClassesThat(equivalentTo(SqlDatabase.class));
 
     @ArchTest
     static final ArchRule a_dialect_has_no_capability_flags = noMethods()

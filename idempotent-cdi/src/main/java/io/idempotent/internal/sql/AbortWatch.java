@@ -3,6 +3,7 @@
 package io.idempotent.internal.sql;
 
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 
 import jakarta.transaction.TransactionSynchronizationRegistry;
 
@@ -20,11 +21,18 @@ final class AbortWatch {
                     + " SQLException was caught, let it pass, or run that statement in a transaction of its own.";
 
     private final BooleanSupplier isAborted;
-    private final SqlDatabase database;
+    private final TransactionSynchronizationRegistry registry;
 
-    AbortWatch(BooleanSupplier isAborted, SqlDatabase database) {
+    /** Logs a message, and returns an exception with that message. */
+    private final Function<String, IllegalStateException> loggedException;
+
+    AbortWatch(
+            BooleanSupplier isAborted,
+            TransactionSynchronizationRegistry registry,
+            Function<String, IllegalStateException> loggedException) {
         this.isAborted = isAborted;
-        this.database = database;
+        this.registry = registry;
+        this.loggedException = loggedException;
     }
 
     /**
@@ -38,7 +46,6 @@ final class AbortWatch {
             // may just have thrown the SQLException.
             throw new IllegalStateException(ABORTED);
         }
-        TransactionSynchronizationRegistry registry = database.registry();
         new JtaTransaction(registry, registry.getTransactionKey()).beforeCommit(this::requireNotAborted);
     }
 
@@ -47,7 +54,7 @@ final class AbortWatch {
      */
     void requireNotAborted() {
         if (isAborted.getAsBoolean()) {
-            throw database.loggedException(ABORTED);
+            throw loggedException.apply(ABORTED);
         }
     }
 }

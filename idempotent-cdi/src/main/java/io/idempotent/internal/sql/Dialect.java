@@ -15,7 +15,6 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
 
-import io.idempotent.internal.sql.SqlDatabase.Options;
 import io.idempotent.internal.sql.statement.NamedSql;
 import io.idempotent.internal.sql.statement.Parameters;
 import io.idempotent.internal.sql.statement.Sql;
@@ -81,7 +80,7 @@ public interface Dialect {
      * <code>{present}</code> has the same unit, but is the latest time that the database can report.
      * <code>{limit}</code> limits a query to <code>:limit</code> rows.
      */
-    Map<String, String> placeholders(Options options);
+    Map<String, String> placeholders(SqlOptions options);
 
     /** Returns the template of a statement that runs in one of the library's own transactions. */
     String template(Sql statement);
@@ -139,7 +138,7 @@ public interface Dialect {
      * Limits how long the following statements wait for locks. If the database supports it, this also limits how long
      * an idle transaction keeps its locks. It is called only in the library's own transactions.
      */
-    Undo setTimeouts(Connection connection, Options options) throws SQLException;
+    Undo setTimeouts(Connection connection, SqlOptions options) throws SQLException;
 
     /** Limits how long one statement runs. */
     Undo setQueryTimeout(Session session, Statement statement, NamedSql sql) throws SQLException;
@@ -178,8 +177,8 @@ public interface Dialect {
      * Runs and commits a single statement, for example {@link #reserve}, outside the caller's transaction. A dialect
      * uses auto-commit mode for this if its timeouts work in that mode.
      */
-    default <T> T writeApart(SqlDatabase database, Session.SqlFunction<Session, T> work) throws Exception {
-        return database.inNewTransaction(work);
+    default <T> T writeApart(Session.Runner runner, Session.SqlFunction<Session, T> work) throws Exception {
+        return runner.inNewTransaction(work);
     }
 
     /**

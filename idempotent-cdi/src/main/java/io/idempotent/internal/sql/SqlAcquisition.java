@@ -292,7 +292,7 @@ final class SqlAcquisition {
         if (fault == Fault.ROLLED_BACK) {
             // A database can report this kind of lock timeout at once, while it is allocating new row ids. Give it a
             // moment to finish before the check below.
-            SqlDatabase.pause(2);
+            Backoff.pause(2);
         }
         try {
             return isLockedByCall() ? Optional.of(locked()) : Optional.empty();

@@ -4,7 +4,6 @@ package io.idempotent.internal.sql;
 
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
@@ -14,11 +13,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.function.Predicate;
@@ -30,10 +27,8 @@ import jakarta.transaction.TransactionSynchronizationRegistry;
 
 import io.idempotent.internal.platform.PayaraPool;
 import io.idempotent.internal.settings.DatasourceName;
-import io.idempotent.internal.settings.DeprecatedSettings;
 import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
-import io.idempotent.internal.settings.Settings;
 import io.idempotent.internal.settings.Warnings;
 import io.idempotent.internal.sql.Dialect.Fault;
 import io.idempotent.internal.sql.Session.SqlFunction;
@@ -47,7 +42,7 @@ import io.idempotent.internal.tx.OwnTransactions;
  * Gives the store access to the application's database. It obtains connections and runs work in a new transaction, in
  * auto-commit mode or in the caller's transaction. Thread-safe.
  */
-public final class SqlDatabase {
+public final class SqlDatabase implements Session.Runner {
     private static final int TRIES = 5;
     private static final String CONNECTION_EXCEPTION = "08";
     private static final String NOT_ENLISTED =
@@ -60,7 +55,7 @@ public final class SqlDatabase {
     private final OwnTransactions transactions;
     private final Semaphore nested;
     private final Dialect dialect;
-    private final Options options;
+    private final SqlOptions options;
     private final IntConsumer backoff;
     private final NetworkTimeout networkTimeout;
     private final FailureLog failures = new FailureLog(System::nanoTime);
@@ -85,7 +80,7 @@ public final class SqlDatabase {
             ContainerTransactions transactions,
             TransactionSynchronizationRegistry registry,
             Dialect dialect,
-            Options options,
+            SqlOptions options,
             IntConsumer backoff) {
         this.source = source;
         this.transactions = new OwnTransactions(transactions);
@@ -96,86 +91,6 @@ public final class SqlDatabase {
         this.options = options;
         this.backoff = backoff;
         this.networkTimeout = new NetworkTimeout(options.networkTimeout());
-    }
-
-    /**
-     * Timeouts and limits of the store, all of them positive.
-     *
-     * @param lockWait how long a statement of the library waits for a row that another transaction holds; some
-     *     databases cut this to whole seconds, at least one
-     * @param statementTimeout how long a statement may run before it is cancelled
-     * @param maxNested how many threads may ask for a second connection inside a transaction at once, at least one
-     * @param nestedWait how long a thread waits for permission to ask for a second connection, once {@code maxNested}
-     *     threads are doing so
-     * @param reservesInAutoCommit whether the application prefers an auto-commit reservation to {@code REQUIRES_NEW}
-     * @param defersBatchCompletion whether the items of a batch are completed together if the dialect can do that
-     */
-    public record Options(
-            Duration lockWait,
-            Duration statementTimeout,
-            int maxNested,
-            Duration nestedWait,
-            boolean reservesInAutoCommit,
-            boolean defersBatchCompletion) {
-        /**
-         * The default wait for a lock. It is short, because it is better for a caller to get "in progress" and retry
-         * than to wait longer.
-         */
-        private static final Duration LOCK_WAIT = Duration.ofSeconds(1);
-
-        /**
-         * The default statement timeout. Each statement finds one row by its key, so one that takes longer means that
-         * the database is unavailable.
-         */
-        private static final Duration STATEMENT_TIMEOUT = Duration.ofSeconds(5);
-
-        /** Creates options that reserve in {@code REQUIRES_NEW}. */
-        public Options(Duration lockWait, Duration statementTimeout, int maxNested, Duration nestedWait) {
-            this(lockWait, statementTimeout, maxNested, nestedWait, false, false);
-        }
-
-        /** Returns the options that the application has configured. */
-        public static Options of(Settings settings) {
-            DeprecatedSettings bounds = settings.deprecated();
-            return new Options(
-                    bounds.lockWait().orElse(LOCK_WAIT),
-                    bounds.statementTimeout().orElse(STATEMENT_TIMEOUT),
-                    settings.maxNested(),
-                    bounds.nestedWait().orElse(LOCK_WAIT),
-                    settings.reservesInAutoCommit(),
-                    settings.defersBatchCompletion());
-        }
-
-        /** Returns the default options with the given value for {@code maxNested}. */
-        public static Options nesting(int maxNested) {
-            return new Options(LOCK_WAIT, STATEMENT_TIMEOUT, maxNested, LOCK_WAIT);
-        }
-
-        /**
-         * Returns the statement timeout in seconds, the unit of JDBC. It is always longer than the wait for a lock, so
-         * that a blocked statement ends with a lock timeout. Only a lock timeout shows that another call is running.
-         */
-        public int statementSeconds() {
-            long seconds = Math.max(statementTimeout.toSeconds(), lockWait.toSeconds() + 2);
-            return Math.toIntExact(seconds);
-        }
-
-        /**
-         * Returns how long a transaction of the library may be idle before the database rolls it back. This limit
-         * prevents a frozen or disconnected node from keeping its row locks.
-         */
-        public Duration idleTransactionTimeout() {
-            return Duration.ofSeconds(statementSeconds());
-        }
-
-        /**
-         * Returns how long a connection waits for a reply from the database. This is longer than the statement timeout,
-         * so that the statement timeout fires first. Unlike a network timeout, a statement timeout leaves the
-         * connection usable if the server is reachable.
-         */
-        Duration networkTimeout() {
-            return Duration.ofSeconds(statementSeconds() + 2L);
-        }
     }
 
     /**
@@ -194,17 +109,11 @@ public final class SqlDatabase {
             DataSource source,
             ContainerTransactions transactions,
             TransactionSynchronizationRegistry registry,
-            Options options,
+            SqlOptions options,
             Function<String, Dialect> dialects)
             throws SQLException {
         Dialect dialect = dialects.apply(product(source));
-        return new SqlDatabase(source, transactions, registry, dialect, options, SqlDatabase::pause);
-    }
-
-    /** Sleeps for a random time before a retry. The upper bound starts at 10 ms and doubles with each try. */
-    public static void pause(int tries) {
-        LockSupport.parkNanos(
-                ThreadLocalRandom.current().nextLong(Duration.ofMillis(10).toNanos() << tries));
+        return new SqlDatabase(source, transactions, registry, dialect, options, Backoff::pause);
     }
 
     private static String product(DataSource source) throws SQLException {
@@ -217,6 +126,7 @@ public final class SqlDatabase {
      * Runs work in a new transaction. After a transient error such as a deadlock, it retries the work in another
      * transaction.
      */
+    @Override
     public <T> T inNewTransaction(SqlFunction<Session, T> work) throws Exception {
         return retrying(() -> callInNewTransaction(() -> onConnection(work)));
     }
@@ -244,6 +154,7 @@ public final class SqlDatabase {
      * auto-commit mode, the statements would begin a transaction that nobody ends. If the connection turns out to be
      * broken, the work is retried in a transaction, because some pools discard a connection only if it fails in one.
      */
+    @Override
     public <T> T inAutoCommit(SqlFunction<Session, T> work) throws Exception {
         List<T> result = new ArrayList<>();
         long begin = System.nanoTime();
@@ -391,7 +302,7 @@ public final class SqlDatabase {
             Connection connection, SqlFunction<Session, T> work, Function<String, IllegalStateException> ifNotEnlisted)
             throws SQLException {
         route.arrivedAt(connection);
-        try (Session session = Session.inCallersTransaction(connection, this)) {
+        try (JdbcSession session = JdbcSession.inCallersTransaction(connection, this)) {
             if (registry.getTransactionStatus() != Status.STATUS_ACTIVE) {
                 throw new IllegalStateException("This thread is in no transaction that can still commit");
             }
@@ -415,7 +326,7 @@ public final class SqlDatabase {
      * Logs a mistake of the application and returns the exception to throw. Without the log entry the mistake would go
      * unnoticed: an HTTP client only gets a response that asks it to retry, and a retry does not help.
      */
-    IllegalStateException loggedException(String mistake) {
+    private IllegalStateException loggedException(String mistake) {
         Warnings.log(new Problem(Message.UNUSABLE_TRANSACTION, datasource.place(), mistake));
         return new IllegalStateException(mistake);
     }
@@ -513,7 +424,8 @@ public final class SqlDatabase {
      */
     Optional<AbortWatch> watchForAbort(Connection connection) throws SQLException {
         return detectsAborts
-                ? Optional.of(new AbortWatch(dialect.watchForAbort(connection).orElseThrow(), this))
+                ? Optional.of(new AbortWatch(
+                        dialect.watchForAbort(connection).orElseThrow(), registry, this::loggedException))
                 : Optional.empty();
     }
 
@@ -554,7 +466,7 @@ public final class SqlDatabase {
         return route.follow(() -> {
             try (Connection connection = source.getConnection();
                     Undo timeout = networkTimeout.set(connection);
-                    Session session = Session.own(connection, this)) {
+                    JdbcSession session = JdbcSession.own(connection, this)) {
                 route.arrivedAt(connection);
                 return work.apply(session);
             }
@@ -687,7 +599,7 @@ public final class SqlDatabase {
         return statements;
     }
 
-    Options options() {
+    SqlOptions options() {
         return options;
     }
 

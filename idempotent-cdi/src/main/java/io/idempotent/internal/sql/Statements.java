@@ -10,7 +10,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-import io.idempotent.internal.sql.SqlDatabase.Options;
 import io.idempotent.internal.sql.statement.NamedSql;
 import io.idempotent.internal.sql.statement.Sql;
 import io.idempotent.internal.sql.statement.TableNames;
@@ -21,18 +20,18 @@ public final class Statements {
     private static final Pattern MIGRATED = Pattern.compile("<<(\\d+):([^|>]*)\\|?([^>]*)>>");
 
     private final Dialect dialect;
-    private final Options options;
+    private final SqlOptions options;
     private final Set<Migration> migrations;
     private final TableNames tables;
     private final Map<String, String> placeholders = new HashMap<>();
     private final Map<Sql, Own> own = new ConcurrentHashMap<>();
     private final Map<Sql, NamedSql> inCallersTransaction = new ConcurrentHashMap<>();
 
-    Statements(Dialect dialect, Options options, Set<Migration> migrations) {
+    Statements(Dialect dialect, SqlOptions options, Set<Migration> migrations) {
         this(dialect, options, migrations, TableNames.DEFAULT);
     }
 
-    private Statements(Dialect dialect, Options options, Set<Migration> migrations, TableNames tables) {
+    private Statements(Dialect dialect, SqlOptions options, Set<Migration> migrations, TableNames tables) {
         this.dialect = dialect;
         this.options = options;
         this.tables = tables;

@@ -76,7 +76,7 @@ class HammerTest extends OnDatabase {
     }
 
     private SqlDatabase jittering() {
-        return fixture.database(SqlFixture.LONG_TIMEOUTS, SqlDatabase::pause);
+        return fixture.database(SqlFixture.LONG_TIMEOUTS, Backoff::pause);
     }
 
     private void once(SqlStore asked, KeyHint hint, Digest digest) throws Exception {

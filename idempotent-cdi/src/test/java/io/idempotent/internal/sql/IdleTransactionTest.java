@@ -8,7 +8,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
-import io.idempotent.internal.sql.SqlDatabase.Options;
 import io.idempotent.internal.sql.statement.Sql;
 import io.idempotent.internal.sql.statement.Sql.Locks;
 import io.idempotent.spi.Acquisition;
@@ -26,8 +25,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 @OnDatabases({TestDatabase.POSTGRESQL, TestDatabase.MARIADB})
 class IdleTransactionTest extends OnDatabase {
     private static final Duration LONG = Duration.ofSeconds(60);
-    private static final Options BOUNDED = options(Duration.ofSeconds(2));
-    private static final Options UNBOUNDED = options(Duration.ofHours(1));
+    private static final SqlOptions BOUNDED = options(Duration.ofSeconds(2));
+    private static final SqlOptions UNBOUNDED = options(Duration.ofHours(1));
 
     private CountDownLatch wakes = new CountDownLatch(0);
 
@@ -36,8 +35,8 @@ class IdleTransactionTest extends OnDatabase {
         wakes = new CountDownLatch(1);
     }
 
-    private static Options options(Duration statementTimeout) {
-        return new Options(Duration.ofMillis(300), statementTimeout, 2, Duration.ofMillis(200));
+    private static SqlOptions options(Duration statementTimeout) {
+        return new SqlOptions(Duration.ofMillis(300), statementTimeout, 2, Duration.ofMillis(200));
     }
 
     /** The one without a bound falls silent first, and is still in the way when the other no longer is. */
@@ -70,7 +69,7 @@ class IdleTransactionTest extends OnDatabase {
         return hold;
     }
 
-    private Future<Integer> fallsSilent(OtherThread process, Options options, Hold hold) throws Exception {
+    private Future<Integer> fallsSilent(OtherThread process, SqlOptions options, Hold hold) throws Exception {
         CountDownLatch silent = new CountDownLatch(1);
         SqlDatabase database = fixture.database(options);
         Future<Integer> renewal = process.begins(() -> database.inNewTransaction(session -> {

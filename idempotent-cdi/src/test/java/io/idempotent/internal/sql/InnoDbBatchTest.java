@@ -108,7 +108,7 @@ class InnoDbBatchTest extends OnDatabase {
     void deferredCompletion_storesEachOutcome_locksNoGap_andFixesNoSnapshot(
             String driver, String provider, boolean preparesOnServer, int keys) throws Exception {
         Duration timeout = Duration.ofSeconds(9);
-        SqlDatabase.Options deferring = new SqlDatabase.Options(timeout, timeout, 2, timeout, false, true);
+        SqlOptions deferring = new SqlOptions(timeout, timeout, 2, timeout, false, true);
         Map<Hold, Completion> completions = new HashMap<>();
         try (AgroalDataSource pool =
                 JtaServer.xaPool(url(driver) + "&useServerPrepStmts=" + preparesOnServer, 2, provider)) {

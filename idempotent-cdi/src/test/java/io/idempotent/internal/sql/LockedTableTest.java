@@ -27,8 +27,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** A table that is locked, as by a migration, is no call in progress: a job that is skipped for one would be lost. */
 @Tag("databases")
 public class LockedTableTest extends Samples {
-    private static final SqlDatabase.Options SHORT =
-            new SqlDatabase.Options(Duration.ofMillis(200), Duration.ofSeconds(2), 2, Duration.ofMillis(200));
+    private static final SqlOptions SHORT =
+            new SqlOptions(Duration.ofMillis(200), Duration.ofSeconds(2), 2, Duration.ofMillis(200));
 
     private static final CountDownLatch ALTERING = new CountDownLatch(1);
     private static final CountDownLatch CHECKED = new CountDownLatch(1);

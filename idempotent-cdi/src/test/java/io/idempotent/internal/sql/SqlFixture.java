@@ -12,7 +12,6 @@ import java.util.function.IntConsumer;
 import javax.sql.DataSource;
 
 import io.idempotent.internal.settings.SchemaMode;
-import io.idempotent.internal.sql.SqlDatabase.Options;
 import io.idempotent.internal.sql.dialect.Dialects;
 import io.idempotent.internal.sql.schema.Schema;
 import io.idempotent.internal.sql.schema.SqlBackend;
@@ -31,10 +30,10 @@ public final class SqlFixture implements AutoCloseable {
     /** No stall of a busy machine reaches this timeout. The options below differ in how long they wait for locks. */
     private static final Duration STATEMENT_TIMEOUT = Duration.ofSeconds(30);
 
-    public static final Options LONG_TIMEOUTS =
-            new Options(Duration.ofSeconds(5), STATEMENT_TIMEOUT, 2, Duration.ofSeconds(5));
-    public static final Options SHORT_TIMEOUTS =
-            new Options(Duration.ofMillis(300), STATEMENT_TIMEOUT, 2, Duration.ofMillis(200));
+    public static final SqlOptions LONG_TIMEOUTS =
+            new SqlOptions(Duration.ofSeconds(5), STATEMENT_TIMEOUT, 2, Duration.ofSeconds(5));
+    public static final SqlOptions SHORT_TIMEOUTS =
+            new SqlOptions(Duration.ofMillis(300), STATEMENT_TIMEOUT, 2, Duration.ofMillis(200));
 
     private final JtaServer server;
 
@@ -42,8 +41,8 @@ public final class SqlFixture implements AutoCloseable {
         this.server = server;
     }
 
-    static Options reserving(Options timeouts, boolean inAutoCommit) {
-        return new Options(
+    static SqlOptions reserving(SqlOptions timeouts, boolean inAutoCommit) {
+        return new SqlOptions(
                 timeouts.lockWait(),
                 timeouts.statementTimeout(),
                 timeouts.maxNested(),
@@ -71,11 +70,11 @@ public final class SqlFixture implements AutoCloseable {
         return server;
     }
 
-    public SqlDatabase database(Options options) {
+    public SqlDatabase database(SqlOptions options) {
         return database(dialect(), options);
     }
 
-    public SqlDatabase database(Options options, IntConsumer backoff) {
+    public SqlDatabase database(SqlOptions options, IntConsumer backoff) {
         return database(server.newTransaction(), dialect(), options, backoff);
     }
 
@@ -93,20 +92,20 @@ public final class SqlFixture implements AutoCloseable {
                 });
     }
 
-    public SqlDatabase database(Dialect dialect, Options options) {
+    public SqlDatabase database(Dialect dialect, SqlOptions options) {
         return database(server.newTransaction(), dialect, options, tries -> {});
     }
 
     private SqlDatabase database(
-            ContainerTransactions transactions, Dialect dialect, Options options, IntConsumer backoff) {
+            ContainerTransactions transactions, Dialect dialect, SqlOptions options, IntConsumer backoff) {
         return new SqlDatabase(server.dataSource(), transactions, server.registry(), dialect, fitted(options), backoff);
     }
 
     /** Shortens the statement timeout where it may have to end a wait for a lock, so that no test waits long for that. */
-    private Options fitted(Options options) {
+    private SqlOptions fitted(SqlOptions options) {
         Duration limit = options.lockWait().plusSeconds(5);
         return server.database().isPortable() && options.statementTimeout().compareTo(limit) > 0
-                ? new Options(
+                ? new SqlOptions(
                         options.lockWait(),
                         limit,
                         options.maxNested(),
@@ -127,7 +126,7 @@ public final class SqlFixture implements AutoCloseable {
     }
 
     /** The same database over another datasource. */
-    public SqlDatabase database(DataSource source, Options options) {
+    public SqlDatabase database(DataSource source, SqlOptions options) {
         return new SqlDatabase(
                 source, server.newTransaction(), server.registry(), dialect(), fitted(options), tries -> {});
     }

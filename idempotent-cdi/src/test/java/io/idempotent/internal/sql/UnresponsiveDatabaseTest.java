@@ -20,7 +20,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
 import io.agroal.api.AgroalDataSource;
-import io.idempotent.internal.sql.SqlDatabase.Options;
 import io.idempotent.internal.sql.admin.SqlAdmin;
 import io.idempotent.internal.sql.statement.Parameters;
 import io.idempotent.internal.sql.statement.Sql;
@@ -46,8 +45,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 @Tag("databases")
 class UnresponsiveDatabaseTest extends Samples {
     /** Two seconds for a statement, four for the network. */
-    private static final Options SHORT =
-            new Options(Duration.ofMillis(300), Duration.ofSeconds(2), 8, Duration.ofSeconds(1));
+    private static final SqlOptions SHORT =
+            new SqlOptions(Duration.ofMillis(300), Duration.ofSeconds(2), 8, Duration.ofSeconds(1));
 
     /** Runs steps at the same time, so that the test waits for one timeout only. */
     private static void allReturn(List<JtaServer.Action> steps) throws Exception {

@@ -13,6 +13,7 @@ import java.util.function.Function;
 import io.idempotent.internal.settings.SchemaMode;
 import io.idempotent.internal.sql.Dialect;
 import io.idempotent.internal.sql.SqlDatabase;
+import io.idempotent.internal.sql.SqlOptions;
 import io.idempotent.internal.sql.admin.SqlAdmin;
 import io.idempotent.internal.sql.schema.HomeSchema;
 import io.idempotent.internal.sql.schema.SqlBackend;
@@ -48,7 +49,7 @@ final class CheckRun {
         LocalTransactions transactions = new LocalTransactions(pool);
         tables = new ScratchTables(pool, dialect, names);
         database = SqlDatabase.open(
-                transactions.dataSource(), transactions, transactions, SqlDatabase.Options.nesting(8), any -> dialect);
+                transactions.dataSource(), transactions, transactions, SqlOptions.nesting(8), any -> dialect);
         database.useTables(names);
         calls = new Calls(database, transactions);
     }

@@ -13,6 +13,7 @@ import jakarta.transaction.TransactionManager;
 import com.arjuna.ats.internal.jta.transaction.arjunacore.TransactionSynchronizationRegistryImple;
 import io.idempotent.internal.settings.SchemaMode;
 import io.idempotent.internal.sql.SqlDatabase;
+import io.idempotent.internal.sql.SqlOptions;
 import io.idempotent.internal.sql.SqlStore;
 import io.idempotent.internal.sql.dialect.Dialects;
 import io.idempotent.internal.sql.schema.Schema;
@@ -20,8 +21,8 @@ import io.idempotent.internal.tx.ContainerTransactions;
 
 /** A {@link SqlStore} without a container, for what an application cannot call. */
 final class BareSqlStore {
-    private static final SqlDatabase.Options OPTIONS =
-            new SqlDatabase.Options(Duration.ofSeconds(1), Duration.ofSeconds(5), 8, Duration.ofSeconds(1));
+    private static final SqlOptions OPTIONS =
+            new SqlOptions(Duration.ofSeconds(1), Duration.ofSeconds(5), 8, Duration.ofSeconds(1));
 
     private BareSqlStore() {}
 

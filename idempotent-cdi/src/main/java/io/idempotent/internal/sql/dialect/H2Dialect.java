@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 import io.idempotent.internal.sql.Session;
-import io.idempotent.internal.sql.SqlDatabase.Options;
+import io.idempotent.internal.sql.SqlOptions;
 import io.idempotent.internal.sql.Undo;
 import io.idempotent.internal.sql.statement.NamedSql;
 import io.idempotent.internal.sql.statement.Sql;
@@ -45,7 +45,7 @@ final class H2Dialect extends StandardDialect {
 
     /** Returns H2's placeholders. Rows are limited with FETCH FIRST, because some compatibility modes reject LIMIT. */
     @Override
-    public Map<String, String> expressions(Options options) {
+    public Map<String, String> expressions(SqlOptions options) {
         return Map.of("now", NOW, "present", NOW, "limit", "FETCH FIRST :limit ROWS ONLY");
     }
 
@@ -55,7 +55,7 @@ final class H2Dialect extends StandardDialect {
      * existing timeout is left alone if it is up to twice as long as the wanted one, as H2's default is.
      */
     @Override
-    public Undo setTimeouts(Connection connection, Options options) throws SQLException {
+    public Undo setTimeouts(Connection connection, SqlOptions options) throws SQLException {
         return lockTimeout(connection, options.lockWait().toMillis());
     }
 

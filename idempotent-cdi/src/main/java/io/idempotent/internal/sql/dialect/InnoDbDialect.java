@@ -24,8 +24,7 @@ import io.idempotent.internal.sql.Dialect;
 import io.idempotent.internal.sql.Row;
 import io.idempotent.internal.sql.Row.State;
 import io.idempotent.internal.sql.Session;
-import io.idempotent.internal.sql.SqlDatabase;
-import io.idempotent.internal.sql.SqlDatabase.Options;
+import io.idempotent.internal.sql.SqlOptions;
 import io.idempotent.internal.sql.Undo;
 import io.idempotent.internal.sql.statement.Parameters;
 import io.idempotent.internal.sql.statement.Sql;
@@ -135,7 +134,7 @@ abstract class InnoDbDialect extends StandardDialect {
     }
 
     @Override
-    public Map<String, String> expressions(Options options) {
+    public Map<String, String> expressions(SqlOptions options) {
         return Map.of("now", NOW, "present", NOW, "limit", "LIMIT :limit", "claim_times", CLAIM_TIMES);
     }
 
@@ -161,12 +160,12 @@ abstract class InnoDbDialect extends StandardDialect {
      * freezes in that short interval, only the server's own idle timeout ends the transaction.
      */
     @Override
-    public Undo setTimeouts(Connection connection, Options options) throws SQLException {
+    public Undo setTimeouts(Connection connection, SqlOptions options) throws SQLException {
         long idleSeconds = options.idleTransactionTimeout().toSeconds();
         return set(connection, Map.of("innodb_lock_wait_timeout", lockSeconds(options), idleTimeout, idleSeconds));
     }
 
-    static long lockSeconds(Options options) {
+    static long lockSeconds(SqlOptions options) {
         return Math.max(1, options.lockWait().toSeconds());
     }
 
@@ -198,8 +197,8 @@ abstract class InnoDbDialect extends StandardDialect {
 
     /** Runs the statement in auto-commit mode, because a transaction would take three more round trips. */
     @Override
-    public <T> T writeApart(SqlDatabase database, Session.SqlFunction<Session, T> work) throws Exception {
-        return database.inAutoCommit(work);
+    public <T> T writeApart(Session.Runner runner, Session.SqlFunction<Session, T> work) throws Exception {
+        return runner.inAutoCommit(work);
     }
 
     /**

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 import io.idempotent.internal.sql.Session;
-import io.idempotent.internal.sql.SqlDatabase.Options;
+import io.idempotent.internal.sql.SqlOptions;
 import io.idempotent.internal.sql.Undo;
 import io.idempotent.internal.sql.statement.Sql;
 import io.idempotent.internal.sql.statement.Sql.Locks;
@@ -40,7 +40,7 @@ final class MariaDbDialect extends InnoDbDialect {
     }
 
     @Override
-    public Map<String, String> expressions(Options options) {
+    public Map<String, String> expressions(SqlOptions options) {
         Map<String, String> expressions = new HashMap<>(super.expressions(options));
         expressions.put("lock_seconds", String.valueOf(lockSeconds(options)));
         expressions.put("statement_seconds", String.valueOf(options.statementSeconds()));

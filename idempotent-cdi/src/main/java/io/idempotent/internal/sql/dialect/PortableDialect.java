@@ -27,7 +27,7 @@ import io.idempotent.internal.sql.Claim;
 import io.idempotent.internal.sql.Row;
 import io.idempotent.internal.sql.Row.State;
 import io.idempotent.internal.sql.Session;
-import io.idempotent.internal.sql.SqlDatabase.Options;
+import io.idempotent.internal.sql.SqlOptions;
 import io.idempotent.internal.sql.Undo;
 import io.idempotent.internal.sql.statement.NamedSql;
 import io.idempotent.internal.sql.statement.Parameters;
@@ -91,7 +91,7 @@ final class PortableDialect extends StandardDialect {
     // Statements
 
     @Override
-    public Map<String, String> expressions(Options options) {
+    public Map<String, String> expressions(SqlOptions options) {
         return PortableStatements.expressions(vendor.syntax());
     }
 
@@ -151,7 +151,7 @@ final class PortableDialect extends StandardDialect {
      * must also end waits for locks. Statements that are slow only when they wait for a lock then get the shorter
      * {@code lockWait} as their timeout.
      */
-    private int seconds(String text, Options options) {
+    private int seconds(String text, SqlOptions options) {
         return vendor.lockWait() instanceof LockWait.Cancellation
                         && !MAY_BE_SLOW.matcher(text).lookingAt()
                 ? Math.toIntExact(Math.max(1, options.lockWait().toSeconds()))
@@ -186,7 +186,7 @@ final class PortableDialect extends StandardDialect {
     // Timeouts
 
     @Override
-    public Undo setTimeouts(Connection connection, Options options) throws SQLException {
+    public Undo setTimeouts(Connection connection, SqlOptions options) throws SQLException {
         return vendor.lockWait().limit(connection, options.lockWait());
     }
 

@@ -22,8 +22,7 @@ import io.idempotent.internal.sql.Insertion;
 import io.idempotent.internal.sql.RetentionMargin;
 import io.idempotent.internal.sql.Row;
 import io.idempotent.internal.sql.Session;
-import io.idempotent.internal.sql.SqlDatabase;
-import io.idempotent.internal.sql.SqlDatabase.Options;
+import io.idempotent.internal.sql.SqlOptions;
 import io.idempotent.internal.sql.Undo;
 import io.idempotent.internal.sql.statement.NamedSql;
 import io.idempotent.internal.sql.statement.Parameters;
@@ -71,7 +70,7 @@ final class PostgresDialect extends StandardDialect {
      * timeout for the transaction, before the statement looks for rows.
      */
     @Override
-    public Map<String, String> expressions(Options options) {
+    public Map<String, String> expressions(SqlOptions options) {
         String timeouts =
                 "(SELECT set_config('lock_timeout', '" + options.lockWait().toMillis()
                         + "', TRUE) || set_config('idle_in_transaction_session_timeout', '"
@@ -176,7 +175,7 @@ final class PostgresDialect extends StandardDialect {
 
     /** Sets the lock timeout and the idle timeout. Both end with the transaction, so nothing has to be restored. */
     @Override
-    public Undo setTimeouts(Connection connection, Options options) throws SQLException {
+    public Undo setTimeouts(Connection connection, SqlOptions options) throws SQLException {
         execute(
                 connection,
                 "SET LOCAL lock_timeout = " + options.lockWait().toMillis()
@@ -222,8 +221,8 @@ final class PostgresDialect extends StandardDialect {
      * transaction.
      */
     @Override
-    public <T> T writeApart(SqlDatabase database, Session.SqlFunction<Session, T> work) throws Exception {
-        return database.inAutoCommit(work);
+    public <T> T writeApart(Session.Runner runner, Session.SqlFunction<Session, T> work) throws Exception {
+        return runner.inAutoCommit(work);
     }
 
     /**

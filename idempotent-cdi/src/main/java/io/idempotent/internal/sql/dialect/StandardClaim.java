@@ -9,6 +9,7 @@ import java.util.Optional;
 import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.settings.Warnings;
+import io.idempotent.internal.sql.Backoff;
 import io.idempotent.internal.sql.Claim;
 import io.idempotent.internal.sql.Dialect;
 import io.idempotent.internal.sql.Dialect.Fault;
@@ -16,7 +17,6 @@ import io.idempotent.internal.sql.GapLockException;
 import io.idempotent.internal.sql.Row;
 import io.idempotent.internal.sql.Row.State;
 import io.idempotent.internal.sql.Session;
-import io.idempotent.internal.sql.SqlDatabase;
 import io.idempotent.internal.sql.statement.Parameters;
 import io.idempotent.internal.sql.statement.SqlStatement;
 import io.idempotent.internal.store.StaleSnapshotException;
@@ -121,7 +121,7 @@ class StandardClaim {
             } else {
                 // The old row could not be deleted, possibly because the purge has locked or removed it. Wait briefly
                 // and try again. If a call holds the key instead, the next insert shows that.
-                SqlDatabase.pause(round);
+                Backoff.pause(round);
                 if (round == ROUNDS - 1) {
                     reportIfLeaseExpired(row.get());
                 }
@@ -156,7 +156,7 @@ class StandardClaim {
     Insert insert() throws SQLException {
         Insert insert = insertOnce();
         for (int tries = 0; insert == Insert.LOCKED && tries < RETRIES; tries++) {
-            SqlDatabase.pause(tries);
+            Backoff.pause(tries);
             insert = insertOnce();
         }
         return insert;

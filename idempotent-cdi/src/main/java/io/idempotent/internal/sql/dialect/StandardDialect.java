@@ -22,7 +22,7 @@ import io.idempotent.internal.sql.Dialect;
 import io.idempotent.internal.sql.Insertion;
 import io.idempotent.internal.sql.Session;
 import io.idempotent.internal.sql.Session.SqlFunction;
-import io.idempotent.internal.sql.SqlDatabase.Options;
+import io.idempotent.internal.sql.SqlOptions;
 import io.idempotent.internal.sql.Undo;
 import io.idempotent.internal.sql.admin.AdminStatement;
 import io.idempotent.internal.sql.statement.NamedSql;
@@ -60,10 +60,10 @@ abstract class StandardDialect implements Dialect {
     abstract OldestVersion oldestVersion();
 
     /** Returns the placeholders that this dialect adds or replaces, with their SQL text. */
-    abstract Map<String, String> expressions(Options options);
+    abstract Map<String, String> expressions(SqlOptions options);
 
     @Override
-    public final Map<String, String> placeholders(Options options) {
+    public final Map<String, String> placeholders(SqlOptions options) {
         Map<String, String> all = new HashMap<>(SqlStatement.FRAGMENTS);
         all.putAll(AdminStatement.FRAGMENTS);
         all.putAll(expressions(options));

@@ -30,6 +30,7 @@ import io.idempotent.internal.sql.Route;
 import io.idempotent.internal.sql.Row;
 import io.idempotent.internal.sql.Session;
 import io.idempotent.internal.sql.SqlDatabase;
+import io.idempotent.internal.sql.SqlOptions;
 import io.idempotent.internal.sql.SqlStore;
 import io.idempotent.internal.sql.admin.AdminStatement;
 import io.idempotent.internal.sql.statement.Parameters;
@@ -134,7 +135,7 @@ public final class SqlBackend {
         }
         Callable<Optional<SqlStore>> opening = () -> {
             SqlDatabase database = SqlDatabase.open(
-                    source.get(), transactions.get(), registry.get(), SqlDatabase.Options.of(settings), dialects);
+                    source.get(), transactions.get(), registry.get(), SqlOptions.of(settings), dialects);
             database.useTables(TableNames.with(settings.tablePrefix()));
             database.knownAs(name);
             List<String> found = checks.apply(database);

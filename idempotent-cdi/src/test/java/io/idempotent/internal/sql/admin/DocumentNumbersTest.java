@@ -16,6 +16,7 @@ import io.agroal.api.AgroalDataSource;
 import io.idempotent.DocumentNumbers;
 import io.idempotent.IdempotencyException;
 import io.idempotent.Refusal;
+import io.idempotent.internal.sql.Backoff;
 import io.idempotent.internal.sql.OnDatabase;
 import io.idempotent.internal.sql.SqlDatabase;
 import io.idempotent.internal.sql.SqlFixture;
@@ -52,7 +53,7 @@ class DocumentNumbersTest extends OnDatabase {
                         server().registry(),
                         fixture.dialect(),
                         SqlFixture.LONG_TIMEOUTS,
-                        SqlDatabase::pause),
+                        Backoff::pause),
                 tenant::get,
                 block);
     }

@@ -8,7 +8,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 
-import io.idempotent.internal.sql.SqlDatabase;
+import io.idempotent.internal.sql.SqlOptions;
 import io.idempotent.internal.sql.Undo;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,7 +24,7 @@ class H2DialectTest {
         try (Connection connection = DriverManager.getConnection("jdbc:h2:mem:" + setting)) {
             long before = lockTimeout(connection);
 
-            Undo undo = new H2Dialect().setTimeouts(connection, SqlDatabase.Options.nesting(1));
+            Undo undo = new H2Dialect().setTimeouts(connection, SqlOptions.nesting(1));
 
             assertThat(lockTimeout(connection)).isEqualTo(meanwhile);
             undo.close();

@@ -15,8 +15,8 @@ import java.util.List;
 
 import io.idempotent.internal.settings.DatasourceName;
 import io.idempotent.internal.sql.SqlDatabase;
-import io.idempotent.internal.sql.SqlDatabase.Options;
 import io.idempotent.internal.sql.SqlFixture;
+import io.idempotent.internal.sql.SqlOptions;
 import io.idempotent.internal.sql.Undo;
 import io.idempotent.testing.Eventually;
 import io.idempotent.testing.LogBook;
@@ -44,7 +44,7 @@ class LockWaitTest {
         Duration wait = Duration.ofMillis(millis);
 
         Undo undo =
-                Dialects.of(product).setTimeouts(waitingForEver(Connection.class), new Options(wait, wait, 1, wait));
+                Dialects.of(product).setTimeouts(waitingForEver(Connection.class), new SqlOptions(wait, wait, 1, wait));
         assertThat(sent).containsExactly(set);
         undo.close();
 
@@ -53,7 +53,7 @@ class LockWaitTest {
 
     @Test
     void connectionWhoseTimeoutCannotBeRestored_isAborted() throws SQLException {
-        Undo undo = Dialects.of("DB2/NT64").setTimeouts(waitingForEver(Connection.class), Options.nesting(1));
+        Undo undo = Dialects.of("DB2/NT64").setTimeouts(waitingForEver(Connection.class), SqlOptions.nesting(1));
         rejectsSql = true;
 
         assertThatThrownBy(undo::close).hasMessageContaining("rollback");

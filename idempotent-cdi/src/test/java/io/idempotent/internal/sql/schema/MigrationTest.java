@@ -25,6 +25,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import io.idempotent.Recovery;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.settings.SchemaMode;
+import io.idempotent.internal.sql.Backoff;
 import io.idempotent.internal.sql.Dialect;
 import io.idempotent.internal.sql.Migration;
 import io.idempotent.internal.sql.OnDatabase;
@@ -241,7 +242,7 @@ class MigrationTest extends OnDatabase {
                 server().registry(),
                 restoring,
                 SqlFixture.LONG_TIMEOUTS,
-                SqlDatabase::pause);
+                Backoff::pause);
         server().execute("ALTER TABLE idempotency_reservation RENAME TO altered");
 
         assertThat(new Schema(node, MAX_RESULT, warnings::add).apply(SchemaMode.CREATE))
