@@ -19,6 +19,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 
@@ -30,6 +31,7 @@ import io.idempotent.internal.settings.DatasourceName;
 import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.settings.Warnings;
+import io.idempotent.internal.sql.DatabaseFeatures.Feature;
 import io.idempotent.internal.sql.Dialect.Fault;
 import io.idempotent.internal.sql.Session.SqlFunction;
 import io.idempotent.internal.sql.statement.TableNames;
@@ -67,13 +69,7 @@ public final class SqlDatabase implements Session.Runner {
     private volatile DatasourceName datasource = DatasourceName.DEFAULT;
     private volatile Route route = Route.DIRECT;
     private volatile Set<String> methods = Set.of();
-    private volatile boolean rejectsAutoCommit;
-    private volatile boolean detectsAborts;
-    private volatile boolean expectsXaBranches;
-    private volatile boolean mayReadTransactionIds;
-    private volatile TextEncoding encoding = TextEncoding.UNICODE;
-    private volatile TextEncoding encodingOfTables = TextEncoding.UNICODE;
-    private volatile Optional<PayaraPool> payaraPool = Optional.empty();
+    private volatile DatabaseFeatures features = DatabaseFeatures.UNKNOWN;
 
     public SqlDatabase(
             DataSource source,
@@ -277,7 +273,7 @@ public final class SqlDatabase implements Session.Runner {
 
     private <T> T onConnectionOfCallers(
             SqlFunction<Session, T> work, Function<String, IllegalStateException> ifNotEnlisted) throws SQLException {
-        Optional<Connection> enlisted = payaraPool.flatMap(this::enlisted);
+        Optional<Connection> enlisted = features.payaraPool().flatMap(this::enlisted);
         if (enlisted.isPresent()) {
             return inCallersTransaction(enlisted.get(), work, ifNotEnlisted);
         }
@@ -306,7 +302,7 @@ public final class SqlDatabase implements Session.Runner {
             if (registry.getTransactionStatus() != Status.STATUS_ACTIVE) {
                 throw new IllegalStateException("This thread is in no transaction that can still commit");
             }
-            if (rejectsAutoCommit && session.isAutoCommit()) {
+            if (has(Feature.RELIABLE_AUTO_COMMIT_FLAG) && session.isAutoCommit()) {
                 throw ifNotEnlisted.apply(datasource.place() + NOT_ENLISTED);
             }
             try {
@@ -331,91 +327,17 @@ public final class SqlDatabase implements Session.Runner {
         return new IllegalStateException(mistake);
     }
 
-    /**
-     * Checks at startup whether the server exposes the connection that a transaction already has. If it does, work in
-     * the caller's transaction reuses that connection from now on; otherwise a warning is logged.
-     */
-    public void findPayaraPool() {
-        try {
-            payaraPool = callInNewTransaction(() ->
-                    inCallersTransaction(session -> PayaraPool.of(registry.getTransactionKey())
-                            .filter(pool -> enlisted(pool).isPresent())));
-        } catch (Exception other) {
-            Warnings.log(
-                    new Problem(
-                            Message.CONNECTION_NOT_EXPOSED,
-                            datasource.place(),
-                            "The server does not expose the connection of a transaction. With JPA an idempotent call may need a second one: make the"
-                                    + " pool larger than the number of threads that use it, or use XA."),
-                    RedactedSqlError.redact(other));
-        }
+    /** Applies a finding of a startup check to all later work. */
+    public synchronized void updateFeatures(UnaryOperator<DatabaseFeatures> finding) {
+        features = finding.apply(features);
     }
 
-    /**
-     * Enables {@link #watchForAbort} at startup, if SQL errors abort transactions on this database. Logs a warning if
-     * the driver does not expose the transaction state.
-     */
-    public void findAborts() {
-        try {
-            detectsAborts = callInNewTransaction(
-                    () -> inCallersTransaction(session -> dialect.watchForAbort(session.connection())
-                            .filter(isAborted -> !isAborted.getAsBoolean())
-                            .isPresent()));
-        } catch (Exception other) {
-            Warnings.log(
-                    new Problem(
-                            Message.ABORTS_NOT_REPORTED,
-                            datasource.place(),
-                            "The driver does not report whether an error has aborted a transaction, whose commit then rolls"
-                                    + " back silently. Call setRollbackOnly wherever the application catches an"
-                                    + " SQLException."),
-                    RedactedSqlError.redact(other));
-        }
-    }
-
-    /**
-     * Tests at startup whether the pool's transactions are XA branches ({@link Dialect#isInXaBranch}). The result is
-     * only a hint, which saves other pools the check: each claim that relies on a branch checks its own connection.
-     *
-     * <p>The hint stays off at READ UNCOMMITTED, where a duplicate would see the success that such a claim inserts.
-     */
-    public void findXaBranches() {
-        try {
-            expectsXaBranches = callInNewTransaction(() -> inCallersTransaction(session -> dialect.isInXaBranch(
-                            session.connection())
-                    && session.connection().getTransactionIsolation() != Connection.TRANSACTION_READ_UNCOMMITTED));
-        } catch (Exception failure) {
-            RedactedSqlError.log(System.Logger.Level.DEBUG, "The database does not show XA branches", failure);
-        }
-    }
-
-    boolean expectsXaBranches() {
-        return expectsXaBranches;
-    }
-
-    /**
-     * Tests at startup whether the id of a transaction can be read. The database user may lack the privilege for the
-     * dialect's query.
-     */
-    public void findTransactionIds() {
-        try {
-            read(dialect::transactionId);
-            mayReadTransactionIds = true;
-        } catch (Exception denied) {
-            RedactedSqlError.log(System.Logger.Level.DEBUG, "The database does not identify transactions", denied);
-        }
-    }
-
-    boolean mayReadTransactionIds() {
-        return mayReadTransactionIds;
+    boolean has(Feature feature) {
+        return features.found().contains(feature);
     }
 
     boolean hasFixedRoute() {
         return route.isFixed();
-    }
-
-    boolean detectsAborts() {
-        return detectsAborts;
     }
 
     /**
@@ -423,20 +345,10 @@ public final class SqlDatabase implements Session.Runner {
      * transactions on this database, or if its driver does not report that.
      */
     Optional<AbortWatch> watchForAbort(Connection connection) throws SQLException {
-        return detectsAborts
+        return has(Feature.REPORTED_ABORTS)
                 ? Optional.of(new AbortWatch(
                         dialect.watchForAbort(connection).orElseThrow(), registry, this::loggedException))
                 : Optional.empty();
-    }
-
-    /**
-     * From now on, makes work in the caller's transaction fail if its connection is in auto-commit mode, because such a
-     * connection is outside the transaction. That conclusion does not hold for every pool: some report auto-commit even
-     * for a connection inside a transaction. So startup calls this method only after it has checked that the pool does
-     * not do that.
-     */
-    public void rejectAutoCommit() {
-        rejectsAutoCommit = true;
     }
 
     private Connection connectionOfCallers() {
@@ -519,26 +431,13 @@ public final class SqlDatabase implements Session.Runner {
         return methods.contains(operation);
     }
 
-    /** Reads the character set of the tables, so that strings are encoded to fit it from now on. */
-    public void findEncoding() throws Exception {
-        encodingOfTables = read(dialect::encoding);
-        encoding = encodingOfTables;
-    }
-
-    /**
-     * Escapes all non-ASCII characters from now on. This is needed if the connections corrupt characters that the
-     * tables could store.
-     */
-    public void escapeNonAscii() {
-        encoding = encodingOfTables.asciiOnly();
-    }
-
     /**
      * Returns every form in which an operation's name may be stored in a row. There can be several, because earlier
      * releases, and nodes with differently configured connections, escape different characters.
      */
     public List<String> spellings(String operation) {
-        return Stream.of(encodingOfTables, encodingOfTables.asciiOnly())
+        return Stream.of(
+                        features.encodingOfTables(), features.encodingOfTables().asciiOnly())
                 .map(each -> each.encode(Row.text(operation, Row.OPERATION_LENGTH)))
                 .distinct()
                 .toList();
@@ -592,7 +491,7 @@ public final class SqlDatabase implements Session.Runner {
     }
 
     public TextEncoding encoding() {
-        return encoding;
+        return features.encoding();
     }
 
     public Statements statements() {
@@ -603,7 +502,7 @@ public final class SqlDatabase implements Session.Runner {
         return options;
     }
 
-    TransactionSynchronizationRegistry registry() {
+    public TransactionSynchronizationRegistry registry() {
         return registry;
     }
 

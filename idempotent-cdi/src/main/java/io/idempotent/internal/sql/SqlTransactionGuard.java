@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 
+import io.idempotent.internal.sql.DatabaseFeatures.Feature;
 import io.idempotent.internal.sql.Session.SqlFunction;
 import io.idempotent.internal.sql.statement.Parameters;
 import io.idempotent.internal.sql.statement.SqlStatement;
@@ -42,12 +43,12 @@ record SqlTransactionGuard(SqlDatabase database) implements TransactionGuard {
 
     @Override
     public boolean mayRestart() {
-        return !database.detectsAborts();
+        return !database.has(Feature.REPORTED_ABORTS);
     }
 
     @Override
     public boolean expectsXaBranches() {
-        return database.expectsXaBranches();
+        return database.has(Feature.XA_BRANCHES);
     }
 
     @Override
@@ -152,7 +153,7 @@ record SqlTransactionGuard(SqlDatabase database) implements TransactionGuard {
 
     @Override
     public Optional<String> transactionId() {
-        return database.mayReadTransactionIds()
+        return database.has(Feature.TRANSACTION_IDS)
                 ? askAtCommit(database.dialect()::transactionId).flatMap(id -> id)
                 : Optional.empty();
     }

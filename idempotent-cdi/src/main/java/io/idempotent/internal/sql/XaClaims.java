@@ -9,6 +9,7 @@ import java.util.Optional;
 
 import jakarta.transaction.Status;
 
+import io.idempotent.internal.sql.DatabaseFeatures.Feature;
 import io.idempotent.internal.store.ProvisionalClaim;
 import io.idempotent.spi.Completion;
 import io.idempotent.spi.Hold;
@@ -34,7 +35,7 @@ final class XaClaims {
      * @param claims claims that all presume the same outcome
      */
     static List<Claim> checked(SqlDatabase database, Session session, List<Claim> claims) throws SQLException {
-        if (!database.expectsXaBranches() || claims.stream().noneMatch(XaClaims::presumesSuccess)) {
+        if (!database.has(Feature.XA_BRANCHES) || claims.stream().noneMatch(XaClaims::presumesSuccess)) {
             return claims;
         }
         return database.dialect().isInXaBranch(session.connection())
@@ -58,7 +59,7 @@ final class XaClaims {
 
     /** Returns the attempt's row if the calling thread's transaction inserted it in an XA branch, and is active. */
     static Optional<ClaimedRow> rowOf(SqlDatabase database, Hold hold) {
-        return database.expectsXaBranches()
+        return database.has(Feature.XA_BRANCHES)
                         && database.registry().getTransactionStatus() == Status.STATUS_ACTIVE
                         && database.registry().getResource(hold.owner()) instanceof ClaimedRow row
                         && row.isInXaBranch()

@@ -15,6 +15,7 @@ import io.idempotent.DocumentNumbers;
 import io.idempotent.Recovery;
 import io.idempotent.internal.settings.SchemaMode;
 import io.idempotent.internal.sql.admin.SqlAdmin;
+import io.idempotent.internal.sql.schema.FeatureProbes;
 import io.idempotent.internal.sql.schema.HomeSchema;
 import io.idempotent.internal.sql.schema.Schema;
 import io.idempotent.internal.sql.schema.SqlBackend;
@@ -67,7 +68,7 @@ class PortableDialectTest extends OnDatabase {
     @Test
     void token_expiresByUtc_andItsRecordOutlivesIt() throws Exception {
         SqlDatabase tables = fixture.database(SqlFixture.LONG_TIMEOUTS);
-        tables.findEncoding(); // the key's text is empty
+        new FeatureProbes(tables).findEncoding(); // the key's text is empty
         SqlStore store = new SqlStore(tables);
         Instant soon = Instant.now().plus(Duration.ofMinutes(10));
         Digest digest = anyDigest();

@@ -60,7 +60,7 @@ class TextEncodingTest extends Samples {
     void recentOperation_isListedOnceUnderItsOwnName_howeverItIsStored() throws Exception {
         try (SqlFixture fixture = SqlFixture.start()) {
             SqlDatabase escaping = fixture.started(fixture.server().dataSource());
-            escaping.escapeNonAscii();
+            escaping.updateFeatures(DatabaseFeatures::escapingNonAscii);
             escaping.markAsMethods(Set.of(POLISH));
             SqlStore plain = new SqlStore(fixture.started(fixture.server().dataSource()));
             Reservation.Origin origin = new Reservation.Origin(Optional.empty(), POLISH, "key");

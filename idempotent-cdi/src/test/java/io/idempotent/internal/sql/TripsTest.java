@@ -18,6 +18,7 @@ import io.idempotent.Durability;
 import io.idempotent.Idempotency;
 import io.idempotent.IdempotentOperation;
 import io.idempotent.KeyedCall;
+import io.idempotent.internal.sql.schema.FeatureProbes;
 import io.idempotent.internal.store.KeyHint;
 import io.idempotent.internal.tx.ContainerTransactions;
 import io.idempotent.spi.Acquisition;
@@ -88,7 +89,7 @@ class TripsTest extends Samples {
                 AgroalDataSource pool = JtaServer.isolatedPool(proxy.url(), 1, TransactionIsolation.UNDEFINED)) {
             JtaServer server = fixture.server();
             SqlDatabase counted = fixture.database(pool, SqlFixture.reserving(SqlFixture.LONG_TIMEOUTS, inAutoCommit));
-            counted.findAborts();
+            new FeatureProbes(counted).findAborts();
             SqlStore store = new SqlStore(counted);
             Map<String, Integer> found = new TreeMap<>();
             for (int i = 0; i < WARM; i++) {

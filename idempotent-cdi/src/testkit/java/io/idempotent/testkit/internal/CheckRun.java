@@ -15,6 +15,7 @@ import io.idempotent.internal.sql.Dialect;
 import io.idempotent.internal.sql.SqlDatabase;
 import io.idempotent.internal.sql.SqlOptions;
 import io.idempotent.internal.sql.admin.SqlAdmin;
+import io.idempotent.internal.sql.schema.FeatureProbes;
 import io.idempotent.internal.sql.schema.HomeSchema;
 import io.idempotent.internal.sql.schema.SqlBackend;
 import io.idempotent.internal.sql.schema.StatementCheck;
@@ -80,7 +81,7 @@ final class CheckRun {
         List<String> problems = SqlBackend.problems(
                 database, SchemaMode.CREATE, MAX_RESULT, warning -> report.warn("startup", warning.toString()));
         require(problems.isEmpty(), String.join(" ", problems));
-        database.findAborts();
+        new FeatureProbes(database).findAborts();
         SqlAdmin.of(calls.node()).identity();
         return "the tables are created, and an application would start";
     }

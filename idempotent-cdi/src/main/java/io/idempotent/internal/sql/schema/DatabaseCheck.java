@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
 
 import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
+import io.idempotent.internal.sql.DatabaseFeatures;
 import io.idempotent.internal.sql.Dialect;
 import io.idempotent.internal.sql.Dialect.Fault;
 import io.idempotent.internal.sql.RedactedSqlError;
@@ -112,7 +113,7 @@ final class DatabaseCheck {
         try {
             return Probe.retrying(database, () -> {
                 if (!EncodingProbe.comesBackUnchanged(database)) {
-                    database.escapeNonAscii();
+                    database.updateFeatures(DatabaseFeatures::escapingNonAscii);
                 }
                 Optional<String> problem = ReservationProbe.problem(database);
                 if (problem.isEmpty() && database.read(this::runsStatements)) {

@@ -24,6 +24,7 @@ import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.settings.SchemaMode;
 import io.idempotent.internal.settings.ServerLookup;
 import io.idempotent.internal.settings.Settings;
+import io.idempotent.internal.sql.DatabaseFeatures.Feature;
 import io.idempotent.internal.sql.Dialect;
 import io.idempotent.internal.sql.DryRun;
 import io.idempotent.internal.sql.Route;
@@ -189,15 +190,16 @@ public final class SqlBackend {
         int overhead = OutcomeCipher.overhead(settings.encryption());
         List<String> problems = problems(database, settings.schema(), settings.maxResult(), overhead, warnings);
         if (problems.isEmpty()) {
+            FeatureProbes probes = new FeatureProbes(database);
             // This must come after the checks above, which test the connections that the pool hands out. After
             // findPayaraPool(), the library reuses the transaction's connection, so those checks would not reach the
             // pool.
             if (PayaraPool.isBehind(database.source())) {
-                database.findPayaraPool();
+                probes.findPayaraPool();
             }
-            database.findAborts();
-            database.findXaBranches();
-            database.findTransactionIds();
+            probes.findAborts();
+            probes.findXaBranches();
+            probes.findTransactionIds();
             new OtherPrefixes(database).warnings().forEach(warnings);
         }
         return problems;
@@ -241,7 +243,7 @@ public final class SqlBackend {
     }
 
     private static Optional<String> probeEnlistment(SqlDatabase database) throws Exception {
-        database.findEncoding();
+        new FeatureProbes(database).findEncoding();
         if (survivesRollback(database)) {
             return Optional.of("The datasource takes no part in the server's transactions: what was rolled back is"
                     + " still there. Use a datasource that the transaction manager controls (jta=true, XA or"
@@ -254,7 +256,7 @@ public final class SqlBackend {
                             + " the same connection again (not shareable=false, no routing between servers).");
         }
         if (!reportsAutoCommit(database)) {
-            database.rejectAutoCommit();
+            database.updateFeatures(known -> known.with(Feature.RELIABLE_AUTO_COMMIT_FLAG));
         }
         return survivesCommit(database)
                 ? Optional.empty()
