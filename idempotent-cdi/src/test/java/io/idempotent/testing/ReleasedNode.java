@@ -17,7 +17,7 @@ import org.eclipse.microprofile.config.spi.ConfigProviderResolver;
 import org.jboss.weld.environment.se.Weld;
 import org.jboss.weld.environment.se.WeldContainer;
 
-/** A node that runs the jar of release d084b77d in this process, on a database that a test brings. */
+/** A node that runs the jar of pre-release 2 in this process, on a database that a test brings. */
 public final class ReleasedNode implements AutoCloseable {
     private static final String JAR = "src-it/releases/d084b77d/idempotent-cdi.jar";
     private static final List<String> BEANS = List.of(

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** The sample and the documented examples of the release 41bac4d0 compile against today's jars, and run on Payara Micro. */
+/** The sample and the documented examples of pre-release 1 compile against today's jars, and run on Payara Micro. */
 @Tag("slow")
 class FirstReleaseIT {
     private static final Path RELEASE = Release.project().resolve("src-it/releases/41bac4d0");

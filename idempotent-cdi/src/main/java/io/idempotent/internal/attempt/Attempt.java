@@ -110,9 +110,11 @@ public final class Attempt {
     }
 
     /**
-     * Runs a task that reports the request's response. The task waits if the outcome of an asynchronous method has yet
-     * to be stored: that happens in the background after its caller's transaction has committed, and the response can
-     * come first.
+     * Runs a task that adds the HTTP response to the call's stored outcome. The task usually runs at once.
+     *
+     * <p>If an asynchronous method was called in a transaction, a background thread stores its outcome after the
+     * commit, and the response may be sent before that. This method then returns without blocking, and the task runs
+     * when the attempt has finished.
      */
     public void whenOutcomeIsStored(Runnable report) {
         AttemptState now = state;

@@ -164,7 +164,8 @@ public final class DefinitionCheck {
             rejectIf(
                     definition.isForRequests(),
                     Message.PERIOD_CONFLICT,
-                    "'period' cannot be combined with a key from the request, whose retries must never run; remove 'period'");
+                    "'period' cannot be combined with a key from the request, because a retry of that request would"
+                            + " run the method again once the period is over; remove 'period'");
             rejectIf(
                     definition.whenSucceeded() == WhenSucceeded.RUN_AGAIN,
                     Message.PERIOD_CONFLICT,

@@ -250,7 +250,8 @@ public final class JsonbResultCodec implements ResultCodec {
         @Nullable Object whole = whole(stored, ordered);
         @Nullable Object result = whole == null ? lenientReader().fromJson(stored, ordered) : whole;
         if (result == null) {
-            throw new IllegalArgumentException("The stored result is null, which was never written");
+            throw new IllegalArgumentException(
+                    "The stored JSON was read as null, but this codec stores only non-null results");
         }
         String again = text(result, type);
         if (!again.equals(stored)) {
@@ -358,8 +359,8 @@ public final class JsonbResultCodec implements ResultCodec {
                     && (mayShowMore || numbers.keySet().containsAll(now.present));
             if (!isPreserved) {
                 throw new UnusableValueException(
-                        "it would come back without something that was stored: it holds a subclass, or a final field without"
-                                + " a setter, or its type has changed since");
+                        "a replay would lose or change a stored property: the result holds a subclass, or a final field without"
+                                + " a setter, or its type has changed since it was stored");
             }
         }
 

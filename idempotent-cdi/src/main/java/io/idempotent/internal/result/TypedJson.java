@@ -327,6 +327,6 @@ final class TypedJson {
 
     private static UnusableValueException changed() {
         return new UnusableValueException(
-                "it would come back without something that was stored: its type has changed since");
+                "the stored JSON does not fit the result's type, which has changed since the result was stored");
     }
 }

@@ -242,9 +242,11 @@ public interface Dialect {
     boolean completeClaim(Session session, Hold hold, Parameters completion) throws SQLException;
 
     /**
-     * Begins a batch that writes the outcomes of all its items together, after the last item. Returns empty if each
-     * outcome needs its own statement on this database, because a rollback during the batch could not be detected
-     * otherwise.
+     * Returns a {@link Completer} that writes the outcomes of a batch's items together, after the last item. Call this
+     * method before the first item runs, because the completer must notice if the database rolls back in between.
+     *
+     * <p>Returns empty if the dialect cannot notice that. Each outcome is then written directly after its item, and
+     * that write reveals a rollback.
      */
     default Optional<Completer> deferCompletions(Session session) throws SQLException {
         return Optional.empty();

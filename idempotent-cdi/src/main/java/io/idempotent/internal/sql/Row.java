@@ -152,7 +152,9 @@ public record Row(
             return Optional.empty();
         }
         Optional<ChildKeyUse> noted = outcome.flatMap(ChildKeyUse::read);
-        // An attempt that is still in progress has crashed, and could not report which child keys it has used.
+        // If the row that is taken over still says "in progress", its attempt has lost its lease, for example in a
+        // crash.
+        // That attempt never recorded which child keys it sent, so it may have sent any of them with its payload.
         ChildKeyUse.Entry unreported =
                 new ChildKeyUse.Entry(OptionalLong.empty(), false, fingerprint, secondFingerprint);
         return state == State.IN_PROGRESS ? ChildKeyUse.appended(noted, Stream.of(unreported)) : noted;

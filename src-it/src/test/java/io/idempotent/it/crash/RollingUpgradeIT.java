@@ -191,7 +191,7 @@ class RollingUpgradeIT {
         Set<String> before = recordNames();
 
         shoppers.place(orders, first);
-        // A node of a220f44c evicts the marker that it finds.
+        // A node of pre-release 3 evicts the marker that it finds.
         Set<String> added = recordNames();
         shoppers.place(orders, second);
 

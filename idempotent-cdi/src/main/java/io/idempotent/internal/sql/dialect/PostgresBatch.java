@@ -73,9 +73,9 @@ final class PostgresBatch {
                                WHERE reservation_id = r.id AND owner = r.owner OFFSET 0) AS l ON TRUE""");
 
     /**
-     * Reads the existing rows of a batch's keys, to count the duplicates. A duplicate needs no advisory lock, so it
-     * does not count against the limit on those locks. At SERIALIZABLE, however, duplicates take advisory locks, too
-     * (see {@link PostgresClaim#isDuplicate}), so the query returns nothing at that level.
+     * Reads the rows of those keys of a batch that need no advisory lock, so that they are not counted against the
+     * {@link PostgresLockBudget}. Usually these are the keys that already have a row. At SERIALIZABLE every key needs a
+     * lock (see {@link PostgresClaim#isDuplicate}), so the query then returns no rows.
      */
     static final Sql READ_UNLESS_SERIALIZABLE =
             Sql.of(Locks.NONE, READ.template() + " WHERE current_setting('transaction_isolation') <> 'serializable'");

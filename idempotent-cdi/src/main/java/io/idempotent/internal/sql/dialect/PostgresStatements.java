@@ -20,8 +20,10 @@ final class PostgresStatements {
     static final String NOW = "CAST(FLOOR(date_part('epoch', now()) * 1000) AS BIGINT)";
 
     /**
-     * The current time, in epoch milliseconds. A new lease starts at this time, because the node counts the lease from
-     * the moment it has a connection, and the pool may have begun the transaction earlier.
+     * The time at which the database evaluates this expression, in epoch milliseconds. A new lease starts at this time,
+     * and not at {@link #NOW}, because the pool may have begun the transaction long before it hands out the connection.
+     * The node counts the lease from the moment it has the connection, so a lease that started at {@code NOW} could
+     * expire in the database while the node still relies on it.
      */
     static final String PRESENT = "CAST(FLOOR(date_part('epoch', clock_timestamp()) * 1000) AS BIGINT)";
 

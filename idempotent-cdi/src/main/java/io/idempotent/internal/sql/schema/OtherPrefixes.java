@@ -50,9 +50,9 @@ final class OtherPrefixes {
             if (others.isEmpty()) {
                 return List.of();
             }
-            Set<String> ownUses = database.read(session -> uses(session, own));
+            Set<String> ownNames = database.read(session -> namesInUse(session, own));
             return others.stream()
-                    .flatMap(other -> evidence(other, ownUses).map(text -> warning(other, text)).stream())
+                    .flatMap(other -> evidence(other, ownNames).map(text -> warning(other, text)).stream())
                     .toList();
         } catch (Exception failure) {
             return List.of(new Problem(
@@ -94,28 +94,31 @@ final class OtherPrefixes {
     }
 
     /** Returns why the other tables may have this application's records, or empty if nothing suggests that. */
-    private Optional<String> evidence(TableNames other, Set<String> ownUses) {
-        Set<String> otherUses;
+    private Optional<String> evidence(TableNames other, Set<String> ownNames) {
+        Set<String> otherNames;
         try {
-            otherUses = database.read(session -> uses(session, other));
+            otherNames = database.read(session -> namesInUse(session, other));
         } catch (Exception unreadable) {
             RedactedSqlError.log(System.Logger.Level.DEBUG, other.reservation() + " could not be read", unreadable);
-            return ownUses.isEmpty() ? Optional.of("cannot be read, and may have records") : Optional.empty();
+            return ownNames.isEmpty() ? Optional.of("cannot be read, and may have records") : Optional.empty();
         }
-        if (ownUses.isEmpty() && !otherUses.isEmpty()) {
+        if (ownNames.isEmpty() && !otherNames.isEmpty()) {
             return Optional.of("have records or document numbers, and the application's own have none");
         }
-        return Collections.disjoint(ownUses, otherUses)
+        return Collections.disjoint(ownNames, otherNames)
                 ? Optional.empty()
                 : Optional.of(
                         "have records or document numbers with the same operation or series as the application's own");
     }
 
     /**
-     * Returns the operations of the newest unexpired records, and the series of document numbers. A series in
-     * parentheses is one of the library's own rows, and does not count.
+     * Returns a sample of the names for which the given tables hold data, such as "operation pay" or "series invoice".
+     * A name that occurs under two prefixes suggests that one application has used both.
+     *
+     * <p>The operations come from the newest unexpired records, and the series from the document numbers. The library's
+     * own rows are left out, because every application has them. Their series have names in parentheses.
      */
-    private static Set<String> uses(Session session, TableNames names) throws SQLException {
+    private static Set<String> namesInUse(Session session, TableNames names) throws SQLException {
         Sql records = Sql.of(
                 Sql.Locks.NONE,
                 "SELECT operation, CASE WHEN state IN ('R', 'C') OR (state = 'S' AND expires_at <= {now}) THEN 0 ELSE 1 END"
@@ -125,12 +128,12 @@ final class OtherPrefixes {
                 Sql.Locks.NONE,
                 "SELECT series FROM " + names.of(names.series())
                         + " WHERE series NOT LIKE '(%' ORDER BY digest {limit}");
-        Set<String> uses = new HashSet<>(session.find(series, row -> "series " + Row.string(row, "series"), SAMPLE));
+        Set<String> found = new HashSet<>(session.find(series, row -> "series " + Row.string(row, "series"), SAMPLE));
         session.find(records, row -> new Sampled(Row.string(row, "operation"), row.getInt(2) == 1), SAMPLE).stream()
                 .filter(row -> row.isUnexpired()
                         && !Set.of(SecretRecords.OPERATION, Probe.OPERATION).contains(row.operation()))
-                .forEach(row -> uses.add("operation " + row.operation()));
-        return uses;
+                .forEach(row -> found.add("operation " + row.operation()));
+        return found;
     }
 
     private record Sampled(String operation, boolean isUnexpired) {}
