@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.it.matrix;
 
+import java.io.IOException;
 import java.io.StringReader;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
@@ -216,6 +217,28 @@ class WildFlyIT extends RedeploySuite {
         server().assertRejects(
                         Ear.write("unseen", OrderDesk.class, OrderDesk.Module.class, Tenants.class),
                         "IDEMPOTENT-208 " + TenantResolver.class.getName());
+    }
+
+    @Test
+    @Order(9)
+    @DisplayName("jars of different versions")
+    void jarsOfDifferentVersions() throws Exception {
+        server().assertRejects(withReleased("idempotent-cdi").war(), "IDEMPOTENT-398");
+
+        Deployment olderHttpJar = withReleased("idempotent-jaxrs-filter");
+        server().deploy(olderHttpJar);
+        Http http = new Http(server().address(olderHttpJar));
+        String key = fresh();
+        assertSameResponse(http.keyed("orders", key, key), http.keyed("orders", key, key), 200);
+        server().undeploy(olderHttpJar);
+    }
+
+    private static Deployment withReleased(String module) throws IOException {
+        return new ShopWar("older-" + module, "idempotent.schema=create")
+                .withHttpModule()
+                .withReleased(module, "1.2.0")
+                .with(MigratingSingleton.class, OrderDesk.class)
+                .write();
     }
 
     @Test
