@@ -83,14 +83,14 @@ public record OutcomeWithResponse(Rule rule, long awaitedAt, Bytes unfiltered, B
                 .filter(read -> !isFiltered(read.unfiltered) && !isFiltered(read.response));
     }
 
-    /** Returns whether the stored bytes of an outcome, which may be encrypted, hold a {@code OutcomeWithResponse}. */
+    /** Returns whether the stored bytes of an outcome, which may be encrypted, hold an {@code OutcomeWithResponse}. */
     public static boolean isFiltered(Bytes envelope) {
         OutcomeKind kind = OutcomeKind.of(envelope);
         return kind == OutcomeKind.FILTERED || kind == OutcomeKind.FILTERED_REJECTION || isExact(envelope);
     }
 
     /**
-     * Returns whether the stored bytes of an outcome, which may be encrypted, hold a {@code OutcomeWithResponse} with
+     * Returns whether the stored bytes of an outcome, which may be encrypted, hold an {@code OutcomeWithResponse} with
      * {@link Rule#EXACT} or {@link Rule#EXACT_RESTRICTED}.
      */
     public static boolean isExact(Bytes envelope) {
