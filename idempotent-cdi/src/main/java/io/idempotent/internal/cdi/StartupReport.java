@@ -129,8 +129,22 @@ final class StartupReport {
                 .map(Datasource::name)
                 .map(name -> databases.getOrDefault(name, "a database that is not available yet at " + name.name()));
         Optional<String> other = stores.volatileStore()
-                .map(store -> store instanceof CircuitBreaker redis ? redis.server() : kind(store));
+                .map(store -> store instanceof CircuitBreaker redis ? redis.server() + redisClient() : kind(store));
         ActivityLog.started(Stream.concat(ofDatasources, other.stream()).toList(), deployed());
+    }
+
+    /** Names the application's own client if the library uses it, and the settings that therefore have no effect. */
+    private String redisClient() {
+        if (!stores.usesRedissonClientBean()) {
+            return "";
+        }
+        String overridden = Stream.of(
+                        settings.redis().address().map(any -> "idempotent.redis.address"),
+                        settings.redis().configFile().map(any -> "idempotent.redis.config-file"))
+                .flatMap(Optional::stream)
+                .collect(Collectors.joining(" and "));
+        return " through the application's RedissonClient bean"
+                + (overridden.isEmpty() ? "" : ", which overrides " + overridden);
     }
 
     List<Monitoring.Deployed> deployed() {

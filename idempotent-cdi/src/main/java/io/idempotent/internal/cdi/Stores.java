@@ -233,6 +233,10 @@ final class Stores {
         return redis;
     }
 
+    boolean usesRedissonClientBean() {
+        return backend.isPresent() && backend.get().usesClientBean();
+    }
+
     /**
      * Returns the store for the secrets that sign one-time tokens. This is the database if there is one, because access
      * to Redis must not be enough to forge a token.

@@ -219,6 +219,11 @@ public final class RedisBackend implements AutoCloseable {
         return store;
     }
 
+    /** Returns whether the client is the application's bean, instead of one that was built from the settings. */
+    public boolean usesClientBean() {
+        return !ownsClient;
+    }
+
     RedissonClient client() {
         return client;
     }

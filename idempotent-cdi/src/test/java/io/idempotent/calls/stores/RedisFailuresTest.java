@@ -12,11 +12,14 @@ import io.idempotent.StoreUnavailableException;
 import io.idempotent.calls.OnRedis;
 import io.idempotent.calls.Receipt;
 import io.idempotent.testing.Eventually;
+import io.idempotent.testing.LogBook;
 import io.idempotent.testing.OtherThread;
 import io.idempotent.testing.RedisProcess;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.redisson.Redisson;
 import org.redisson.api.RedissonClient;
 import org.redisson.config.Config;
@@ -193,8 +196,14 @@ class RedisFailuresTest {
         }
     }
 
-    @Test
-    void applicationsOwnClient_isUsed_andLeftRunning() throws Exception {
+    @ParameterizedTest
+    @CsvSource({
+        "idempotent.redis.address, '', ''",
+        "idempotent.redis.address, unused, ', which overrides idempotent.redis.address'",
+        "idempotent.redis.config-file, unused.yaml, ', which overrides idempotent.redis.config-file'"
+    })
+    void applicationsOwnClient_isUsed_namedAtStartup_andLeftRunning(String setting, String value, String overrides)
+            throws Exception {
         redis.start();
         Config config = new Config();
         config.useSingleServer()
@@ -204,7 +213,11 @@ class RedisFailuresTest {
         RedissonClient client = Redisson.create(config);
         OwnClient.CLIENT.set(client);
         try {
-            try (OnRedis on = OnRedis.start(Map.of(), OwnClient.class)) {
+            try (LogBook startup = LogBook.open();
+                    OnRedis on = OnRedis.start(Map.of(setting, value), OwnClient.class)) {
+                assertThat(startup.activity())
+                        .anyMatch(line -> line.endsWith(
+                                redis.port() + " through the application's RedissonClient bean" + overrides));
                 Receipt first = on.book(order);
                 assertThat(on.book(order)).isEqualTo(first);
                 assertThat(isEmpty()).isFalse();
