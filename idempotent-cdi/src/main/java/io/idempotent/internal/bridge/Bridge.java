@@ -10,6 +10,9 @@ import io.idempotent.spi.Attempts;
 /** The bean through which the HTTP jar uses this jar. It adds to the frozen {@link Attempts}, and is thread-safe. */
 public interface Bridge extends Attempts {
 
+    /** Logs a warning about a deployed operation at most once a minute, unless it is suppressed. */
+    void warnEveryMinute(Message message, String operation, String text);
+
     /** Logs a warning about a resource method once, unless {@code idempotent.suppress-checks} names it. */
     void warn(Message message, Method method, String text);
 }

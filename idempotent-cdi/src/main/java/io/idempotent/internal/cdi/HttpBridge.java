@@ -7,6 +7,7 @@ import java.lang.reflect.Type;
 import java.security.Principal;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -209,6 +210,13 @@ public class HttpBridge implements Bridge {
     public void warn(String id, Method method, String text) {
         Message.numbered(id)
                 .ifPresentOrElse(message -> warn(message, method, text), () -> Bridge.super.warn(id, method, text));
+    }
+
+    @Override
+    public void warnEveryMinute(Message message, String operation, String text) {
+        Objects.requireNonNull(runtime.started().operations().byName().get(operation))
+                .warnings()
+                .everyMinute(message, text);
     }
 
     @Override

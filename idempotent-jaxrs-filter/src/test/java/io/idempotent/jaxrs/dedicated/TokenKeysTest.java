@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -24,6 +25,7 @@ import io.idempotent.jaxrs.TokenUser;
 import io.idempotent.jaxrs.internal.request.KeyHeader;
 import io.idempotent.jaxrs.internal.token.TokenFormat;
 import io.idempotent.testing.Eventually;
+import io.idempotent.testing.LogBook;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -86,11 +88,29 @@ class TokenKeysTest {
     }
 
     @Test
-    void tokenOfARemovedKey_isExpired() throws Exception {
-        HttpResponse<byte[]> answer = used(token("gone", OLD, Instant.now().plusSeconds(600), 3));
+    void tokenOfAnUnknownKey_isExpired_andLoggedOnceWithoutItsContent() throws Exception {
+        try (LogBook log = LogBook.open()) {
+            assertThat(used(token("gone", OLD, Instant.now().minusSeconds(2), 3))
+                            .statusCode())
+                    .isEqualTo(410);
+            assertThat(log.warnings())
+                    .as("after a token that has expired anyway")
+                    .noneMatch(line -> line.startsWith("IDEMPOTENT-750"));
 
-        assertThat(answer.statusCode()).isEqualTo(410);
-        assertThat(OnServer.problem(answer)).isEqualTo("token-expired");
+            for (String keyId : List.of("gone", "gone-too")) {
+                String token = token(keyId, OLD, Instant.now().plusSeconds(600), 3);
+                HttpResponse<byte[]> answer = used(token);
+
+                assertThat(answer.statusCode()).isEqualTo(410);
+                assertThat(OnServer.problem(answer)).isEqualTo("token-expired");
+                assertThat(log.warnings())
+                        .filteredOn(line -> line.startsWith("IDEMPOTENT-750"))
+                        .singleElement()
+                        .asString()
+                        .contains("idempotent.http.token.keys")
+                        .doesNotContain(keyId, token);
+            }
+        }
     }
 
     @Test

@@ -17,6 +17,7 @@ import jakarta.inject.Inject;
 import io.idempotent.IdempotencyException;
 import io.idempotent.Refusal;
 import io.idempotent.internal.bridge.Bridge;
+import io.idempotent.internal.settings.Message;
 import io.idempotent.spi.Bytes;
 import io.idempotent.spi.HttpSettings;
 import io.idempotent.spi.TenantResolver;
@@ -112,6 +113,7 @@ public class Tokens {
         TokenFormat.Audience audience = audience(caller, operation);
         String id = read.claims().keyId();
         if (!keys().containsKey(id)) {
+            warnOfUnknownKey(read.claims(), operation);
             throw IdempotencyException.of(Refusal.TOKEN_EXPIRED, operation);
         }
         if (!isSigned(read, audience) && !(readAgain() && isSigned(read, audience))) {
@@ -123,6 +125,19 @@ public class Tokens {
             throw IdempotencyException.of(Refusal.TOKEN_EXPIRED, operation);
         }
         return new Usable(read.claims().nonce(), end, left.plus(CLOCK_DIFFERENCE));
+    }
+
+    /**
+     * Warns unless the token has expired anyway, as it has after a correct rotation. The message omits the token's key
+     * id, because nothing has verified it.
+     */
+    private void warnOfUnknownKey(TokenFormat.Claims claims, String operation) {
+        if (claims.expiry() > clock.instant().getEpochSecond()) {
+            String text = "a token has a key id that this node does not know. Its client gets 410, and may repeat its"
+                    + " request with a new token. Unless the token is forged, add its key to"
+                    + " idempotent.http.token.keys on all nodes; see docs/security.md#token-signing-keys";
+            sources().bridge().warnEveryMinute(Message.TOKEN_KEY_UNKNOWN, operation, text);
+        }
     }
 
     private boolean isSigned(TokenFormat.ParsedToken token, TokenFormat.Audience audience) {
