@@ -110,7 +110,11 @@ public @interface Idempotent {
     /**
      * Sets whether the operation accepts HTTP requests without authentication. All anonymous clients share their keys,
      * so a client that guesses another client's key could get that client's response. Rejecting anonymous requests
-     * prevents this. This attribute applies only if {@link #type()} takes the key from the request.
+     * prevents this.
+     *
+     * <p>A key expression needs no authentication. There, with {@code idempotent.defaults=1.3},
+     * {@link AnonymousAccess#ALLOW} declares that all anonymous requests with one key come from one caller. A retry
+     * then gets the first response although its signature or trace id differs, and so does anyone who guesses the key.
      *
      * @return the rule for anonymous requests. The default is {@link AnonymousAccess#DEFAULT}, which rejects them
      *     unless {@code idempotent.http.allow-anonymous} is true

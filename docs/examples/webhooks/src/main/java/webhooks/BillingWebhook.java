@@ -22,6 +22,7 @@ import jakarta.ws.rs.ext.Provider;
 import com.standardwebhooks.Webhook;
 import com.standardwebhooks.exceptions.EmptyWebhookSecretException;
 import com.standardwebhooks.exceptions.WebhookVerificationException;
+import io.idempotent.AnonymousAccess;
 import io.idempotent.Idempotent;
 
 /** For any sender that follows the Standard Webhooks specification. */
@@ -39,7 +40,7 @@ public class BillingWebhook {
     @Signed
     @Consumes("application/json")
     @Transactional
-    @Idempotent(name = "billing-event", key = "#{id}", retention = "P35D")
+    @Idempotent(name = "billing-event", key = "#{id}", anonymous = AnonymousAccess.ALLOW, retention = "P35D")
     public Response receive(@HeaderParam("webhook-id") String id, Event event) {
         if (event.type().equals("invoice.paid")) {
             ledger.add(event.data().number(), event.data().amount());

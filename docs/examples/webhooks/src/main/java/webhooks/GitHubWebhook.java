@@ -24,6 +24,7 @@ import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.ext.Provider;
 
+import io.idempotent.AnonymousAccess;
 import io.idempotent.Idempotent;
 
 /** Only stores the event, because GitHub waits ten seconds and never retries. */
@@ -40,6 +41,7 @@ public class GitHubWebhook {
     @Idempotent(
             name = "github-delivery",
             key = {"#{hookId}", "#{deliveryId}"},
+            anonymous = AnonymousAccess.ALLOW,
             retention = "P35D")
     public Response receive(
             @HeaderParam("X-GitHub-Hook-ID") String hookId,

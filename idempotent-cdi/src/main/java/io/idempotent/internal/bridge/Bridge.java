@@ -15,4 +15,10 @@ public interface Bridge extends Attempts {
 
     /** Logs a warning about a resource method once, unless {@code idempotent.suppress-checks} names it. */
     void warn(Message message, Method method, String text);
+
+    /** Returns the setting {@code idempotent.http.recognize-retries}. */
+    boolean recognizesRetries();
+
+    /** Returns whether the named operation has {@code anonymous = ALLOW}, in its annotation or by an override. */
+    boolean allowsAnonymous(String operation);
 }

@@ -17,6 +17,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.ContextNotActiveException;
 import jakarta.inject.Inject;
 
+import io.idempotent.AnonymousAccess;
 import io.idempotent.Durability;
 import io.idempotent.KeyType;
 import io.idempotent.internal.attempt.JoinedCalls;
@@ -138,6 +139,17 @@ public class HttpBridge implements Bridge {
     @Override
     public boolean isReplayStrict() {
         return runtime.settings().replays().isStrict();
+    }
+
+    @Override
+    public boolean recognizesRetries() {
+        return runtime.settings().replays().recognizesRetries();
+    }
+
+    @Override
+    public boolean allowsAnonymous(String operation) {
+        Operation known = runtime.started().operations().byName().get(operation);
+        return known != null && known.definition().anonymous() == AnonymousAccess.ALLOW;
     }
 
     @Override

@@ -6,6 +6,8 @@ import java.lang.reflect.Field;
 import java.util.List;
 import java.util.Set;
 
+import jakarta.ws.rs.ext.MessageBodyWriter;
+
 /**
  * Describes what one class of the application, a JAX-RS provider, a serializer or an entity class, can do to a
  * response.
@@ -36,6 +38,10 @@ public record ClassifiedProvider(
     /** Returns the name under which {@code idempotent.http.repeatable-providers} lists the class. */
     public String name() {
         return Classifier.name(type);
+    }
+
+    public boolean isBodyWriter() {
+        return MessageBodyWriter.class.isAssignableFrom(type);
     }
 
     public boolean has(Trait trait) {

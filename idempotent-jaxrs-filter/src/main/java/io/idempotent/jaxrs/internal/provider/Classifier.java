@@ -180,7 +180,8 @@ public final class Classifier {
                             + (bridge.isReplayStrict()
                                     ? "gets answer-gone"
                                     : "can reveal what it hides, unless idempotent.http.strict-replay is true")
-                            + ". If it hides the same without the method, annotate it with @RepeatableProvider, or"
+                            + ". If it hides no data, or hides the same data in a replay, for which the method does not run,"
+                            + " annotate it with @RepeatableProvider, or"
                             + " list it in idempotent.http.repeatable-providers",
                     null);
         }

@@ -49,8 +49,10 @@ public final class ProviderChain {
                 .toList();
     }
 
+    /** Warns of the opaque filters. A writer is reported by {@link #isOpaque}, once there is an entity that it can write. */
     public void reportOpaque() {
-        all().filter(provider -> provider.has(Trait.OPAQUE))
+        filters()
+                .filter(provider -> provider.has(Trait.OPAQUE))
                 .forEach(provider -> classifier.reportOpaque(provider.type()));
     }
 
@@ -65,6 +67,16 @@ public final class ProviderChain {
 
     public Stream<ClassifiedProvider> writers() {
         return writers.stream();
+    }
+
+    /** Returns the filters and interceptors that read or replace the entity, or wrap its stream. */
+    public List<ClassifiedProvider> filtersSeeingBody() {
+        return filters()
+                .filter(filter -> filter.has(Trait.OPAQUE)
+                        || filter.has(Trait.INSPECTS_ENTITY)
+                        || filter.has(Trait.REPLACES_ENTITY)
+                        || filter.has(Trait.WRAPS_STREAM))
+                .toList();
     }
 
     public boolean hasFilter(Trait trait) {

@@ -28,7 +28,7 @@ import io.idempotent.spi.Bytes;
  *   int, then the draft; 0 if there is none
  * </pre>
  *
- * @param caller the digest that identifies the first caller, see {@link Recipient#exact}
+ * @param caller the digest that identifies the first caller, see {@link ReplayPolicy#boundTo}
  * @param rebuild the condition under which another caller gets a rebuilt response
  * @param entityDigest the digest of the entity as it was written before any filter, for
  *     {@link Rebuild#IF_ENTITY_IS_EQUAL}

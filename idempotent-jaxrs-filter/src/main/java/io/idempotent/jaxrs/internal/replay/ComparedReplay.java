@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 import jakarta.ws.rs.container.ContainerResponseContext;
+import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.ext.WriterInterceptorContext;
 
 import io.idempotent.IdempotencyException;
@@ -172,7 +173,7 @@ final class ComparedReplay implements ResponseHooks {
         held.close();
     }
 
-    /** Returns the bytes to send, in the order of the first response unless they are compressed. Throws if they differ from it. */
+    /** Returns the bytes to send, in the order of the first response. Throws if they differ from it. */
     private Bytes requireEqual(Bytes body, Supplier<RuntimeException> failure) {
         end();
         ContainerResponseContext response = rebuilt().response();
@@ -186,7 +187,16 @@ final class ComparedReplay implements ResponseHooks {
             direct.ifPresent(DirectWriters::allowExceptionMapping);
             throw failure.get();
         }
-        return decoded.isPresent() ? body : sent.body();
+        if (decoded.isEmpty() || body.equals(sent.body())) {
+            return sent.body();
+        }
+        if (decoded.get().equals(sent.body())) {
+            return body;
+        }
+        // The compressed body has another order than the first one, so send the first one without compression.
+        response.getHeaders().remove(HttpHeaders.CONTENT_ENCODING);
+        response.getHeaders().remove(HttpHeaders.CONTENT_LENGTH);
+        return sent.body();
     }
 
     /**

@@ -11,8 +11,8 @@ import jakarta.ws.rs.core.GenericEntity;
 
 import io.idempotent.IdempotencyException;
 import io.idempotent.Refusal;
-import io.idempotent.internal.settings.Message;
 import io.idempotent.jaxrs.internal.provider.ClassifiedProvider.Trait;
+import io.idempotent.jaxrs.internal.provider.ProviderChain;
 import io.idempotent.jaxrs.internal.replay.ReplayPolicy.Found;
 import io.idempotent.jaxrs.internal.replay.ReplayPolicy.Rebuild;
 import io.idempotent.jaxrs.internal.replay.ReplayPolicy.Reply;
@@ -40,7 +40,7 @@ final class Duplicate {
      * @param sent the response that the first caller got; a response that is rebuilt for another caller must equal it
      * @param entity the entity of the rebuilt response, if it is known
      */
-    private record Finding(
+    record Finding(
             Found found, Optional<StoredResponse> response, Optional<StoredResponse> sent, Optional<Object> entity) {
         Finding(Found found, Optional<StoredResponse> response) {
             this(found, response, Optional.empty(), Optional.empty());
@@ -71,7 +71,7 @@ final class Duplicate {
      */
     @Nullable
     Object replay() {
-        Finding finding = find();
+        Finding finding = withoutAlteredCopy(find());
         Reply reply = policy.reply(
                 facts.endpoint()
                         .rights()
@@ -166,7 +166,7 @@ final class Duplicate {
     }
 
     private Finding findIn(BoundResponse bound) {
-        if (bound.caller().equals(facts.recipient().exact())) {
+        if (policy.isSameCaller(bound.caller(), facts.recipient(), () -> hidesMore(bound))) {
             return bound.sent().isPresent()
                     ? new Finding(Found.RESPONSE, bound.sent())
                     : findIn(bound.draft().orElseThrow(this::gone));
@@ -184,7 +184,50 @@ final class Duplicate {
         return bound.draft()
                 .filter(any -> !policy.storesResults())
                 .map(draft -> fromDraft(bound, draft))
-                .orElseGet(() -> new Finding(Found.NO_OUTCOME, Optional.empty()));
+                .orElseGet(() -> new Finding(Found.NO_OUTCOME, Optional.empty(), bound.sent(), Optional.empty()));
+    }
+
+    private boolean hidesMore(BoundResponse bound) {
+        Object result = outcome instanceof StoredOutcome.Result ? outcome.value() : null;
+        String type = result == null ? bound.entityType() : facts.renderer().typeTag(result);
+        return !type.isEmpty()
+                && bound.sent()
+                        .or(bound::draft)
+                        .filter(response ->
+                                response.isJson() && facts.renderer().hidesMore(response.tagged(type)))
+                        .isPresent();
+    }
+
+    /**
+     * Prevents a replay from a deserialized entity that does not give the stored body, for example because its
+     * constructor has made up a new id. The stored body is replayed instead, unless a filter needs the entity's class.
+     * A copy whose getters or serializers depend on the caller may give another body.
+     */
+    private Finding withoutAlteredCopy(Finding finding) {
+        Optional<StoredResponse> typed = finding.response()
+                .filter(draft -> policy.reply(true, finding.found()) == Reply.FILTERED_OUTCOME
+                        && draft.tag().isPresent()
+                        && !draft.isFinished());
+        ResultRenderer renderer = facts.renderer();
+        ProviderChain chain = facts.endpoint().chain();
+        Optional<GenericEntity<Object>> copy = typed.flatMap(renderer::restored);
+        if (copy.isEmpty()
+                || renderer.rewritten(copy.get(), typed.get()).equals(typed)
+                || facts.path().isWrittenWithState(copy.get())
+                || renderer.hidesMore(typed.get())) {
+            return finding;
+        }
+        if (!chain.hasFilter(Trait.INSPECTS_ENTITY)
+                && (typed.get().isJson() || !chain.hasFilter(Trait.REPLACES_ENTITY))) {
+            // A getter can have returned another value for the client than for the draft, such as the current time.
+            StoredResponse written = finding.sent()
+                    .filter(any -> !facts.path().isBodySeenByFilter())
+                    .orElse(typed.get());
+            return new Finding(
+                    finding.found(),
+                    typed.map(draft -> draft.without(Replay.HEADER).withBody(written.body())));
+        }
+        return renderer.isWrittenAs(copy.get(), typed.get()) ? finding : new Finding(Found.ALTERED_COPY, typed);
     }
 
     /**
@@ -248,39 +291,11 @@ final class Duplicate {
 
     /**
      * Returns the exception that rejects a duplicate with the problem type {@code answer-gone}, because no response can
-     * safely be replayed to this caller. Logs the reason as IDEMPOTENT-481, once per method.
+     * safely be replayed to this caller. Logs the reason as IDEMPOTENT-481, once per method and reason.
      */
     private IdempotencyException withheld(Finding finding) {
-        boolean isOfAnotherCaller = finding.found() == Found.COMPARABLE_OUTCOME || finding.found() == Found.NO_OUTCOME;
-        String text = isOfAnotherCaller
-                ? "a duplicate gets answer-gone, because the first response was for another caller, and "
-                        + obstacle(finding)
-                        + ". An anonymous retry counts as another caller if a header differs, unless a PrincipalResolver"
-                        + " names its sender"
-                : "a duplicate gets answer-gone, because no response was sent to its caller, and an opaque provider could"
-                        + " hide a part of the stored one. Declare the providers that warning 480 names repeatable, if they"
-                        + " do not depend on the method";
-        facts.pipeline()
-                .bridge()
-                .warn(Message.RESPONSE_WITHHELD, facts.pipeline().resource().method(), text);
+        new WithheldWarning(facts, finding).log();
         return gone();
-    }
-
-    /** Explains why no response could be rebuilt for another caller, and what the application can change. */
-    private String obstacle(Finding finding) {
-        String declaration =
-                "annotate them with @RepeatableProvider, or list them in idempotent.http.repeatable-providers: "
-                        + String.join(", ", facts.path().undeclared(finding.entity()));
-        if (finding.found() == Found.COMPARABLE_OUTCOME || finding.entity().isPresent()) {
-            return "the rebuilt one differs from it. If these classes do not depend on the method, " + declaration;
-        }
-        if (finding.response().isEmpty()) {
-            return "the record has nothing to rebuild one from. That holds for a stream, for what your own writer has"
-                    + " written, and after warning 323";
-        }
-        return "its entity cannot be deserialized for the filters. Return a record, in a GenericEntity if its type is"
-                + " generic. Or, if these classes hide nothing, " + declaration
-                + (declaration.endsWith(" ") ? "" : " and ") + "the entity's classes";
     }
 
     private IdempotencyException gone() {

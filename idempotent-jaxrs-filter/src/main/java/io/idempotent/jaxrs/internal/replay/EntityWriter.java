@@ -43,6 +43,17 @@ record EntityWriter(
                         (Class<Object>) entity.getClass(), type, resource.annotations(), mediaType));
     }
 
+    /** Returns whether the runtime has a writer for the entity, and that writer is not one of the application's. */
+    boolean isWrittenByRuntime(Object entity, Type type, MediaType mediaType) {
+        try {
+            return find(entity, type, mediaType)
+                    .filter(writer -> Runtimes.isOfPlatform(writer.getClass().getName()))
+                    .isPresent();
+        } catch (RuntimeException needsItsRequest) {
+            return false;
+        }
+    }
+
     /** Returns the serialized entity, or empty if it is too large or can only be written when the response is sent. */
     Optional<Bytes> write(Object entity, Type type, MediaType mediaType, MultivaluedMap<String, Object> headers) {
         Map<Class<?>, Object> chosen = views.current();

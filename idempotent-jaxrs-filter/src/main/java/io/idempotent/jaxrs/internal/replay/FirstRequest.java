@@ -87,8 +87,12 @@ final class FirstRequest {
      * result was serialized for storage but could not be deserialized again, so that a replay could not use it.
      */
     void withholdOutcome() {
+        Ending known = ending;
+        boolean isBodySeen = known == null || known.traits().isBodySeen();
         ending = new Ending(
-                new ResponseTraits(Filtering.DEPENDS_ON_METHOD, Code.UNDECLARED, Code.UNDECLARED), false, "");
+                new ResponseTraits(Filtering.DEPENDS_ON_METHOD, Code.UNDECLARED, Code.UNDECLARED, isBodySeen),
+                false,
+                "");
         draft = Optional.empty();
     }
 
@@ -130,7 +134,7 @@ final class FirstRequest {
         if (known == null || result == null || policy.audience(known.traits()) != Audience.CALLER) {
             return draft.flatMap(StoredResponse::write);
         }
-        entityType = facts.renderer().typeTag(result);
+        entityType = typeTag(known, result);
         // A replay must tell the first caller from other callers, so it needs the first caller's identity. That is
         // normally stored after the commit, together with the sent response. If the sent response may not be stored,
         // store the identity now, in the method's transaction.
@@ -140,9 +144,24 @@ final class FirstRequest {
         return isBoundNow ? bound(known, Optional.empty()).write() : draft.flatMap(StoredResponse::write);
     }
 
+    /**
+     * Returns the tag by which a replay finds the entity's type, or "" if no replay may be made from a copy of the
+     * entity. An entity that depends on the caller is checked now, because only for the first caller must its copy give
+     * the stored body.
+     */
+    private String typeTag(Ending known, Object result) {
+        ResultRenderer renderer = facts.renderer();
+        String tag = renderer.typeTag(result);
+        boolean isUsable = policy.rebuild(known.traits()) != Rebuild.IF_ENTITY_IS_RESTORED
+                || draft.flatMap(made ->
+                                renderer.restored(made.tagged(tag)).filter(copy -> renderer.isWrittenAs(copy, made)))
+                        .isPresent();
+        return isUsable ? tag : "";
+    }
+
     private BoundResponse bound(Ending known, Optional<StoredResponse> sent) {
         return new BoundResponse(
-                facts.recipient().tag(Audience.CALLER),
+                policy.boundTo(facts.recipient(), known.traits()),
                 policy.rebuild(known.traits()),
                 known.resultDigest(),
                 entityType,
@@ -176,7 +195,7 @@ final class FirstRequest {
         if (!isSeen && audience == Audience.CALLER && policy.storage(known.traits()) != Storage.RESPONSE) {
             Response unfiltered = copy(response);
             draft = facts.renderer().rendered(unfiltered);
-            entityType = facts.renderer().typeTag(unfiltered);
+            entityType = typeTag(known, unfiltered);
         }
         boolean isAwaited = amendment == Amendment.ALWAYS;
         ResponseCopier copier = new ResponseCopier(
@@ -187,7 +206,11 @@ final class FirstRequest {
                         (policy.isExact() ? amendment != Amendment.NEVER : isAwaited)
                                 && facts.path().mayWrapStream(),
                         policy.storesResults(),
-                        isAwaited && policy.isExact()),
+                        isAwaited && policy.isExact(),
+                        policy.filterHeaders(
+                                amendment,
+                                facts.path().isBodySeenByFilter(),
+                                () -> facts.recipient().isGuest())),
                 facts.direct(),
                 (status, sent) -> pending.answered(kind(status), content(known, amendment, sent)),
                 onEnd);
@@ -264,7 +287,7 @@ final class FirstRequest {
      */
     private boolean isDraft(StoredResponse sent) {
         return draft.filter(stored -> stored.tag().isEmpty()
-                        && stored.isSentAs(sent)
+                        && stored.isSentAs(sent.without(StoredResponse.EDITED_HEADERS))
                         && (facts.direct().isEmpty()
                                 || stored.type()
                                         .map(StoredResponse.Type::text)

@@ -37,6 +37,8 @@ record Recipient(String principal, String client, String exact) {
                     + "|(accept|content-|x-b3-|x-datadog-|x-envoy-).*|.*(trace|span-?id|request-?(id|start)"
                     + "|correlation|retry|attempt|deliver|transmission|time|nonce|signature|telemetry).*");
 
+    private static final String GUEST = principalTag("");
+
     private static final String ARRIVED_HEADERS = "io.idempotent.jaxrs.arrived-headers";
 
     /**
@@ -51,7 +53,7 @@ record Recipient(String principal, String client, String exact) {
     static Recipient of(
             ContainerRequestContext request, Map<String, List<String>> headers, String operation, Bridge bridge) {
         Optional<String> name = name(request, operation, bridge);
-        String principal = StoredResponse.tagOf("caller " + name.orElse(""));
+        String principal = principalTag(name.orElse(""));
         if (!name.orElse("").isEmpty()) {
             return new Recipient(principal, principal, principal);
         }
@@ -90,6 +92,15 @@ record Recipient(String principal, String client, String exact) {
         } catch (IdempotencyException withoutName) {
             return "";
         }
+    }
+
+    private static String principalTag(String name) {
+        return StoredResponse.tagOf("caller " + name);
+    }
+
+    /** Returns whether the caller is anonymous. An authenticated user without a name is not. */
+    boolean isGuest() {
+        return principal.equals(GUEST);
     }
 
     String tag(Audience audience) {

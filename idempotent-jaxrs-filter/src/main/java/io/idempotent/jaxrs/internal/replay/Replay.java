@@ -279,6 +279,7 @@ final class Replay implements ResponseHooks {
             return;
         }
         filtered.setStatus(recorded.status());
+        recorded.note(StoredResponse.EDITED_HEADERS).ifPresent(before -> acceptEdits(filtered.getHeaders(), before));
         filtered.getHeaders().putAll(headers);
         if (recorded.entity() == StoredResponse.Entity.NONE) {
             filtered.setEntity(null);
@@ -292,6 +293,19 @@ final class Replay implements ResponseHooks {
             filtered.getHeaders().remove(HttpHeaders.CONTENT_TYPE);
             filtered.setEntity(body);
         }
+    }
+
+    /**
+     * Lets the filters of this replay remove stored headers, and change those that the first request's filters have not
+     * changed. The others keep their stored value, because a filter that appends to a header would do so twice.
+     */
+    private void acceptEdits(Map<String, List<Object>> filtered, String editedBefore) {
+        Map<String, List<Object>> accepted = ResponseHeaders.copied(headers);
+        accepted.keySet().removeIf(name -> !filtered.containsKey(name));
+        accepted.replaceAll((name, first) -> ResponseHeaders.lists(editedBefore, name)
+                ? first
+                : new ArrayList<>(filtered.getOrDefault(name, first)));
+        headers = accepted;
     }
 
     /**

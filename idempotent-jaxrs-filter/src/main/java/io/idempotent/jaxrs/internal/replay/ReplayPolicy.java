@@ -2,6 +2,8 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.jaxrs.internal.replay;
 
+import java.util.function.BooleanSupplier;
+
 /**
  * Decides what is stored for a request, and what a duplicate gets. The goal is that a replay does not reveal data that
  * the application's providers hide from the client. This record does no I/O: {@link FirstRequest} and {@link Duplicate}
@@ -12,8 +14,22 @@ package io.idempotent.jaxrs.internal.replay;
  * @param storesResults whether the operation stores the method's result, which the runtime serializes again for each
  *     caller
  * @param keys which callers can send the request's key
+ * @param retries how the retries of anonymous callers are recognized
  */
-record ReplayPolicy(boolean isExact, boolean isStrict, boolean storesResults, Keys keys) {
+record ReplayPolicy(boolean isExact, boolean isStrict, boolean storesResults, Keys keys, Retries retries) {
+    /** Describes which anonymous requests with one key count as the same caller. */
+    enum Retries {
+        /** The requests must have the same URL and headers, because {@code idempotent.http.recognize-retries} is off. */
+        IDENTICAL,
+        /**
+         * The requests are one caller if the key is in a header, because such a key is the client's secret. A key from
+         * the arguments can be guessed, so it suffices only if no application code sees the response's body.
+         */
+        RECOGNIZED,
+        /** The requests are always one caller, because the operation declares that with {@code anonymous = ALLOW}. */
+        DECLARED
+    }
+
     /** Describes which callers can send the same key and so reach the same record. */
     enum Keys {
         /** The key is in a header, and belongs to one authenticated caller. */
@@ -78,8 +94,9 @@ record ReplayPolicy(boolean isExact, boolean isStrict, boolean storesResults, Ke
      *
      * @param providers the filters, interceptors, writers and exception mappers
      * @param entity the getters of the entity, and the serializers that its annotations name
+     * @param isBodySeen whether a provider or getter could write another body for another caller
      */
-    record ResponseTraits(Filtering filtering, Code providers, Code entity) {}
+    record ResponseTraits(Filtering filtering, Code providers, Code entity, boolean isBodySeen) {}
 
     /** Describes what is stored: the method's outcome (its result or exception), the sent response, or both. */
     enum Storage {
@@ -157,11 +174,24 @@ record ReplayPolicy(boolean isExact, boolean isStrict, boolean storesResults, Ke
          */
         CLIENT,
         /**
-         * The response that was sent is replayed only to the caller who first got it. Two anonymous requests count as
-         * the same caller only if they have the same URL and headers. Other callers may get a response that is rebuilt
-         * for them; see {@link BoundResponse}.
+         * The response that was sent is replayed only to the caller who first got it. {@link #boundTo} decides which
+         * anonymous requests count as that caller. Other callers may get a response that is rebuilt for them; see
+         * {@link BoundResponse}.
          */
         CALLER
+    }
+
+    /** Describes what becomes of the filters' changes to the headers, if the sent response is replayed. */
+    enum FilterHeaders {
+        /** The retry has the headers of the first response, including those that filters have added. */
+        STORED,
+        /** The headers that filters add are not stored, unless they describe the body. The retry has its own values. */
+        ADDED_AGAIN,
+        /**
+         * As with {@link #ADDED_AGAIN}, but the retry's filters may also remove or mask the method's own headers. The
+         * retry may come from an anonymous stranger who has guessed the key, and from whom a filter hides a header.
+         */
+        EDITED_AGAIN
     }
 
     /** Describes when a caller other than the first gets a response that is rebuilt from the stored outcome. */
@@ -218,7 +248,9 @@ record ReplayPolicy(boolean isExact, boolean isStrict, boolean storesResults, Ke
          * The stored response was sent to another caller. The record lacks the data to build a new response for the
          * current caller and to compare it with the stored one.
          */
-        NO_OUTCOME
+        NO_OUTCOME,
+        /** A filter needs the entity as an object, but the deserialized entity does not give the stored body. */
+        ALTERED_COPY
     }
 
     /** Describes the response that a duplicate gets. */
@@ -242,6 +274,44 @@ record ReplayPolicy(boolean isExact, boolean isStrict, boolean storesResults, Ke
         return keys == Keys.SHARED;
     }
 
+    /** Returns whether every request that reaches the record counts as a request of the first caller. */
+    boolean hasOneCaller() {
+        return keys == Keys.OF_CALLER || (keys == Keys.OF_ANONYMOUS_CALLERS && retries != Retries.IDENTICAL);
+    }
+
+    private boolean areGuestsOneCaller(ResponseTraits traits) {
+        return retries == Retries.DECLARED || (retries == Retries.RECOGNIZED && !traits.isBodySeen());
+    }
+
+    /** Returns the tag of the callers who get a {@link BoundResponse} as it was sent to {@code first}. */
+    String boundTo(Recipient first, ResponseTraits traits) {
+        return first.isGuest() && areGuestsOneCaller(traits) ? first.principal() : first.exact();
+    }
+
+    /**
+     * Returns whether a duplicate comes from the caller to whom a response is bound.
+     *
+     * @param hidesMore finds out whether the entity hides data from the duplicate that the stored body has. That
+     *     reveals a getter or serializer that depends on the caller, although the analysis has not found it
+     */
+    boolean isSameCaller(String boundTo, Recipient duplicate, BooleanSupplier hidesMore) {
+        if (hasOneCaller() || boundTo.equals(duplicate.exact())) {
+            return true;
+        }
+        return boundTo.equals(duplicate.principal()) && (retries == Retries.DECLARED || !hidesMore.getAsBoolean());
+    }
+
+    /**
+     * Decides which values a retry has in the headers that filters set. A filter that sees the body could copy a hidden
+     * field into a header of the retry, so the first values are then stored.
+     */
+    FilterHeaders filterHeaders(Amendment amendment, boolean isBodySeenByFilter, BooleanSupplier isGuest) {
+        if (retries == Retries.IDENTICAL || isBodySeenByFilter) {
+            return isExact && amendment == Amendment.ALWAYS ? FilterHeaders.STORED : FilterHeaders.ADDED_AGAIN;
+        }
+        return sharesKeys() && isGuest.getAsBoolean() ? FilterHeaders.EDITED_AGAIN : FilterHeaders.ADDED_AGAIN;
+    }
+
     Storage storage(ResponseTraits traits) {
         // Find out whether application code could produce a different response in a replay. Providers that are not
         // declared repeatable could. The entity's getters could too, but only if the record holds the method's result,
@@ -249,8 +319,7 @@ record ReplayPolicy(boolean isExact, boolean isStrict, boolean storesResults, Ke
         // that response is stored.
         boolean canChange =
                 traits.providers() == Code.UNDECLARED || (storesResults && traits.entity() == Code.UNDECLARED);
-        Storage ifStrict =
-                isExact && keys != Keys.OF_CALLER ? Storage.RESTRICTED_OUTCOME_THEN_RESPONSE : Storage.RESPONSE;
+        Storage ifStrict = isExact && !hasOneCaller() ? Storage.RESTRICTED_OUTCOME_THEN_RESPONSE : Storage.RESPONSE;
         return switch (traits.filtering()) {
             case NOTHING_TO_HIDE, REPEATABLE, DEPENDS_ON_CALLER ->
                 isExact && canChange ? Storage.OUTCOME_THEN_RESPONSE : Storage.OUTCOME;
@@ -280,14 +349,16 @@ record ReplayPolicy(boolean isExact, boolean isStrict, boolean storesResults, Ke
                     && traits.providers() == Code.NONE
                     && traits.filtering() != Filtering.DEPENDS_ON_CALLER
                     && !(sharesKeys() && traits.entity() != Code.NONE);
-            return keys == Keys.OF_CALLER || isSameForAll ? Audience.EVERYONE : Audience.CALLER;
+            return hasOneCaller() || isSameForAll ? Audience.EVERYONE : Audience.CALLER;
         }
         if (!sharesKeys() || storage == Storage.OUTCOME || (!isStrict && !storesResults)) {
             return Audience.EVERYONE;
         }
         // Release 1.0.0 made no difference between anonymous callers if only the sent response was stored. To stay
         // compatible while strict-replay is off, use PRINCIPAL, which treats them all as one caller.
-        return !isStrict && storage == Storage.RESPONSE ? Audience.PRINCIPAL : Audience.CLIENT;
+        return areGuestsOneCaller(traits) || (!isStrict && storage == Storage.RESPONSE)
+                ? Audience.PRINCIPAL
+                : Audience.CLIENT;
     }
 
     Rebuild rebuild(ResponseTraits traits) {
@@ -330,7 +401,7 @@ record ReplayPolicy(boolean isExact, boolean isStrict, boolean storesResults, Ke
             case OPAQUE_OUTCOME -> isStrict ? Reply.GONE : Reply.FILTERED_OUTCOME;
             case FOREIGN_RESPONSE -> isStrict || !storesResults ? Reply.GONE : Reply.FILTERED_OUTCOME;
             case COMPARABLE_OUTCOME -> Reply.COMPARED_OUTCOME;
-            case NO_OUTCOME -> Reply.GONE;
+            case NO_OUTCOME, ALTERED_COPY -> Reply.GONE;
         };
     }
 }

@@ -8,8 +8,10 @@ import java.util.Optional;
 import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.core.MediaType;
 
+import io.idempotent.internal.bridge.Bridge;
 import io.idempotent.jaxrs.internal.platform.DirectWriters;
 import io.idempotent.jaxrs.internal.replay.ReplayPolicy.Keys;
+import io.idempotent.jaxrs.internal.replay.ReplayPolicy.Retries;
 import io.idempotent.spi.KeyedOperation;
 import org.jspecify.annotations.Nullable;
 
@@ -48,15 +50,30 @@ final class RequestFacts {
                 endpoint.isExact(),
                 endpoint.isStrict(),
                 endpoint.storesResults(),
-                operation.type().isFromArguments() ? Keys.SHARED : ofHeader);
-        this.path = new ResponsePath(request, pipeline, endpoint, policy);
+                operation.type().isFromArguments() ? Keys.SHARED : ofHeader,
+                retries(pipeline.bridge(), operation));
         this.direct = DirectWriters.of(request);
         this.acceptable = request.getAcceptableMediaTypes();
         this.renderer = pipeline.renderer(request, operation, statuses, direct);
+        this.path = new ResponsePath(request, pipeline, endpoint, policy, renderer);
         if (policy.keys() != Keys.OF_CALLER && pipeline.resource().isAsynchronous() && direct.isEmpty()) {
             // Identify the caller now, because the thread that responds may have no security context.
             this.recipient = Recipient.of(request, path.headers(), operation.name(), pipeline.bridge());
+        } else if (policy.sharesKeys()
+                && policy.retries() != Retries.IDENTICAL
+                && pipeline.resource().isAsynchronous()) {
+            // A user must never be taken for an anonymous caller, whose response other anonymous callers may get. This
+            // thread can be an event loop that does not know the user yet, so an anonymous caller is looked up again.
+            Recipient early = Recipient.of(request, path.headers(), operation.name(), pipeline.bridge());
+            this.recipient = early.isGuest() ? null : early;
         }
+    }
+
+    private static Retries retries(Bridge bridge, KeyedOperation operation) {
+        if (!bridge.recognizesRetries()) {
+            return Retries.IDENTICAL;
+        }
+        return bridge.allowsAnonymous(operation.name()) ? Retries.DECLARED : Retries.RECOGNIZED;
     }
 
     Recipient recipient() {

@@ -5,10 +5,8 @@ package io.idempotent.jaxrs.internal.replay;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
@@ -23,6 +21,7 @@ import jakarta.ws.rs.ext.WriterInterceptorContext;
 import io.idempotent.jaxrs.internal.platform.DirectWriters;
 import io.idempotent.jaxrs.internal.platform.Jersey;
 import io.idempotent.jaxrs.internal.platform.Quarkus;
+import io.idempotent.jaxrs.internal.replay.ReplayPolicy.FilterHeaders;
 import io.idempotent.spi.Bytes;
 import org.jspecify.annotations.Nullable;
 
@@ -40,7 +39,7 @@ final class ResponseCopier implements ResponseHooks {
     private volatile @Nullable WireCopy wire;
     private final AtomicInteger responses = new AtomicInteger();
     private final AtomicReference<@Nullable StoredResponse> unwritten = new AtomicReference<>();
-    private volatile Set<String> ownHeaders = Set.of();
+    private volatile Map<String, List<Object>> ownHeaders = Map.of();
     private volatile int ownStatus;
 
     /**
@@ -52,8 +51,9 @@ final class ResponseCopier implements ResponseHooks {
      * @param copiesWire whether the body is also copied after it has passed the application's stream wrappers
      * @param replaysResult whether a replay gives the filters the method's unfiltered result, from which they could
      *     derive headers that the first response did not have
-     * @param isExact the mode of {@code idempotent.http.exact-replay}: the headers that filters add are stored too, and
+     * @param isExact the mode of {@code idempotent.http.exact-replay}: the names of all headers are stored, and
      *     the listener is told at once if a filter throws
+     * @param filterHeaders what becomes of the filters' changes to the headers
      */
     record Expected(
             Resource resource,
@@ -61,7 +61,8 @@ final class ResponseCopier implements ResponseHooks {
             int maxBody,
             boolean copiesWire,
             boolean replaysResult,
-            boolean isExact) {}
+            boolean isExact,
+            FilterHeaders filterHeaders) {}
 
     /** Reports whether the response was written to the client, and whether it could be copied. */
     sealed interface Sent {
@@ -93,13 +94,13 @@ final class ResponseCopier implements ResponseHooks {
     }
 
     /**
-     * Notes the status and header names that the method or an exception mapper has set, before any response filter
+     * Notes the status and headers that the method or an exception mapper has set, before any response filter
      * runs. If required, it also installs the stream that copies the body.
      */
     @Override
     public void beforeFilters(ContainerResponseContext response) {
         if (responses.incrementAndGet() == 1) {
-            ownHeaders = ResponseHeaders.nameSet(response.getHeaders());
+            ownHeaders = ResponseHeaders.copied(response.getHeaders());
             ownStatus = response.getStatus();
             if (expected.copiesWire() && response.hasEntity() && !Jersey.isChunkedOutput(response.getEntity())) {
                 WireCopy copy = new WireCopy(
@@ -143,11 +144,17 @@ final class ResponseCopier implements ResponseHooks {
     private StoredResponse head(ContainerResponseContext response) {
         Map<String, List<String>> headers = ResponseHeaders.texts(response.getHeaders());
         headers.keySet()
-                .removeIf(name -> isOfFilter(name) && (!expected.isExact() || ResponseHeaders.isOfTransfer(name)));
+                .removeIf(name -> isOfFilter(name)
+                        && (expected.filterHeaders() != FilterHeaders.STORED || ResponseHeaders.isOfTransfer(name)));
         StoredResponse head = StoredResponse.withoutBody(
                 response.getStatus(),
                 response.hasEntity() ? null : response.getMediaType(),
                 ResponseHeaders.storable(headers));
+        if (expected.filterHeaders() == FilterHeaders.EDITED_AGAIN) {
+            head = head.noting(
+                    StoredResponse.EDITED_HEADERS,
+                    ResponseHeaders.names(ResponseHeaders.changed(ownHeaders, response.getHeaders())));
+        }
         return expected.replaysResult() || expected.isExact()
                 ? head.noting(StoredResponse.SENT_HEADERS, ResponseHeaders.names(response.getHeaders()))
                 : head;
@@ -158,7 +165,7 @@ final class ResponseCopier implements ResponseHooks {
      * always false for a header that describes the body, such as {@code ETag}, because those are stored either way.
      */
     private boolean isOfFilter(String name) {
-        return !ownHeaders.contains(name.toLowerCase(Locale.ROOT)) && !ResponseHeaders.isOfBody(name);
+        return ownHeaders.keySet().stream().noneMatch(name::equalsIgnoreCase) && !ResponseHeaders.isOfBody(name);
     }
 
     @Override

@@ -154,8 +154,13 @@ final class ResponseHeaders {
                 .toList();
     }
 
-    static String names(Map<String, List<Object>> headers) {
+    static String names(Map<String, ?> headers) {
         return String.join(",", headers.keySet()).toLowerCase(Locale.ROOT);
+    }
+
+    /** Returns whether a list that {@link #names} has made contains a header. */
+    static boolean lists(String names, String header) {
+        return List.of(names.split(",")).contains(header.toLowerCase(Locale.ROOT));
     }
 
     /**
@@ -164,10 +169,8 @@ final class ResponseHeaders {
      * the header that marks a replay, are not removed.
      */
     static void retain(Map<String, List<Object>> headers, String names) {
-        List<String> sent = List.of(names.split(","));
         for (String name : List.copyOf(headers.keySet())) {
-            String lower = name.toLowerCase(Locale.ROOT);
-            if (isStored(name) && !sent.contains(lower) && !isOfTransfer(name)) {
+            if (isStored(name) && !lists(names, name) && !isOfTransfer(name)) {
                 headers.remove(name);
             }
         }
@@ -192,15 +195,19 @@ final class ResponseHeaders {
      * Compares the headers of a response that was rebuilt for another caller with the headers that the first caller
      * got, and removes the differing headers from the rebuilt response. If a filter has added the differing header, the
      * response may still be sent, because the header may just be a request id. The header is removed all the same,
-     * because it could reveal a field that is hidden in the body.
+     * because it could reveal a field that is hidden in the body. A header that the first response had, but whose
+     * value was not stored, is left as the filter has set it.
      *
      * @param own the names of the headers that the method has set, in lower case
      * @return false if a header differs that the method has set, or that describes the body
      */
     static boolean reduceTo(Map<String, List<Object>> headers, StoredResponse sent, Set<String> own) {
         List<StoredResponse.Header> rebuilt = storable(texts(headers));
+        String sentNames = sent.note(StoredResponse.SENT_HEADERS).orElse("");
         List<String> different = Stream.concat(own.stream(), nameSet(headers).stream())
                 .filter(name -> isStored(name) && !isOfTransfer(name))
+                .filter(name ->
+                        !(lists(sentNames, name) && values(sent.headers(), name).isEmpty()))
                 .filter(name -> !values(rebuilt, name).equals(values(sent.headers(), name)))
                 .toList();
         List.copyOf(headers.keySet()).stream()

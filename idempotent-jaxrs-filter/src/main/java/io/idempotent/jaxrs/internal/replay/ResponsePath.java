@@ -21,12 +21,12 @@ import jakarta.ws.rs.core.GenericEntity;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.StreamingOutput;
-import jakarta.ws.rs.ext.MessageBodyWriter;
 
 import io.idempotent.jaxrs.internal.lenient.MethodAnalysis;
 import io.idempotent.jaxrs.internal.platform.Quarkus;
 import io.idempotent.jaxrs.internal.provider.ClassifiedProvider;
 import io.idempotent.jaxrs.internal.provider.ClassifiedProvider.Trait;
+import io.idempotent.jaxrs.internal.provider.EntityGraph;
 import io.idempotent.jaxrs.internal.provider.ProviderChain;
 import io.idempotent.jaxrs.internal.replay.ReplayPolicy.Code;
 import io.idempotent.jaxrs.internal.replay.ReplayPolicy.Filtering;
@@ -43,6 +43,7 @@ final class ResponsePath {
     private final ResponsePipeline pipeline;
     private final ResponsePipeline.Endpoint endpoint;
     private final ReplayPolicy policy;
+    private final ResultRenderer renderer;
     private final ProviderChain chain;
     private final Map<String, List<String>> headers;
     private final Map<Class<?>, Object> viewsOfFilters;
@@ -52,11 +53,13 @@ final class ResponsePath {
             ContainerRequestContext request,
             ResponsePipeline pipeline,
             ResponsePipeline.Endpoint endpoint,
-            ReplayPolicy policy) {
+            ReplayPolicy policy,
+            ResultRenderer renderer) {
         this.request = request;
         this.pipeline = pipeline;
         this.endpoint = endpoint;
         this.policy = policy;
+        this.renderer = renderer;
         this.chain = endpoint.chain();
         this.headers = headersOf(request);
         this.viewsOfFilters = pipeline.views().current();
@@ -80,8 +83,12 @@ final class ResponsePath {
         if (isEmpty(outcome)) {
             return ofNothing();
         }
+        List<ClassifiedProvider> writing = writing(outcome);
+        Filtering filtering = filtering(outcome, writing);
+        boolean isBodySeen = isBodySeenByFilter()
+                || writing.stream().anyMatch(code -> outcome instanceof Throwable || mayKnowCaller(code));
         if (!policy.isExact()) {
-            return new ResponseTraits(filtering(outcome), Code.NONE, Code.NONE);
+            return new ResponseTraits(filtering, Code.NONE, Code.NONE, isBodySeen);
         }
         Code providers = code(providers(outcome));
         Object entity = outcome instanceof Throwable ? null : entity(outcome);
@@ -91,13 +98,28 @@ final class ResponsePath {
         // sent response must be stored.
         boolean isAsked = policy.sharesKeys() || providers == Code.DECLARED;
         return new ResponseTraits(
-                filtering(outcome), providers, entity != null && isAsked ? code(chain.codeIn(entity)) : Code.NONE);
+                filtering, providers, entity != null && isAsked ? code(chain.codeIn(entity)) : Code.NONE, isBodySeen);
+    }
+
+    boolean isBodySeenByFilter() {
+        return !chain.filtersSeeingBody().isEmpty();
+    }
+
+    /**
+     * Returns whether a class that takes part in writing an entity could write it differently for another caller. A
+     * provider that only configures the serializer could not, unless it reads state or has something injected.
+     */
+    private boolean mayKnowCaller(ClassifiedProvider code) {
+        return code.isBodyWriter()
+                || code.has(Trait.READS_STATE)
+                || (chain.writers().anyMatch(code::equals)
+                        && EntityGraph.fields(code.type()).anyMatch(field -> field.getAnnotations().length > 0));
     }
 
     /** Describes the application code that a null result, or a response with only a status, will pass. */
     ResponseTraits ofNothing() {
         return new ResponseTraits(
-                Filtering.NOTHING_TO_HIDE, code(chain.filters().toList()), Code.NONE);
+                Filtering.NOTHING_TO_HIDE, code(chain.filters().toList()), Code.NONE, isBodySeenByFilter());
     }
 
     /**
@@ -110,7 +132,7 @@ final class ResponsePath {
         return policy.isExact()
                 ? of(response.get())
                 : new ResponseTraits(
-                        isOpaqueFor(entity) ? Filtering.OPAQUE : Filtering.REPEATABLE, Code.NONE, Code.NONE);
+                        isOpaqueFor(entity) ? Filtering.OPAQUE : Filtering.REPEATABLE, Code.NONE, Code.NONE, true);
     }
 
     private static Code code(List<ClassifiedProvider> classes) {
@@ -146,7 +168,7 @@ final class ResponsePath {
                 .toList();
     }
 
-    private Filtering filtering(Object outcome) {
+    private Filtering filtering(Object outcome, List<ClassifiedProvider> writing) {
         boolean hasBody = !(outcome instanceof Throwable)
                 && entity(outcome) != null
                 && !(policy.storesResults()
@@ -158,7 +180,6 @@ final class ResponsePath {
                         .containsAll(pipeline.views().current().entrySet())) {
             return Filtering.DEPENDS_ON_METHOD;
         }
-        List<ClassifiedProvider> writing = writing(outcome);
         if (!chain.isOpaque(writing)) {
             Filtering repeatable =
                     policy.isExact() && writing.stream().anyMatch(writer -> writer.has(Trait.READS_STATE))
@@ -174,9 +195,8 @@ final class ResponsePath {
         // Storing the result would run the serializer before the commit, and sending the response would run it again. A
         // serializer that changes state, for example by clearing a flag, must run only once, because its second run
         // could write something else.
-        boolean isWrittenOnce = writing.stream()
-                .anyMatch(writer ->
-                        writer.has(Trait.CHANGES_STATE) && !MessageBodyWriter.class.isAssignableFrom(writer.type()));
+        boolean isWrittenOnce =
+                writing.stream().anyMatch(writer -> writer.has(Trait.CHANGES_STATE) && !writer.isBodyWriter());
         return hasBody && (isWrittenOnce || dependsOnMethod.getAsBoolean())
                 ? Filtering.DEPENDS_ON_METHOD
                 : Filtering.OPAQUE;
@@ -199,6 +219,11 @@ final class ResponsePath {
         return (entity instanceof StreamingOutput || entity instanceof InputStream)
                 && !policy.storesResults()
                 && !pipeline.resource().isAsynchronous();
+    }
+
+    /** Returns whether a getter, serializer or writer of the entity reads state, such as the caller's roles. */
+    boolean isWrittenWithState(Object entity) {
+        return writing(entity).stream().anyMatch(code -> code.has(Trait.READS_STATE));
     }
 
     boolean mayWrapStream() {
@@ -232,7 +257,16 @@ final class ResponsePath {
                     .orElseGet(() -> chain.writers().toList());
         }
         Object entity = entity(outcome);
-        return entity == null ? List.of() : chain.writing(entity, types(outcome));
+        List<ClassifiedProvider> candidates = entity == null ? List.of() : chain.writing(entity, types(outcome));
+        // A writer can decline an entity that its signature accepts, so ask the runtime which writer it would choose.
+        // That choice is not final if a filter can change the entity or its media type.
+        boolean isDeclined = candidates.stream().anyMatch(ClassifiedProvider::isBodyWriter)
+                && !chain.hasFilter(Trait.REPLACES_ENTITY)
+                && !chain.hasFilter(Trait.INSPECTS_ENTITY)
+                && renderer.isWrittenByRuntime(outcome, types(outcome));
+        return isDeclined
+                ? candidates.stream().filter(code -> !code.isBodyWriter()).toList()
+                : candidates;
     }
 
     private List<MediaType> types(Object outcome) {

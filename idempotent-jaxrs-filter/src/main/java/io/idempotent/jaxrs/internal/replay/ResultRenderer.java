@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 import jakarta.ws.rs.WebApplicationException;
 import jakarta.ws.rs.core.GenericEntity;
@@ -18,6 +19,7 @@ import jakarta.ws.rs.core.Response;
 import io.idempotent.jaxrs.internal.platform.Quarkus;
 import io.idempotent.jaxrs.internal.platform.Runtimes;
 import io.idempotent.jaxrs.internal.provider.ClassifiedProvider.Trait;
+import io.idempotent.jaxrs.internal.provider.EntityGraph;
 import io.idempotent.jaxrs.internal.provider.ProviderChain;
 import io.idempotent.jaxrs.internal.replay.ReplayPolicy.Draft;
 import io.idempotent.spi.AnswerFormat;
@@ -152,12 +154,59 @@ record ResultRenderer(
      * caller.
      */
     boolean isWrittenAs(GenericEntity<Object> entity, StoredResponse draft) {
-        return draft.type()
+        return rewritten(entity, draft)
+                .filter(again -> JsonOrder.areEqualInAnyOrder(again.body(), draft.body()))
+                .isPresent();
+    }
+
+    /** Returns a stored response with the body to which its deserialized entity is serialized in the current request. */
+    Optional<StoredResponse> rewritten(GenericEntity<Object> entity, StoredResponse stored) {
+        return stored.type()
                 .flatMap(type -> body(
                         Source.of(entity, entity.getType()),
                         MediaType.valueOf(type.text()),
                         new MultivaluedHashMap<>()))
-                .filter(body -> JsonOrder.areEqualInAnyOrder(body, draft.body()))
+                .map(stored::withBody);
+    }
+
+    /**
+     * Returns whether the entity of a stored response hides data from the current caller that the stored body has. A
+     * copy of the entity then has that data, and loses it when it is serialized. Data that is lost or made up when the
+     * copy is created, such as a read-only id, does not count. Nor does a value that changes with every round trip.
+     */
+    boolean hidesMore(StoredResponse typed) {
+        Optional<GenericEntity<Object>> copy = restored(typed);
+        Optional<StoredResponse> shown =
+                copy.flatMap(entity -> rewritten(entity, typed)).filter(again -> !again.equals(typed));
+        try {
+            return shown.flatMap(this::restored)
+                    .filter(rest -> isWrittenAs(rest, shown.get())
+                            && !EntityGraph.areEqual(
+                                    rest.getEntity(), copy.get().getEntity()))
+                    .flatMap(any -> restored(typed))
+                    .filter(second ->
+                            EntityGraph.areEqual(second.getEntity(), copy.get().getEntity()))
+                    .isPresent();
+        } catch (StackOverflowError cyclic) {
+            return false;
+        }
+    }
+
+    /**
+     * Returns whether the runtime writes a result without one of the application's message body writers.
+     *
+     * @param declared the media types that the response or its method declares; empty for any
+     */
+    boolean isWrittenByRuntime(Object result, List<MediaType> declared) {
+        List<MediaType> possible = declared.isEmpty() ? List.of(MediaType.WILDCARD_TYPE) : declared;
+        return source(result)
+                .filter(source -> writing.isPresent()
+                        && Stream.concat(
+                                        possible.stream(),
+                                        types.apply(StoredResponse.Entity.of(source.entity())).stream())
+                                .allMatch(type -> writing.get()
+                                        .writer()
+                                        .isWrittenByRuntime(source.entity(), source.type(), type)))
                 .isPresent();
     }
 

@@ -50,10 +50,10 @@ import org.jspecify.annotations.Nullable;
  * <p>Strings are encoded by {@link DataOutputStream#writeUTF}. The format contains only data and names no class. Bytes
  * that are not a valid response are rejected when they are read.
  *
- * <p>Three stored headers hold the library's own data, and no release sends their values to a client. The header
+ * <p>Four stored headers hold the library's own data, and no release sends their values to a client. The header
  * {@code Idempotent-Replayed} holds a digest, called the <em>tag</em>. If the response has not passed the filters yet,
- * the tag identifies the entity's type. Otherwise it identifies the only caller who may get the response. The other two
- * headers, called notes, are {@link #VERBATIM} and {@link #SENT_HEADERS}.
+ * the tag identifies the entity's type. Otherwise it identifies the only caller who may get the response. The other three
+ * headers, called notes, are {@link #VERBATIM}, {@link #SENT_HEADERS} and {@link #EDITED_HEADERS}.
  *
  * @param status the HTTP status
  * @param type the content type, if it is known
@@ -75,6 +75,12 @@ public record StoredResponse(
      * response had after the application's filters, so that a replay can remove any others.
      */
     static final String SENT_HEADERS = "Proxy-Idempotent-Headers";
+
+    /**
+     * The name of an internal header, which is stored but never sent. It allows the filters of a replay to remove or
+     * change the stored headers. It lists the headers that filters have changed before, which must not change twice.
+     */
+    static final String EDITED_HEADERS = "Proxy-Idempotent-Edited";
 
     private static final int VERSION = 2;
     private static final int FINISHED = 1;
@@ -252,6 +258,20 @@ public record StoredResponse(
                 type,
                 Stream.concat(headers.stream(), Stream.of(new Header(name, value)))
                         .toList(),
+                entity,
+                body,
+                isFinished);
+    }
+
+    StoredResponse withBody(Bytes content) {
+        return new StoredResponse(status, type, headers, entity, content, isFinished);
+    }
+
+    StoredResponse without(String note) {
+        return new StoredResponse(
+                status,
+                type,
+                headers.stream().filter(header -> !header.name().equals(note)).toList(),
                 entity,
                 body,
                 isFinished);
