@@ -185,6 +185,12 @@
       <artifactId>jakarta.ws.rs-api</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>jakarta.xml.bind</groupId>
+      <artifactId>jakarta.xml.bind-api</artifactId>
+      <version>4.0.5</version>
+      <scope>test</scope>
+    </dependency>
     <!-- The broker's class path is the kafka module's. -->
     <dependency>
       <groupId>org.apache.kafka</groupId>

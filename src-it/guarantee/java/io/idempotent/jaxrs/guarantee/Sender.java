@@ -31,6 +31,7 @@ import io.idempotent.OperationInProgressException;
 import io.idempotent.Recovery;
 import io.idempotent.Refusal;
 import io.idempotent.TransactionBoundary;
+import io.idempotent.it.hidden.Wire;
 import io.idempotent.jaxrs.guarantee.Combination.Duplicates;
 import io.idempotent.jaxrs.guarantee.Combination.Entry;
 import io.idempotent.jaxrs.guarantee.Combination.Nesting;
@@ -99,7 +100,10 @@ final class Sender {
     }
 
     private HttpRequest.Builder request(String path) {
-        return HttpRequest.newBuilder(server.resolve(path)).timeout(Duration.ofMinutes(2));
+        HttpRequest.Builder request =
+                HttpRequest.newBuilder(server.resolve(path)).timeout(Duration.ofMinutes(2));
+        Wire.newHeaders().forEach(request::header);
+        return request;
     }
 
     private HttpResponse<byte[]> post(HttpRequest.Builder request, String body) {

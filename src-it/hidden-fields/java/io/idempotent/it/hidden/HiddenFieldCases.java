@@ -2,11 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.it.hidden;
 
-import java.io.ByteArrayInputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.http.HttpResponse;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -17,11 +13,10 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.zip.GZIPInputStream;
 
 /**
  * Sends a request and its duplicates in every combination, and compares what they get with the rule of exact replay. The
- * application must have {@code idempotent.defaults=1.2}.
+ * application must have the level of {@code idempotent.defaults} that is given to the constructor.
  */
 public final class HiddenFieldCases {
     /** The classes that the application must list in {@code idempotent.http.repeatable-providers}. */
@@ -35,6 +30,7 @@ public final class HiddenFieldCases {
     private static final String IN_PROGRESS = "in-progress";
 
     private final Client client;
+    private final String level;
 
     /** Sends POST requests without a body. */
     public interface Client {
@@ -132,7 +128,13 @@ public final class HiddenFieldCases {
         }
     }
 
+    /** Expects the rule of level 1.2. */
     public HiddenFieldCases(Client client) {
+        this(client, "1.2");
+    }
+
+    public HiddenFieldCases(Client client, String level) {
+        this.level = level;
         this.client = client;
     }
 
@@ -216,6 +218,11 @@ public final class HiddenFieldCases {
             return Set.of(first);
         }
         String own = send(one, asker, UUID.randomUUID().toString()).join();
+        if (isOneAnonymousCaller(one)) {
+            // This is the price of level 1.3. Declared code and an interceptor's stream can still hide the salary.
+            boolean mayHide = one.hider().isDeclared() || one.hider() == Hider.INTERCEPTOR_STREAM;
+            return mayHide ? Set.copyOf(List.of(first, own)) : Set.of(first);
+        }
         if (one.hider().isDeclared()) {
             return Set.of(own);
         }
@@ -228,6 +235,10 @@ public final class HiddenFieldCases {
         }
         // What the method has hidden may or may not be hidden again without it.
         return first.contains(Hirings.SALARY) ? Set.of(first) : Set.of(first, GONE);
+    }
+
+    private boolean isOneAnonymousCaller(Case one) {
+        return one.isAnonymous() && one.key() == Key.HEADER && !level.equals("1.2");
     }
 
     /** The client can have its response before the record has it. */
@@ -245,7 +256,11 @@ public final class HiddenFieldCases {
         Map<String, String> headers = new HashMap<>(client.login(one.isAnonymous() ? "" : user));
         headers.put("Idempotency-Key", key);
         headers.put(Hiders.ADDRESS, asker == Asker.OUTSIDER ? Hiders.OUTSIDE : "office");
-        if (asker == Asker.COLLEAGUE || !one.isAnonymous()) {
+        // If anonymous callers are compared, only equal requests have the same caller, and the colleague is the real
+        // retry.
+        // The outsider then differs in nothing but the header that a request filter removes.
+        if (asker == Asker.COLLEAGUE || !one.isAnonymous() || isOneAnonymousCaller(one)) {
+            headers.putAll(Wire.newHeaders());
             headers.put("X-Azure-Ref", UUID.randomUUID().toString());
         }
         return client.post(one.path(), headers).thenApply(HiddenFieldCases::seen);
@@ -261,22 +276,11 @@ public final class HiddenFieldCases {
 
     /** Returns the code of a conflict, or status, salary header and body. */
     private static String seen(HttpResponse<byte[]> response) {
-        String body = new String(decoded(response), StandardCharsets.UTF_8);
+        String body = Wire.body(response);
         List<String> salary = response.headers().allValues(Hiders.SALARY_HEADER);
         if (response.statusCode() == 409 && salary.isEmpty() && !body.contains(Hirings.SALARY)) {
             return body.replaceAll("(?s)\\{.*\"code\":\"([a-z-]+)\".*", "$1");
         }
         return response.statusCode() + " " + salary + " " + body;
-    }
-
-    private static byte[] decoded(HttpResponse<byte[]> response) {
-        if (response.headers().firstValue("Content-Encoding").isEmpty()) {
-            return response.body();
-        }
-        try (GZIPInputStream plain = new GZIPInputStream(new ByteArrayInputStream(response.body()))) {
-            return plain.readAllBytes();
-        } catch (IOException damaged) {
-            throw new UncheckedIOException(damaged);
-        }
     }
 }

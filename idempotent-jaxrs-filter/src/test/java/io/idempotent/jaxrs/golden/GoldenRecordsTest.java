@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -66,11 +67,11 @@ class GoldenRecordsTest {
     }
 
     @Tag("slow")
-    @Test
-    void recordsOfDefaults11_areReplayedUnderDefaults12() throws Exception {
-        String release = "8082cc0e-encrypted";
+    @ParameterizedTest
+    @CsvSource({"8082cc0e-encrypted, 1.2", "49d120ac-level-1.2, 1.3"})
+    void recordsOfALevel_areReplayedAtTheNext(String release, String level) throws Exception {
         try (RedisProcess redis = RedisProcess.started();
-                GoldenServer server = Store.H2.startOnRecords(release, redis, Map.of("idempotent.defaults", "1.2"))) {
+                GoldenServer server = Store.H2.startOnRecords(release, redis, Map.of("idempotent.defaults", level))) {
             assertSameResponses(GoldenFiles.read(Store.H2.directory(release).resolve("later-requests.jsonl")), server);
         }
     }

@@ -5,6 +5,7 @@ package io.idempotent.it.crash;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -69,6 +70,15 @@ final class Node implements AutoCloseable {
 
     String name() {
         return name;
+    }
+
+    String log() {
+        try {
+            return Files.readString(
+                    installed.directory.resolve(name + starts).resolve("payara.log"), StandardCharsets.ISO_8859_1);
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException(unreadable);
+        }
     }
 
     URI address() {

@@ -21,6 +21,7 @@ import io.idempotent.it.crash.node.database.StagedDatabase;
 import io.idempotent.it.crash.node.redis.StagedRedis;
 import io.idempotent.it.crash.node.remote.RemoteDesk;
 import io.idempotent.it.crash.node.upgrade.ShopApplication;
+import io.idempotent.it.ordinary.Purchases;
 import io.idempotent.testing.Jars;
 import io.idempotent.testing.Loopback;
 import io.idempotent.testing.Release;
@@ -97,6 +98,14 @@ final class Overlay {
                             StandardCopyOption.REPLACE_EXISTING);
                 }
             }
+        }
+        return target;
+    }
+
+    /** Adds the resources of the generated test of ordinary retries to a WAR. */
+    static Path withPurchases(Path target) throws IOException {
+        try (FileSystem war = FileSystems.newFileSystem(target)) {
+            copy(Purchases.class, war.getPath("WEB-INF", "classes"));
         }
         return target;
     }

@@ -23,6 +23,10 @@ import io.idempotent.it.Patience;
 import io.idempotent.it.crash.Shoppers.Kind;
 import io.idempotent.it.crash.Shoppers.Order;
 import io.idempotent.it.crash.node.upgrade.ShopApplication;
+import io.idempotent.it.ordinary.OrdinaryCases;
+import io.idempotent.it.ordinary.OrdinaryCases.Sent;
+import io.idempotent.it.ordinary.OrdinaryFilters;
+import io.idempotent.it.ordinary.ResponseKind;
 import io.idempotent.testing.Eventually;
 import io.idempotent.testing.RedisProcess;
 import io.idempotent.testing.Release;
@@ -110,6 +114,49 @@ class RollingUpgradeIT {
         }
     }
 
+    /** Under a key expression, a record of the other node may count as another caller's, but never runs again. */
+    @Test
+    void anonymousRetries_surviveTheUpgradeFromRelease12ToLevel13() throws Exception {
+        Release release = Release.all().stream()
+                .filter(one -> one.toString().equals("1.2.0"))
+                .findFirst()
+                .orElseThrow();
+        List<OrdinaryCases.Case> cases = OrdinaryCases.cases(5).stream()
+                .filter(one -> one.user().isEmpty())
+                .toList();
+        OrdinaryCases old = shoppers.guestsOf(start(
+                "1.2.0", Overlay.withPurchases(Overlay.shop(sample, directory.resolve("old.war"), release)), "1.2"));
+        List<Sent> ofOld = cases.stream().map(old::first).toList();
+        List<Sent> replayedByOld =
+                ofOld.stream().filter(first -> old.differences(first).isEmpty()).toList();
+        assertThat(ofOld)
+                .filteredOn(first -> !first.of().sharesKey())
+                .flatMap(old::differences)
+                .as("The fault of release 1.2.0")
+                .anyMatch(line -> line.contains("got answer-gone"));
+
+        OrdinaryCases current = shoppers.guestsOf(
+                start("current", Overlay.withPurchases(Overlay.shop(sample, directory.resolve("current.war"))), "1.3"));
+        List<Sent> ofCurrent = cases.stream().map(current::first).toList();
+
+        assertThat(ofCurrent).flatMap(current::breaches).isEmpty();
+        assertThat(ofOld)
+                .filteredOn(first -> !first.of().sharesKey())
+                .flatMap(current::differences)
+                .isEmpty();
+        assertThat(replayedByOld).isNotEmpty().flatMap(current::differences).isEmpty();
+        assertThat(ofOld).flatMap(first -> current.alterations(first, "")).isEmpty();
+        assertThat(ofCurrent)
+                .filteredOn(first -> !first.of().sharesKey())
+                .flatMap(old::differences)
+                .isEmpty();
+        // Release 1.2.0 can reorder a set when it rebuilds a response.
+        assertThat(ofCurrent)
+                .filteredOn(first -> first.of().kind() != ResponseKind.ORDERED_SET)
+                .flatMap(first -> old.alterations(first, ""))
+                .isEmpty();
+    }
+
     private void runOnceBehindAnOpaqueProvider(Node old, Node current) throws Exception {
         String ofOld = "old-" + old.name();
         String ofCurrent = "current-" + old.name();
@@ -164,7 +211,7 @@ class RollingUpgradeIT {
     /** The current node migrates the tables while the old one is writing to them. */
     private Node startWhileServing(Node old) throws Exception {
         Path war = Overlay.shop(sample, directory.resolve("current.war"));
-        CompletableFuture<Node> current = CompletableFuture.supplyAsync(() -> start("current", war));
+        CompletableFuture<Node> current = CompletableFuture.supplyAsync(() -> start("current", war, "1.0"));
         try {
             while (!current.isDone()) {
                 shoppers.place(shoppers.newOrders(1, old), old);
@@ -243,10 +290,10 @@ class RollingUpgradeIT {
     }
 
     private Node start(Release release) throws IOException {
-        return start(release.toString(), Overlay.shop(sample, directory.resolve(release + ".war"), release));
+        return start(release.toString(), Overlay.shop(sample, directory.resolve(release + ".war"), release), "1.0");
     }
 
-    private Node start(String name, Path war) {
+    private Node start(String name, Path war, String level) {
         Node.Installed installed = new Node.Installed(
                 Path.of(System.getProperty("payara.jar")),
                 war,
@@ -257,6 +304,10 @@ class RollingUpgradeIT {
                 name,
                 installed,
                 Map.of(
+                        "IDEMPOTENT_DEFAULTS",
+                        level,
+                        "IDEMPOTENT_HTTP_REPEATABLE_PROVIDERS",
+                        OrdinaryFilters.DeclaredCors.class.getName(),
                         "IDEMPOTENT_DATASOURCE",
                         ShopApplication.DATASOURCE,
                         "IDEMPOTENT_REDIS_ADDRESS",

@@ -16,6 +16,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -25,6 +26,9 @@ import jakarta.json.Json;
 import jakarta.json.JsonReader;
 
 import io.idempotent.it.Patience;
+import io.idempotent.it.hidden.HiddenFieldCases;
+import io.idempotent.it.hidden.Wire;
+import io.idempotent.it.ordinary.OrdinaryCases;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -134,12 +138,34 @@ final class Shoppers implements AutoCloseable {
     private HttpResponse<String> send(HttpRequest.Builder request) throws IOException, InterruptedException {
         Patience patience = Patience.of(LIMIT);
         while (true) {
+            Wire.newHeaders().forEach(request::setHeader);
             HttpResponse<String> response = client.send(request.timeout(LIMIT).build(), BodyHandlers.ofString());
             if (!Set.of(409, 503).contains(response.statusCode()) || !patience.isLeft()) {
                 return response;
             }
             Patience.pause(BEFORE_RETRY);
         }
+    }
+
+    /** Returns the generated test of ordinary retries for a node. The application has no authentication. */
+    OrdinaryCases guestsOf(Node node) {
+        HiddenFieldCases.Client guest = new HiddenFieldCases.Client() {
+            @Override
+            public CompletableFuture<HttpResponse<byte[]>> post(String path, Map<String, String> headers) {
+                HttpRequest.Builder request = HttpRequest.newBuilder(
+                                node.address().resolve("api/" + path))
+                        .timeout(LIMIT)
+                        .POST(BodyPublishers.noBody());
+                headers.forEach(request::header);
+                return client.sendAsync(request.build(), BodyHandlers.ofByteArray());
+            }
+
+            @Override
+            public Map<String, String> login(String user) {
+                return Map.of();
+            }
+        };
+        return new OrdinaryCases(guest, node::log);
     }
 
     /** The distinct responses that each order got. */

@@ -23,7 +23,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag("matrix")
 class ExactReplayIT {
     /** This list adds the providers that the scenarios register for every method, which hide nothing. */
-    private static final String REPEATABLE_PROVIDERS = String.join(
+    static final String REPEATABLE_PROVIDERS = String.join(
             ",",
             HiddenFieldCases.REPEATABLE_PROVIDERS,
             "io.idempotent.it.scenarios.Tester",
@@ -75,7 +75,7 @@ class ExactReplayIT {
         }
     }
 
-    private record Client(Http http) implements HiddenFieldCases.Client {
+    record Client(Http http) implements HiddenFieldCases.Client {
         @Override
         public CompletableFuture<HttpResponse<byte[]>> post(String path, Map<String, String> headers) {
             return http.callLater(path, headers);

@@ -126,7 +126,7 @@ final class GuaranteeWar {
         Path classes = Installed.newDirectory("wars");
         return with(shop.write(classes, datasource, redis))
                 .with(classes, ".*")
-                .with(Jars.jarOf(GeneratedShop.class), ".*/guarantee/(?!GeneratedShop).*");
+                .with(Jars.jarOf(GeneratedShop.class), ".*/guarantee/(?!GeneratedShop).*|.*/hidden/Wire.class");
     }
 
     /** Adds the files of a directory whose paths match. */

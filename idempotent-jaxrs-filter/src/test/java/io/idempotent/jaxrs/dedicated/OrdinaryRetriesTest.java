@@ -1,0 +1,103 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.jaxrs.dedicated;
+
+import java.io.File;
+import java.util.List;
+
+import io.idempotent.it.hidden.Disturbances;
+import io.idempotent.it.hidden.HiddenFieldCases;
+import io.idempotent.it.hidden.Hiders;
+import io.idempotent.it.hidden.Hirings;
+import io.idempotent.it.ordinary.OrdinaryCases;
+import io.idempotent.it.ordinary.OrdinaryCases.Sent;
+import io.idempotent.it.ordinary.OrdinaryFilters;
+import io.idempotent.it.ordinary.Purchases;
+import io.idempotent.it.ordinary.ResponseKind;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Runs the generated tests at level 1.3: a retry gets its response, and a stranger gets no more than the level allows. */
+@Tag("slow")
+class OrdinaryRetriesTest {
+    private static RetryNode shop(String level) throws Exception {
+        return new RetryNode(level, Purchases.class, OrdinaryFilters.class);
+    }
+
+    @Test
+    @Tag("smoke")
+    void retry_getsTheFirstResponse_alsoFromANodeThatHasNotRunTheMethod(@TempDir File directory) throws Exception {
+        File records = new File(directory, "records.sql");
+        List<Sent> firsts;
+        try (RetryNode node = shop("1.3")) {
+            firsts = OrdinaryCases.cases(1).stream().map(node.cases()::first).toList();
+
+            assertThat(firsts).flatMap(node.cases()::breaches).isEmpty();
+            assertThat(firsts)
+                    .filteredOn(first -> first.of().sharesKey())
+                    .flatMap(first -> node.cases().alterations(first, "bob"))
+                    .isEmpty();
+            assertThat(node.log()).doesNotContain("IDEMPOTENT-182");
+            node.saveRecords(records);
+        }
+        try (RetryNode node = shop("1.3")) {
+            node.loadRecords(records);
+
+            assertThat(firsts).flatMap(node.cases()::breaches).isEmpty();
+        }
+    }
+
+    /** Under a key expression, a record of level 1.2 does not show whether its caller was anonymous, so it keeps its rule. */
+    @Test
+    void recordOfLevel12_isNeverAltered_andIsReplayedAtLevel13(@TempDir File directory) throws Exception {
+        File records = new File(directory, "records.sql");
+        List<Sent> firsts;
+        List<Sent> replayable;
+        try (RetryNode node = shop("1.2")) {
+            firsts = OrdinaryCases.cases(5).stream().map(node.cases()::first).toList();
+            replayable = firsts.stream()
+                    .filter(first -> !first.of().sharesKey()
+                            || !first.of().user().isEmpty()
+                            || (first.of().returns().equals("Wrapper")
+                                    && first.of().filter() != OrdinaryCases.Filter.ENVELOPE))
+                    .toList();
+            Sent ticket = node.cases()
+                    .first(new OrdinaryCases.Case(
+                            OrdinaryCases.Key.HEADER,
+                            OrdinaryCases.Filter.DECLARED_CORS,
+                            "Response",
+                            ResponseKind.GENERATED_ID,
+                            ""));
+
+            assertThat(node.cases().differences(ticket)).isEmpty();
+            assertThat(firsts)
+                    .flatMap(first -> node.cases().alterations(first, first.of().user()))
+                    .isEmpty();
+            assertThat(node.log())
+                    .contains(
+                            "IDEMPOTENT-182",
+                            "set idempotent.defaults=1.3, and with a key expression also anonymous = ALLOW");
+            node.saveRecords(records);
+        }
+        try (RetryNode node = shop("1.3")) {
+            node.loadRecords(records);
+
+            assertThat(replayable).flatMap(node.cases()::differences).isEmpty();
+            assertThat(firsts)
+                    .flatMap(first -> node.cases().alterations(first, first.of().user()))
+                    .isEmpty();
+        }
+    }
+
+    @Test
+    void hiddenField_isShownOnlyToAnAnonymousCallerWithTheHeaderKey() throws Exception {
+        try (RetryNode node = new RetryNode("1.3", Hirings.class, Hiders.class, Disturbances.class)) {
+            assertThat(HiddenFieldCases.cases(1))
+                    .flatMap(new HiddenFieldCases(node, "1.3")::breaches)
+                    .isEmpty();
+        }
+    }
+}

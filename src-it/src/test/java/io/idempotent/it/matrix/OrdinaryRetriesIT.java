@@ -1,0 +1,125 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.it.matrix;
+
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.UUID;
+
+import io.idempotent.it.hidden.Disturbances;
+import io.idempotent.it.hidden.HiddenFieldCases;
+import io.idempotent.it.hidden.Hiders;
+import io.idempotent.it.hidden.Hirings;
+import io.idempotent.it.hidden.SalaryView;
+import io.idempotent.it.hidden.Wire;
+import io.idempotent.it.ordinary.OrdinaryCases;
+import io.idempotent.it.ordinary.OrdinaryCases.Sent;
+import io.idempotent.it.ordinary.OrdinaryFilters;
+import io.idempotent.it.ordinary.Purchases;
+import io.idempotent.it.ordinary.ResponseKind;
+import io.idempotent.testing.Soak;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Runs the generated tests of ordinary retries and of hidden fields in real servers, with {@code idempotent.defaults=1.3}. */
+@Tag("matrix")
+class OrdinaryRetriesIT {
+    /** A soak test runs every case, and other runs take every fifth. */
+    private static final int STEP = Soak.length(5, 1);
+
+    /** The second deployment shares only the database with the first, as another node does. */
+    @Test
+    void payara() {
+        War war = new War()
+                .with("scenarios.jar")
+                .with(Purchases.class, OrdinaryFilters.class, ResponseKind.class, XmlNotices.class)
+                .with(Hirings.class, Hiders.class, SalaryView.class, Disturbances.class);
+        Deployment one = new Deployment("retries", war.write("retries"), "api/effects/none");
+        Deployment other = new Deployment("retries-other", war.write("retries-other"), "api/effects/none");
+        try (RedisSwitch redis = new RedisSwitch(Applications.redisDirectory());
+                ServerUnderTest server =
+                        new PayaraMicroServer("Payara Micro 6 retries", "payara-micro", Jdk.from(17))) {
+            redis.on();
+            server.start(environment(redis), List.of(one, other));
+            List<Sent> firsts = assertNoBreach(server, one);
+
+            assertThat(firsts)
+                    .flatMap(new OrdinaryCases(client(server, other), server::log)::breaches)
+                    .isEmpty();
+            assertThat(xmlNotice(client(server, one))).contains("<xml>").isEqualTo(xmlNotice(client(server, other)));
+        }
+    }
+
+    /** The second process starts on the database file of the first. */
+    @Test
+    void quarkus() throws IOException {
+        Deployment application = Applications.program().scenarios();
+        try (RedisSwitch redis = new RedisSwitch(Applications.redisDirectory())) {
+            redis.on();
+            Map<String, String> environment = environment(redis);
+            environment.put(
+                    "QUARKUS_DATASOURCE_JDBC_URL",
+                    "jdbc:h2:"
+                            + Installed.newDirectory("retries")
+                                    .resolve(UUID.randomUUID().toString()) + ";WRITE_DELAY=0");
+            List<Sent> firsts;
+            try (ServerUnderTest server = new QuarkusServer("Quarkus retries", Jdk.from(17), "quarkus-jackson")) {
+                server.start(environment, List.of(application));
+                firsts = assertNoBreach(server, application);
+            }
+            try (ServerUnderTest server = new QuarkusServer("Quarkus retries other", Jdk.from(17), "quarkus-jackson")) {
+                server.start(environment, List.of(application));
+
+                assertThat(firsts)
+                        .flatMap(new OrdinaryCases(client(server, application), server::log)::breaches)
+                        .isEmpty();
+            }
+        }
+    }
+
+    private static List<Sent> assertNoBreach(ServerUnderTest server, Deployment application) {
+        HiddenFieldCases.Client client = client(server, application);
+        OrdinaryCases cases = new OrdinaryCases(client, server::log);
+        List<Sent> firsts = OrdinaryCases.cases(STEP).stream().map(cases::first).toList();
+
+        assertThat(firsts).flatMap(cases::breaches).isEmpty();
+        assertThat(firsts)
+                .filteredOn(first -> first.of().sharesKey())
+                .flatMap(first -> cases.alterations(first, "bob"))
+                .isEmpty();
+        assertThat(HiddenFieldCases.cases(STEP))
+                .flatMap(new HiddenFieldCases(client, "1.3")::breaches)
+                .isEmpty();
+        return firsts;
+    }
+
+    private static String xmlNotice(HiddenFieldCases.Client client) {
+        Map<String, String> headers = new HashMap<>(client.login(""));
+        headers.putAll(Wire.newHeaders());
+        return Wire.body(client.post("xml-notices/1", headers).join());
+    }
+
+    private static HiddenFieldCases.Client client(ServerUnderTest server, Deployment application) {
+        return new ExactReplayIT.Client(new Http(server.address(application)));
+    }
+
+    private static Map<String, String> environment(RedisSwitch redis) {
+        Map<String, String> settings = new HashMap<>(OrdinaryCases.SETTINGS);
+        settings.put("idempotent.defaults", "1.3");
+        settings.put(HiddenFieldCases.CLAIM_SETTING, "CLAIMED");
+        settings.put(
+                "idempotent.http.repeatable-providers",
+                ExactReplayIT.REPEATABLE_PROVIDERS + "," + OrdinaryFilters.DeclaredCors.class.getName());
+        settings.put("idempotent.redis.address", redis.address());
+        settings.put("idempotent.redis.timeout", "PT5S");
+        Map<String, String> environment = new HashMap<>();
+        settings.forEach(
+                (name, value) -> environment.put(name.replaceAll("\\W", "_").toUpperCase(Locale.ROOT), value));
+        return environment;
+    }
+}
