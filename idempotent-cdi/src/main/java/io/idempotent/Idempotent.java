@@ -135,9 +135,10 @@ public @interface Idempotent {
      * <p>Several expressions form a composite key. Literal text may surround an expression, as in
      * <code>"order-#{order.number}"</code>.
      *
-     * <p>Three options change how a value is treated. <code>"#{text(event.id)}"</code> makes the number 42 and the
+     * <p>Four options change how a value is treated. <code>"#{text(event.id)}"</code> makes the number 42 and the
      * string "42" the same key. <code>"#{optional(scan.truck)}"</code> allows a null or blank value.
-     * <code>"#{anyLength(body)}"</code> allows more than 255 characters. {@link KeyPart} has the details.
+     * <code>"#{anyLength(body)}"</code> allows more than 255 characters. <code>"#{content(form)}"</code> makes a whole
+     * object or collection the key. {@link KeyPart} has the details.
      *
      * @return the parts of the key, in order. The default is none, for a method whose parameters are marked with
      *     {@link IdempotencyKey}
@@ -190,7 +191,7 @@ public @interface Idempotent {
      *
      * @return a duration from zero to the {@link #lease()}. The default is 2 seconds. With {@code idempotent.defaults}
      *     set to 1.1 or later, the default for a key from a header is 10 seconds ({@code idempotent.http.wait-limit}).
-     *     A shorter lease lowers either default
+     *     Setting a shorter lease lowers either default, but a short {@link #retention()} does not limit the wait
      */
     @Nonbinding
     String waitLimit() default "";
@@ -314,7 +315,8 @@ public @interface Idempotent {
      * <p>The method may run longer than its lease. While the method runs, the library renews the lease after about a
      * third of this time.
      *
-     * @return a duration from 1 second to 1 day. The default is 30 seconds, unless {@code idempotent.lease} is set
+     * @return a duration from 1 second to 1 day. The default is 30 seconds, unless {@code idempotent.lease} is set. A
+     *     shorter {@link #retention()} lowers the default
      */
     @Nonbinding
     String lease() default "";
@@ -334,7 +336,7 @@ public @interface Idempotent {
      * Sets how long the library retains the record of a finished call. A duplicate that arrives after this time runs
      * the method again, so choose a time that is longer than any sender keeps retrying.
      *
-     * @return a duration that is at least the {@link #lease()}. The default is 7 days in a database
+     * @return at least 1 second, and at least the {@link #lease()} if that is set. The default is 7 days in a database
      *     ({@code idempotent.sql.retention}), and otherwise 1 day ({@code idempotent.redis.retention})
      */
     @Nonbinding

@@ -20,7 +20,8 @@ public final class KeyPart {
     private enum Option {
         TEXT,
         OPTIONAL,
-        ANY_LENGTH
+        ANY_LENGTH,
+        CONTENT
     }
 
     private final @Nullable Object value;
@@ -71,6 +72,19 @@ public final class KeyPart {
     }
 
     /**
+     * Creates a part that is a hash of a whole value, such as a form. Values of the same classes with equal fields are
+     * the same key. The order of a set or map is ignored. A null value counts as {@linkplain #optional absent}.
+     *
+     * <p>Two intended calls with equal content count as one, so give the operation a short retention.
+     *
+     * @param value a record, JavaBean, JSON tree, collection or single value, or null
+     * @return the part
+     */
+    public static KeyPart content(@Nullable Object value) {
+        return new KeyPart(value, Option.CONTENT);
+    }
+
+    /**
      * Returns the value that this part wraps.
      *
      * @return the value without its options
@@ -104,5 +118,14 @@ public final class KeyPart {
      */
     public boolean isAnyLength() {
         return options.contains(Option.ANY_LENGTH);
+    }
+
+    /**
+     * Returns whether the part is a hash of its whole value.
+     *
+     * @return true if {@link #content} was applied
+     */
+    public boolean isContent() {
+        return options.contains(Option.CONTENT);
     }
 }

@@ -216,7 +216,7 @@ public final class OperationBuilder<T> {
      * Sets how long the key stays locked without renewal, for example after a crash.
      *
      * @param lease a duration from 1 second to 1 day; by default {@code idempotent.lease}, which is 30 seconds unless
-     *     set
+     *     set, or the retention if that is shorter
      * @return a builder with this option
      */
     public OperationBuilder<T> lease(Duration lease) {
@@ -236,7 +236,8 @@ public final class OperationBuilder<T> {
     /**
      * Sets how long the record of a finished call is retained.
      *
-     * @param retention a duration that is at least the lease; by default 7 days in a database, and otherwise 1 day
+     * @param retention at least 1 second, and at least the lease if that is set; by default 7 days in a database, and
+     *     otherwise 1 day
      * @return a builder with this option
      */
     public OperationBuilder<T> retention(Duration retention) {

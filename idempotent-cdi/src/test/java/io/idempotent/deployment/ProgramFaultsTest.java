@@ -89,11 +89,11 @@ class ProgramFaultsTest {
                         problem(
                                 104,
                                 place,
-                                "'maximumHold' is 100ms, but must be from 500ms to 3650d; the lease sets the lower bound"),
+                                "'retention' is 200ms, but must be from 500ms to 3650d; the lease sets the lower bound"),
                         problem(
                                 104,
                                 place,
-                                "'retention' is 200ms, but must be from 500ms to 3650d; the lease sets the lower bound"),
+                                "'maximumHold' is 100ms, but must be from 500ms to 3650d; the lease sets the lower bound"),
                         problem(104, place, "'retryAfter' is 0s, but must be from 1s to 1d"),
                         problem(
                                 104,
@@ -110,11 +110,11 @@ class ProgramFaultsTest {
                         problem(
                                 104,
                                 place,
-                                "'maximumHold' is 315360001s, but must be from 86400001ms to 3650d; the lease sets the lower bound"),
+                                "'retention' is 100000d, but must be from 86400001ms to 3650d; the lease sets the lower bound"),
                         problem(
                                 104,
                                 place,
-                                "'retention' is 100000d, but must be from 86400001ms to 3650d; the lease sets the lower bound"),
+                                "'maximumHold' is 315360001s, but must be from 86400001ms to 3650d; the lease sets the lower bound"),
                         problem(104, place, "'retryAfter' is 2d, but must be from 1s to 1d"),
                         problem(
                                 104,

@@ -55,7 +55,10 @@ final class DuplicateWait {
         return waitLimit(call, first)
                 .filter(any -> !wouldWaitForItself(call))
                 .map(limit -> waiters.until(
-                        limit, untilSent(call, first), () -> untilSent(call, store.reserveAgain(call, askedAt))))
+                        call.operation().warnings(),
+                        limit,
+                        untilSent(call, first),
+                        () -> untilSent(call, store.reserveAgain(call, askedAt))))
                 .orElse(first);
     }
 

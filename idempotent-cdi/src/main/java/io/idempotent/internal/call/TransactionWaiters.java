@@ -94,6 +94,7 @@ final class TransactionWaiters {
         }
         try {
             return waiters.until(
+                    call.operation().warnings(),
                     call.definition().waitLimit(),
                     first,
                     () -> retry.untilSent().apply(retry.ask().apply(Optional.empty())),
@@ -130,6 +131,7 @@ final class TransactionWaiters {
 
         Acquisition run(Acquisition first) {
             Acquisition last = waiters.until(
+                    call.operation().warnings(),
                     call.definition().waitLimit(),
                     pendingIfStale(first),
                     () -> retry.untilSent().apply(poll()),

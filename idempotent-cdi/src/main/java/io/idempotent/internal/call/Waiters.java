@@ -10,6 +10,8 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
+import io.idempotent.internal.settings.Message;
+import io.idempotent.internal.settings.Warnings;
 import io.idempotent.spi.Acquisition;
 
 /**
@@ -47,15 +49,22 @@ public final class Waiters {
 
     /**
      * Polls the store until its reply is not "in progress" or the time limit is reached, and returns the last reply. If
-     * too many calls are already waiting, returns the reply {@code first} at once.
+     * too many calls are already waiting, warns once and returns the reply {@code first} at once.
      */
-    Acquisition until(Duration limit, Acquisition first, Supplier<Acquisition> again) {
-        return until(limit, first, again, () -> true);
+    Acquisition until(Warnings warnings, Duration limit, Acquisition first, Supplier<Acquisition> again) {
+        return until(warnings, limit, first, again, () -> true);
     }
 
     /** Polls the store until its reply is not "in progress", the time limit is reached, or {@code goesOn} is false. */
-    Acquisition until(Duration limit, Acquisition first, Supplier<Acquisition> again, BooleanSupplier goesOn) {
+    Acquisition until(
+            Warnings warnings, Duration limit, Acquisition first, Supplier<Acquisition> again, BooleanSupplier goesOn) {
         if (!places.tryAcquire()) {
+            if (!limit.isZero()) {
+                warnings.once(
+                        Message.TOO_MANY_WAITING,
+                        "a call was rejected before its waitLimit, because " + most
+                                + " calls already wait on this node. Raise idempotent.max-waiting-calls, but keep it below the server's number of request threads");
+            }
             return first;
         }
         try {

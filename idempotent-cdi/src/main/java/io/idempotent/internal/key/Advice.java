@@ -29,10 +29,19 @@ record Advice(Suggestions suggestions) {
         if (namesOpaqueValue(text)) {
             return OTHER_PARAMETER;
         }
-        List<String> paths = keyPaths(text);
-        return paths.isEmpty()
-                ? keyCandidates()
-                : write(paths.stream().map(options::around).toList());
+        List<String> whole = named(text, false).stream()
+                .filter(path -> ContentFields.problem(suggestions.typeAt(path)).isEmpty())
+                .toList();
+        List<String> paths = options.isContent() ? whole : keyPaths(text);
+        String byContent = whole.stream()
+                .filter(path -> !options.isContent() && !isValid(path, true))
+                .map(path -> "use #{content(" + path + ")} if calls with equal content are duplicates, or ")
+                .findFirst()
+                .orElse("");
+        return byContent
+                + (paths.isEmpty()
+                        ? keyCandidates()
+                        : write(paths.stream().map(options::around).toList()));
     }
 
     /**

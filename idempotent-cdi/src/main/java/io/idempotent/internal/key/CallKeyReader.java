@@ -76,6 +76,16 @@ final class CallKeyReader {
 
     private void addArgument(Argument part, @Nullable Object argument) {
         Object value = part.path().read(argument);
+        if (part.options().isContent()) {
+            CanonicalValue hash = value == null
+                            || CanonicalForms.bare(value) == null
+                            || part.path().isUnset(argument)
+                    ? CanonicalValue.ABSENT
+                    : PayloadForms.ofContent(value);
+            values.add(new Value(part, part.type(), hash));
+            append(hash);
+            return;
+        }
         if (part.path().isUnset(argument) && CanonicalValue.ofKey(value).isPresent()) {
             if (!part.options().isOptional()) {
                 missing(part, "is an unset protobuf field (if that is valid, declare it with optional)");

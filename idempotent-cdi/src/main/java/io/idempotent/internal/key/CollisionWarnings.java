@@ -42,7 +42,9 @@ public final class CollisionWarnings {
      */
     public static void checkTypes(KeyTemplate template, BiConsumer<Message, String> warnings) {
         for (Part part : template.keyParts()) {
-            if (part instanceof Argument argument && SupportedTypes.isOpenInterface(argument.type())) {
+            if (part instanceof Argument argument && argument.options().isContent()) {
+                warnOfUnsupported("the key part ", argument, warnings);
+            } else if (part instanceof Argument argument && SupportedTypes.isOpenInterface(argument.type())) {
                 warnings.accept(
                         Message.INTERFACE_IN_KEY,
                         "the key part " + argument.label()
@@ -60,14 +62,18 @@ public final class CollisionWarnings {
                         .flatMap(type -> PayloadClasses.fieldBesideElements(type).stream())
                         .findFirst()
                         .ifPresent(field -> warnOfOmitted(field, warnings));
-                SupportedTypes.doubtful(argument.type())
-                        .ifPresent(type -> warnings.accept(
-                                Message.UNSUPPORTED_PAYLOAD,
-                                "the payload " + argument.label() + " can hold a " + type.getTypeName()
-                                        + ", and a call that passes one is rejected;"
-                                        + " name the properties that must not change"));
+                warnOfUnsupported("the payload ", argument, warnings);
             }
         }
+    }
+
+    private static void warnOfUnsupported(String subject, Argument argument, BiConsumer<Message, String> warnings) {
+        SupportedTypes.doubtful(argument.type())
+                .ifPresent(type -> warnings.accept(
+                        Message.UNSUPPORTED_PAYLOAD,
+                        subject + argument.label() + " can hold a " + type.getTypeName()
+                                + ", and a call that passes one is rejected;"
+                                + " name the properties that must not change"));
     }
 
     /**

@@ -145,6 +145,18 @@ final class DataFormats {
         return values;
     }
 
+    /** Returns the encoded fields of a protobuf message that its schema lacks, or null if there are none. */
+    static byte @Nullable [] unknownFields(Object owner) {
+        byte[] bytes = isProtobuf(owner.getClass())
+                ? (byte[]) ask(call(owner, "getUnknownFields"), "toByteArray")
+                : new byte[0];
+        return bytes.length == 0 ? null : bytes;
+    }
+
+    static boolean isAvroString(Class<?> type) {
+        return type.getName().equals("org.apache.avro.util.Utf8");
+    }
+
     static Object schemaName(Object owner) {
         return ask(call(owner, isProtobuf(owner.getClass()) ? "getDescriptorForType" : "getSchema"), "getFullName");
     }

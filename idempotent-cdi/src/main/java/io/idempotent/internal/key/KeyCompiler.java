@@ -224,7 +224,7 @@ public final class KeyCompiler {
             IdempotencyKey mark = all[i].getAnnotation(IdempotencyKey.class);
             if (mark != null) {
                 String name = all[i].isNamePresent() ? all[i].getName() : "parameter " + (i + 1);
-                PartOptions options = new PartOptions(mark.text(), mark.optional(), mark.anyLength());
+                PartOptions options = new PartOptions(mark.text(), mark.optional(), mark.anyLength(), false);
                 if (mark.value().length == 0) {
                     marked.add(marked(i, null, options, "@IdempotencyKey " + name));
                 }
@@ -270,7 +270,7 @@ public final class KeyCompiler {
      */
     private Argument argument(int index, PropertyPath path, PartOptions options, String label, boolean isKey) {
         Type type = path.follow(List.copyOf(parameters.values()).get(index));
-        SupportedTypes.problem(type, isKey).ifPresent(problem -> {
+        (options.isContent() ? ContentFields.problem(type) : SupportedTypes.problem(type, isKey)).ifPresent(problem -> {
             throw new UnusableValueException(problem);
         });
         if (options.isText() && DeclaredTypes.raw(ValueObjects.unwrapType(type)) == byte[].class) {

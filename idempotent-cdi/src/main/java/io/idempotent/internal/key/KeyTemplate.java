@@ -180,7 +180,7 @@ public final class KeyTemplate {
             Object given = values[i];
             PartOptions options = PartOptions.NONE;
             if (given instanceof KeyPart part) {
-                options = new PartOptions(part.isText(), part.isOptional(), part.isAnyLength());
+                options = new PartOptions(part.isText(), part.isOptional(), part.isAnyLength(), part.isContent());
                 given = part.value();
             }
             Argument value = new Argument(
@@ -191,6 +191,7 @@ public final class KeyTemplate {
                     options,
                     "number " + (i + 1) + (isKey ? "" : OF_PAYLOAD));
             if (isKey
+                    && !options.isContent()
                     && given instanceof String text
                     && EXPRESSION.matcher(text).matches()) {
                 throw value.invalid(

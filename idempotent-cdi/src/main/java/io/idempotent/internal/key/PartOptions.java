@@ -11,11 +11,12 @@ import java.util.regex.Pattern;
  * @param isText whether the part is compared as a string, so that 7 and "7" are the same key
  * @param isOptional whether the part may be absent
  * @param isAnyLength whether the part may exceed the length limit for ids
+ * @param isContent whether the part is a hash of the whole value, which may be any object or collection
  */
-record PartOptions(boolean isText, boolean isOptional, boolean isAnyLength) {
-    static final PartOptions NONE = new PartOptions(false, false, false);
+record PartOptions(boolean isText, boolean isOptional, boolean isAnyLength, boolean isContent) {
+    static final PartOptions NONE = new PartOptions(false, false, false, false);
 
-    private static final Pattern OPTION = Pattern.compile("(text|optional|anyLength)\\s*\\((.*)\\)");
+    private static final Pattern OPTION = Pattern.compile("(text|optional|anyLength|content)\\s*\\((.*)\\)");
 
     /** A key expression such as {@code optional(order.id)}, split into its options and its property path. */
     record Declared(PartOptions options, String path) {}
@@ -33,7 +34,8 @@ record PartOptions(boolean isText, boolean isOptional, boolean isAnyLength) {
         return new PartOptions(
                         isText || name.equals("text"),
                         isOptional || name.equals("optional"),
-                        isAnyLength || name.equals("anyLength"))
+                        isAnyLength || name.equals("anyLength"),
+                        isContent || name.equals("content"))
                 .parse(option.group(2).strip());
     }
 
@@ -41,7 +43,8 @@ record PartOptions(boolean isText, boolean isOptional, boolean isAnyLength) {
      * Wraps a property path in these options, in the syntax of an expression, for example {@code optional(order.id)}.
      */
     String around(String path) {
-        String body = isAnyLength ? "anyLength(" + path + ")" : path;
+        String value = isContent ? "content(" + path + ")" : path;
+        String body = isAnyLength ? "anyLength(" + value + ")" : value;
         String text = isText ? "text(" + body + ")" : body;
         return isOptional ? "optional(" + text + ")" : text;
     }

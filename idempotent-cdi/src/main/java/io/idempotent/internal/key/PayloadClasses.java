@@ -6,7 +6,6 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
 import java.util.Arrays;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -46,6 +45,11 @@ final class PayloadClasses {
         return type.getName().substring(type.getName().lastIndexOf('.') + 1);
     }
 
+    /** Returns the name of the property that a field stores. */
+    static String name(Field field) {
+        return field.getName().replace(DELEGATE, "");
+    }
+
     /**
      * Returns the fields that make up the state of a class, sorted by name. Returns empty if that state cannot be read.
      */
@@ -82,13 +86,21 @@ final class PayloadClasses {
         return BESIDE_ELEMENTS.get(type);
     }
 
-    /**
-     * Finds a field that the class adds to the JDK map or collection that it extends. A class that implements
-     * {@code size()} itself is skipped, because its fields probably hold the elements and no additional data.
-     */
     private static Optional<Field> findBesideElements(Class<?> type) {
-        if (!Map.class.isAssignableFrom(type) && !Collection.class.isAssignableFrom(type)) {
-            return Optional.empty();
+        return addedToCollection(type).stream()
+                .flatMap(each -> DeclaredTypes.fields(each).stream())
+                .filter(field ->
+                        !Modifier.isStatic(field.getModifiers()) && !Weaving.isWoven(field) && !isInternal(field))
+                .findFirst();
+    }
+
+    /**
+     * Returns the class and its superclasses below the JDK map or collection that it extends. The list is empty for a
+     * class that implements {@code size()} itself, because its fields probably hold the elements and no additional data.
+     */
+    static List<Class<?>> addedToCollection(Class<?> type) {
+        if (JdkClasses.contains(type) || !ContentFields.hasElements(type)) {
+            return List.of();
         }
         List<Class<?>> classes = DeclaredTypes.superclasses(type);
         List<Class<?>> added = classes.stream()
@@ -97,12 +109,7 @@ final class PayloadClasses {
                                 .noneMatch(method -> method.getName().equals("size")))
                 .toList();
         Class<?> base = added.size() < classes.size() ? classes.get(added.size()) : Map.class;
-        return added.stream()
-                .filter(each -> JdkClasses.contains(base) && !Modifier.isAbstract(base.getModifiers()))
-                .flatMap(each -> DeclaredTypes.fields(each).stream())
-                .filter(field ->
-                        !Modifier.isStatic(field.getModifiers()) && !Weaving.isWoven(field) && !isInternal(field))
-                .findFirst();
+        return JdkClasses.contains(base) && !Modifier.isAbstract(base.getModifiers()) ? added : List.of();
     }
 
     /** Returns the declared types of the components of a record, or of the fields of a class, by name. */
@@ -136,7 +143,7 @@ final class PayloadClasses {
         return values;
     }
 
-    private static @Nullable Object value(Object owner, String name, Field field) {
+    static @Nullable Object value(Object owner, String name, Field field) {
         Properties properties = Properties.of(owner.getClass());
         if (isDelegate(field)) {
             return properties.read(owner, name);
@@ -187,8 +194,8 @@ final class PayloadClasses {
                 .toList();
         Map<String, Field> state = new TreeMap<>();
         for (Field field : all) {
-            String name = field.getName().replace(DELEGATE, "");
-            if (Properties.of(type).names().contains(name) ? !name.equals("hashCode") : !isInternal(field)) {
+            String name = name(field);
+            if (isState(field, type)) {
                 while (state.containsKey(name)) {
                     name = "super." + name;
                 }
@@ -200,7 +207,13 @@ final class PayloadClasses {
         return isReadable ? Optional.of(state) : Optional.empty();
     }
 
-    private static boolean isInternal(Field field) {
+    static boolean isState(Field field, Class<?> owner) {
+        return Properties.of(owner).names().contains(name(field))
+                ? !name(field).equals("hashCode")
+                : !isInternal(field);
+    }
+
+    static boolean isInternal(Field field) {
         return Modifier.isTransient(field.getModifiers())
                 || isDelegate(field)
                 || (field.getType() == int.class

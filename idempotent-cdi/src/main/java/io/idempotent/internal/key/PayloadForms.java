@@ -3,9 +3,12 @@
 package io.idempotent.internal.key;
 
 import java.lang.reflect.Array;
+import java.time.OffsetDateTime;
+import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -16,12 +19,14 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
+import io.idempotent.internal.types.JdkClasses;
 import io.idempotent.internal.types.UnusableValueException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts one call's payload into the {@link CanonicalValue}s from which its fingerprints are hashed. Stored
- * fingerprints depend on this encoding, which {@code docs/internals/digest.md} specifies.
+ * Converts one call's payload into the {@link CanonicalValue}s from which its fingerprints are hashed. It also
+ * hashes a key part that is declared with {@code content(...)}. Stored records
+ * depend on this encoding, which {@code docs/internals/digest.md} specifies.
  */
 final class PayloadForms {
     private static final int MAX_DEPTH = 32;
@@ -60,7 +65,9 @@ final class PayloadForms {
          * encoded monetary amounts and most JSON trees by their internal fields.
          */
         RELEASE_1_0,
-        CURRENT
+        CURRENT,
+        /** Encodes a key part. It adds what a payload omits, such as class names, transient fields and time zones. */
+        CONTENT
     }
 
     /**
@@ -119,6 +126,16 @@ final class PayloadForms {
         }
     }
 
+    /**
+     * Returns the key part for a value that is declared with {@code content(...)}. The part is a string, so that an
+     * operator can search for the key text that a record shows.
+     */
+    static CanonicalValue ofContent(Object value) {
+        CanonicalValue form = new PayloadForms(Rules.CONTENT).of(value, new Position("", 0, true));
+        return CanonicalValue.text("sha256:"
+                + HexFormat.of().formatHex(DigestEncoder.encoded(List.of(form)).sha256()));
+    }
+
     private @Nullable Object bare(@Nullable Object value) {
         if (value instanceof Optional<?> optional) {
             return bare(optional.orElse(null));
@@ -138,12 +155,51 @@ final class PayloadForms {
     private CanonicalValue of(@Nullable Object value, Position position) {
         Object bare = bare(value);
         if (bare == null) {
-            return CanonicalValue.ABSENT;
+            // In a partial update, a null field can mean "unchanged", and an empty Optional or a JSON null "delete".
+            return rules == Rules.CONTENT && value != null ? new CanonicalValue('0', "empty") : CanonicalValue.ABSENT;
+        }
+        if (rules == Rules.CONTENT) {
+            return content(bare, position);
         }
         if (bare instanceof Enum<?> constant) {
             risks.add(CollisionRisk.OmittedType.of(position.name(), constant));
         }
         return single(bare).orElseGet(() -> structure(bare, position));
+    }
+
+    private CanonicalValue content(Object value, Position position) {
+        Class<?> type = value.getClass();
+        if (value instanceof Enum<?> constant) {
+            return new CanonicalValue('E', constant.getDeclaringClass().getName() + '.' + constant.name());
+        }
+        if (value instanceof OffsetDateTime || value instanceof ZonedDateTime) {
+            return new CanonicalValue('I', value.toString());
+        }
+        if (hasNoFieldsOfItsOwn(type)) {
+            return single(value).orElseGet(() -> structure(value, position));
+        }
+        boolean hasSchema = DataFormats.hasSchema(type);
+        Map<String, @Nullable Object> fields =
+                new TreeMap<>(hasSchema ? DataFormats.fields(value) : ContentFields.values(value));
+        fields.put("?", DataFormats.unknownFields(value));
+        // Without the null fields, the nodes of a rolling upgrade agree on the key if the class has got a new field.
+        fields.values().removeIf(Objects::isNull);
+        if (ContentFields.hasElements(type)) {
+            CanonicalValue elements = structure(value, position);
+            if (fields.isEmpty() && PayloadClasses.addedToCollection(type).isEmpty()) {
+                return elements;
+            }
+            fields.put("[]", elements.writeTo(new DigestEncoder()).toArray());
+        }
+        fields.put(TYPE, hasSchema ? DataFormats.schemaName(value) : type.getName());
+        return object(value, fields, position);
+    }
+
+    private static boolean hasNoFieldsOfItsOwn(Class<?> type) {
+        return JdkClasses.contains(type)
+                || type.isArray()
+                || DataFormats.isSingle(type)
+                || DataFormats.isAvroString(type);
     }
 
     /**
@@ -212,7 +268,7 @@ final class PayloadForms {
         if (isGraph && ++objects > MAX_OBJECTS_IN_GRAPH) {
             throw new UnusableValueException("has too many cyclic relations: name the properties that identify it");
         }
-        for (int up = 1; rules == Rules.CURRENT && up <= enclosing.size(); up++) {
+        for (int up = 1; rules != Rules.RELEASE_1_0 && up <= enclosing.size(); up++) {
             if (enclosing.get(enclosing.size() - up) == value) {
                 isGraph = true;
                 return new CanonicalValue('^', Integer.toString(up));
@@ -252,7 +308,7 @@ final class PayloadForms {
     }
 
     private CanonicalValue map(Map<?, ?> map, Position position) {
-        if (!map.keySet().stream().allMatch(CharSequence.class::isInstance)) {
+        if (rules == Rules.CONTENT || !map.keySet().stream().allMatch(CharSequence.class::isInstance)) {
             return unordered('k', map.entrySet().stream().map(entry -> pair(entry, position.namingRecords())));
         }
         TreeMap<String, CanonicalValue> sorted = new TreeMap<>();

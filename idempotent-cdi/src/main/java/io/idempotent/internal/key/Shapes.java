@@ -25,6 +25,7 @@ import java.util.stream.Collectors;
 import io.idempotent.internal.key.KeyTemplate.Argument;
 import io.idempotent.internal.key.KeyTemplate.Part;
 import io.idempotent.internal.types.DeclaredTypes;
+import io.idempotent.internal.types.JdkClasses;
 
 /**
  * Describes as text the <em>shape</em> of a method's key and payload, which is the structure of the types that its
@@ -80,9 +81,22 @@ public final class Shapes {
         if (!(part instanceof Argument argument)) {
             return of(part);
         }
+        if (argument.options().isContent()) {
+            return ofContent(argument);
+        }
         return argument.options().isText()
                 ? "text"
                 : ofType(ValueObjects.unwrapType(argument.type())).replaceAll("enum\\([^)]*\\)", "enum");
+    }
+
+    /** Describes a part that is declared with {@code content(...)} by its classes, whose names are hashed. */
+    private static String ofContent(Argument part) {
+        return SupportedTypes.classesIn(part.type()).stream()
+                .filter(type -> !JdkClasses.contains(type))
+                .map(Class::getTypeName)
+                .distinct()
+                .sorted()
+                .collect(Collectors.joining(", ", "content(", ")"));
     }
 
     /** Returns a description of each payload part's expression and type structure, in the order of the parts. */
@@ -101,6 +115,9 @@ public final class Shapes {
     private static String of(Part part) {
         if (!(part instanceof Argument argument)) {
             return "'" + ((KeyTemplate.Constant) part).value().text() + "'";
+        }
+        if (argument.options().isContent()) {
+            return argument.label() + " " + ofType(argument.type()) + " as " + ofContent(argument);
         }
         String shape = new Shapes().of(argument.isKey() ? ValueObjects.unwrapType(argument.type()) : argument.type());
         return argument.label() + " "

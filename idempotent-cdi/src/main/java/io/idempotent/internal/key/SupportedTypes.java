@@ -119,7 +119,7 @@ final class SupportedTypes {
                         : PayloadClasses.fields(type).isPresent());
     }
 
-    private static boolean isLeaf(Class<?> type) {
+    static boolean isLeaf(Class<?> type) {
         return CanonicalForms.isSingle(type)
                 || DataFormats.hasSchema(type)
                 || DataFormats.isMoney(type)

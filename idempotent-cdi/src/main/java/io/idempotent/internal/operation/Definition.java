@@ -192,8 +192,20 @@ public record Definition(
                     ? settings.sqlRetention()
                     : settings.redis().retention();
             DeprecatedSettings defaults = settings.deprecated();
-            Duration lease = duration("lease", declared.lease(), settings.lease(), SECOND, DAY, "");
+            Duration fullLease = duration("lease", declared.lease(), settings.lease(), SECOND, DAY, "");
             Optional<Period> period = period(declared);
+            boolean setsLease = !override("lease").orElse(declared.lease()).isEmpty();
+            Duration retention = period.map(Reader::retention)
+                    .orElseGet(() -> duration(
+                            "retention",
+                            declared.retention(),
+                            defaultRetention,
+                            setsLease ? fullLease : SECOND,
+                            TEN_YEARS,
+                            setsLease ? LEASE_IS_LEAST : ""));
+            // A short retention shortens the default lease. It does not shorten a duplicate's wait, which must be able
+            // to outlast a slow method.
+            Duration lease = setsLease || period.isPresent() ? fullLease : shorter(fullLease, retention);
             Duration maximumHold = duration(
                     "maximumHold",
                     declared.maximumHold(),
@@ -201,9 +213,6 @@ public record Definition(
                     lease,
                     TEN_YEARS,
                     LEASE_IS_LEAST);
-            Duration retention = period.map(Reader::retention)
-                    .orElseGet(() -> duration(
-                            "retention", declared.retention(), defaultRetention, lease, TEN_YEARS, LEASE_IS_LEAST));
             Duration retryAfter = duration(
                     "retryAfter", declared.retryAfter(), defaults.retryAfter().orElse(SECOND), SECOND, DAY, "");
             WhenSucceeded whenSucceeded = choice("whenSucceeded", declared.whenSucceeded());
@@ -215,9 +224,9 @@ public record Definition(
             Duration waitLimit = duration(
                     "waitLimit",
                     declared.waitLimit(),
-                    shorter(defaults.waitLimit().or(() -> headerWait).orElse(WAIT_LIMIT), lease),
+                    shorter(defaults.waitLimit().or(() -> headerWait).orElse(WAIT_LIMIT), fullLease),
                     Duration.ZERO,
-                    lease,
+                    fullLease,
                     LEASE_IS_MOST);
             boolean skips = period.isPresent() && whenSucceeded != WhenSucceeded.REJECT;
             return new Definition(

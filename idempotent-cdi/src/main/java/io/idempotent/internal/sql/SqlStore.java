@@ -4,6 +4,7 @@ package io.idempotent.internal.sql;
 
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -309,6 +310,7 @@ public final class SqlStore
                 .and("result", completion.outcome())
                 .and("failure", completion.failure().map(note -> Row.text(note, Row.FAILURE_LENGTH)))
                 .and("retention", retains ? completion.retention() : Duration.ZERO)
+                .and("node_time", Clock.systemUTC().millis())
                 .and("max_retention", retains ? SqlStatement.MAX_RETENTION : SqlStatement.RELEASED_RETENTION);
         return hold.fence().isEmpty()
                 ? database.dialect().completeClaim(session, hold, values)

@@ -9,7 +9,9 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 
+import io.idempotent.internal.settings.Warnings;
 import io.idempotent.spi.Acquisition;
+import io.idempotent.testing.LogBook;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -21,6 +23,7 @@ class WaitersTest {
     private final ManualTicker ticker = new ManualTicker();
     private final List<Duration> pauses = new ArrayList<>();
     private final AtomicInteger asked = new AtomicInteger();
+    private final Warnings warnings = new Warnings("buy", List.of());
     private final Waiters waiting = new Waiters(1, this::pause, ticker);
 
     private void pause(Duration length) {
@@ -40,7 +43,7 @@ class WaitersTest {
     @Test
     void anotherReply_endsIt() {
         Acquisition first = inProgress();
-        assertThat(waiting.until(LIMIT, first, () -> asked.get() < 4 ? inProgress() : mismatch()))
+        assertThat(waiting.until(warnings, LIMIT, first, () -> asked.get() < 4 ? inProgress() : mismatch()))
                 .isEqualTo(Acquisition.Refused.MISMATCH);
         assertThat(pauses).hasSize(4);
     }
@@ -48,7 +51,7 @@ class WaitersTest {
     @Test
     void theLimitEndsIt_andTheLastReplyCounts() {
         Acquisition first = inProgress();
-        Acquisition last = waiting.until(LIMIT, first, this::inProgress);
+        Acquisition last = waiting.until(warnings, LIMIT, first, this::inProgress);
 
         assertThat(last).isInstanceOf(Acquisition.InProgress.class);
         assertThat(last).isNotSameAs(first);
@@ -58,7 +61,7 @@ class WaitersTest {
 
     @Test
     void pausesGrow_betweenHalfAndTheWholeOfTheirLength() {
-        waiting.until(LIMIT, inProgress(), this::inProgress);
+        waiting.until(warnings, LIMIT, inProgress(), this::inProgress);
 
         long whole = 20;
         for (Duration pause : pauses.subList(0, pauses.size() - 1)) {
@@ -71,7 +74,7 @@ class WaitersTest {
     @Test
     void waiters_doNotAskInStep() {
         for (int i = 0; i < 50; i++) {
-            waiting.until(Duration.ofMillis(20), inProgress(), this::mismatch);
+            waiting.until(warnings, Duration.ofMillis(20), inProgress(), this::mismatch);
         }
         assertThat(new HashSet<>(pauses)).hasSizeGreaterThan(10);
     }
@@ -79,22 +82,39 @@ class WaitersTest {
     @Test
     void noPlaceLeft_nobodyWaits() {
         Acquisition first = inProgress();
-        waiting.until(LIMIT, inProgress(), () -> {
-            assertThat(waiting.until(LIMIT, first, this::inProgress)).isSameAs(first);
+        waiting.until(warnings, LIMIT, inProgress(), () -> {
+            assertThat(waiting.until(warnings, LIMIT, first, this::inProgress)).isSameAs(first);
             assertThat(pauses).hasSize(1);
             return mismatch();
         });
     }
 
     @Test
+    void noPlaceLeft_warnsOnce_ifTheCallWouldHaveWaited() {
+        try (LogBook log = LogBook.open()) {
+            waiting.until(warnings, LIMIT, inProgress(), () -> {
+                waiting.until(warnings, Duration.ZERO, inProgress(), this::inProgress);
+                assertThat(log.warnings()).isEmpty();
+                waiting.until(warnings, LIMIT, inProgress(), this::inProgress);
+                waiting.until(warnings, LIMIT, inProgress(), this::inProgress);
+                return mismatch();
+            });
+            assertThat(log.warnings())
+                    .singleElement()
+                    .asString()
+                    .contains("IDEMPOTENT-740", "'buy'", "idempotent.max-waiting-calls");
+        }
+    }
+
+    @Test
     void placeIsGivenBack_alsoByAFailure() {
         IllegalStateException failure = new IllegalStateException("the store broke its promise");
-        assertThatThrownBy(() -> waiting.until(LIMIT, inProgress(), () -> {
+        assertThatThrownBy(() -> waiting.until(warnings, LIMIT, inProgress(), () -> {
                     throw failure;
                 }))
                 .isSameAs(failure);
         pauses.clear();
-        waiting.until(LIMIT, inProgress(), this::mismatch);
+        waiting.until(warnings, LIMIT, inProgress(), this::mismatch);
         assertThat(pauses).hasSize(1);
     }
 
@@ -104,18 +124,20 @@ class WaitersTest {
         Acquisition first = inProgress();
         for (int round = 0; round < 3; round++) {
             Thread.currentThread().interrupt();
-            assertThat(interruptible.until(LIMIT, first, this::inProgress)).isSameAs(first);
+            assertThat(interruptible.until(warnings, LIMIT, first, this::inProgress))
+                    .isSameAs(first);
             assertThat(Thread.interrupted()).isTrue();
         }
         assertThat(asked).hasValue(1);
-        assertThat(interruptible.until(LIMIT, first, this::mismatch))
+        assertThat(interruptible.until(warnings, LIMIT, first, this::mismatch))
                 .as("the place was given back")
                 .isEqualTo(Acquisition.Refused.MISMATCH);
     }
 
     @Test
     void replyThatIsNotInProgress_isNotWaitedFor() {
-        assertThat(waiting.until(LIMIT, mismatch(), this::inProgress)).isEqualTo(Acquisition.Refused.MISMATCH);
+        assertThat(waiting.until(warnings, LIMIT, mismatch(), this::inProgress))
+                .isEqualTo(Acquisition.Refused.MISMATCH);
         assertThat(pauses).isEmpty();
     }
 }

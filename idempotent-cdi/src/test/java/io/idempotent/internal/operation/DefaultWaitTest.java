@@ -52,6 +52,26 @@ class DefaultWaitTest {
         assertThat(problems).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "PARAM, 5s, '', PT5S, PT2S",
+        "PARAM, 1s, '', PT1S, PT2S",
+        "PARAM, 5s, 20s, PT5S, PT20S",
+        "HEADER, 5s, '', PT5S, PT10S",
+        "HEADER, 1m, '', PT30S, PT10S"
+    })
+    void shortRetention_shortensTheDefaultLease_butNotTheWait(
+            KeyType type, String retention, String waitLimit, Duration lease, Duration expectedLimit) {
+        List<Problem> problems = new ArrayList<>();
+        Map<String, Object> attributes =
+                Map.of("name", "pay", "type", type, "retention", retention, "waitLimit", waitLimit);
+
+        assertThat(Definition.ofProgram("pay", attributes, read(Map.of("idempotent.defaults", "1.1")), problems))
+                .returns(lease, Definition::lease)
+                .returns(expectedLimit, Definition::waitLimit);
+        assertThat(problems).isEmpty();
+    }
+
     @Test
     void deprecatedBound_winsOverTheLevel() {
         assertThat(read(Map.of("idempotent.defaults", "1.1", "idempotent.max-waiting", "300"))

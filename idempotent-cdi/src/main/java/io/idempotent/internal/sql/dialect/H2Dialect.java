@@ -19,12 +19,17 @@ import io.idempotent.internal.sql.statement.Sql;
 import io.idempotent.internal.sql.statement.TextEncoding;
 import io.idempotent.spi.Digest;
 
-/**
- * The dialect for H2 2.2 and later. H2's clock stands still within a transaction, so retention counts from the
- * beginning of the transaction that completed the call.
- */
+/** The dialect for H2 2.2 and later. */
 final class H2Dialect extends StandardDialect {
     private static final String NOW = "CAST(FLOOR(EXTRACT(EPOCH FROM CURRENT_TIMESTAMP) * 1000) AS BIGINT)";
+
+    /**
+     * The expiry of a completed call. H2's clock stands still within a transaction, so a method that is slower than its
+     * retention would commit an expired record. The retention therefore counts from this node's time if that is later.
+     */
+    private static final String COMPLETED_EXPIRY =
+            "LEAST(GREATEST(expires_at, GREATEST({now}, CAST(:node_time AS BIGINT)) + :retention), {now} + :max_retention)";
+
     private static final int LOCK_TIMEOUT = 50200;
 
     @Override
@@ -46,7 +51,15 @@ final class H2Dialect extends StandardDialect {
     /** Returns H2's placeholders. Rows are limited with FETCH FIRST, because some compatibility modes reject LIMIT. */
     @Override
     public Map<String, String> expressions(SqlOptions options) {
-        return Map.of("now", NOW, "present", NOW, "limit", "FETCH FIRST :limit ROWS ONLY");
+        return Map.of(
+                "now",
+                NOW,
+                "present",
+                NOW,
+                "completed_expiry",
+                COMPLETED_EXPIRY,
+                "limit",
+                "FETCH FIRST :limit ROWS ONLY");
     }
 
     /**

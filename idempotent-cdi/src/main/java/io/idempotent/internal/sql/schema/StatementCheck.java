@@ -188,6 +188,7 @@ public final class StatementCheck {
                 .and("count", 1)
                 .and("reason", Doubt.FAILED)
                 .and("delay", SHORT)
+                .and("node_time", 0L)
                 .and("max_retention", SqlStatement.MAX_RETENTION)
                 .and("usable_until", NEVER)
                 .and("outcome_kind", RecordRow.REJECTION)
