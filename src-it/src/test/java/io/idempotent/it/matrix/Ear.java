@@ -59,6 +59,19 @@ final class Ear {
         return write(name, Map.of(name + ".war", zip(module), "beans.jar", zip(ejbJar)));
     }
 
+    /** A WAR with the {@link OrderDesk}, in which one of the library's two jars is that of release 1.2.0. */
+    static Deployment warWithReleased(String module) throws IOException {
+        Map<String, byte[]> files = libraries(LIBRARIES);
+        files.keySet().removeIf(path -> path.startsWith(LIBRARIES + module));
+        String jar = module + ".jar";
+        files.put(LIBRARIES + jar, Files.readAllBytes(Installed.program("releases/1.2.0/" + jar)));
+        files.putAll(settings(CLASSES));
+        files.putAll(classes(CLASSES, OrderDesk.class, OrderDesk.Module.class));
+        String name = "older-" + module;
+        Path war = Installed.newDirectory("wars").resolve(name + ".war");
+        return new Deployment(name, Files.write(war, zip(files)), "api/orders");
+    }
+
     /** What the WAR of {@link #inDefaultLayout} contains. */
     enum WebModule {
         /** No jars, as under {@code skinnyWars}. */

@@ -65,15 +65,6 @@ final class ShopWar {
         return library("idempotent-jaxrs-filter");
     }
 
-    /** Takes one of the library's jars from an earlier release. */
-    ShopWar withReleased(String module, String release) throws IOException {
-        files.keySet().removeIf(path -> path.startsWith("WEB-INF/lib/" + module));
-        files.put(
-                "WEB-INF/lib/" + module + ".jar",
-                Files.readAllBytes(Installed.program("releases/" + release + "/" + module + ".jar")));
-        return this;
-    }
-
     private ShopWar library(String module) {
         Ear.libraries("WEB-INF/lib/").forEach((path, jar) -> {
             if (path.contains(module)) {

@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.it.matrix;
 
-import java.io.IOException;
 import java.io.StringReader;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
@@ -223,22 +222,14 @@ class WildFlyIT extends RedeploySuite {
     @Order(9)
     @DisplayName("jars of different versions")
     void jarsOfDifferentVersions() throws Exception {
-        server().assertRejects(withReleased("idempotent-cdi").war(), "IDEMPOTENT-398");
+        server().assertRejects(Ear.warWithReleased("idempotent-cdi").war(), "IDEMPOTENT-398");
 
-        Deployment olderHttpJar = withReleased("idempotent-jaxrs-filter");
+        Deployment olderHttpJar = Ear.warWithReleased("idempotent-jaxrs-filter");
         server().deploy(olderHttpJar);
         Http http = new Http(server().address(olderHttpJar));
         String key = fresh();
         assertSameResponse(http.keyed("orders", key, key), http.keyed("orders", key, key), 200);
         server().undeploy(olderHttpJar);
-    }
-
-    private static Deployment withReleased(String module) throws IOException {
-        return new ShopWar("older-" + module, "idempotent.schema=create")
-                .withHttpModule()
-                .withReleased(module, "1.2.0")
-                .with(MigratingSingleton.class, OrderDesk.class)
-                .write();
     }
 
     @Test
