@@ -353,7 +353,7 @@ public final class OutcomeRecorder {
     private static Completion withoutResponse(Attempt attempt, Completion completion) {
         return completion
                 .outcome()
-                .filter(OutcomeWithResponse::isFiltered)
+                .filter(OutcomeWithResponse::isStoredIn)
                 .filter(outcome -> attempt.state().response() instanceof ResponseState.Sent
                         || (OutcomeWithResponse.isExact(outcome)
                                 && attempt.awaitedResponse().hasEnded()))

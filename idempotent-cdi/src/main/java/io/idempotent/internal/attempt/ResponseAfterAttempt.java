@@ -54,7 +54,7 @@ public final class ResponseAfterAttempt implements PendingAnswer {
             boolean isLost = attempt.awaitedResponse().end(() -> !amend(response));
             if (isLost
                     && response.isPresent()
-                    && stored().filter(OutcomeWithResponse::isFiltered).isPresent()) {
+                    && stored().filter(OutcomeWithResponse::isStoredIn).isPresent()) {
                 attempt.warnings()
                         .once(
                                 Message.RESPONSE_NOT_STORED,
@@ -96,7 +96,7 @@ public final class ResponseAfterAttempt implements PendingAnswer {
     private boolean describes(Bytes stored) {
         AttemptState state = attempt.state();
         if (state.call() instanceof CallState.Threw) {
-            return OutcomeWithResponse.isFiltered(stored) && OutcomeKind.isFailure(stored);
+            return OutcomeWithResponse.isStoredIn(stored) && OutcomeKind.isFailure(stored);
         }
         return state.call() instanceof CallState.Returned
                 && (state.transaction() instanceof TransactionState.None

@@ -141,7 +141,7 @@ final class DuplicateWait {
         return call.operation()
                 .outcomes()
                 .http()
-                .filter(any -> OutcomeWithResponse.isFiltered(outcome))
+                .filter(any -> OutcomeWithResponse.isStoredIn(outcome))
                 .flatMap(any -> call.operation().cipher().tryDecrypt(call.digest(), outcome))
                 .flatMap(OutcomeWithResponse::read)
                 .filter(parsed ->

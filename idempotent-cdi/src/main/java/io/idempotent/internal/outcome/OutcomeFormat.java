@@ -458,7 +458,7 @@ public final class OutcomeFormat {
                 && completion
                         .outcome()
                         .filter(outcome ->
-                                OutcomeKind.of(outcome) == OutcomeKind.GONE || OutcomeWithResponse.isFiltered(outcome))
+                                OutcomeKind.of(outcome) == OutcomeKind.GONE || OutcomeWithResponse.isStoredIn(outcome))
                         .isPresent();
     }
 

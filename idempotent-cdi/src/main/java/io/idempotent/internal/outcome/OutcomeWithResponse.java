@@ -64,7 +64,7 @@ public record OutcomeWithResponse(Rule rule, long awaitedAt, Bytes unfiltered, B
 
     /** Parses a stored outcome. Returns empty if the outcome is of another kind, or is damaged. */
     public static Optional<OutcomeWithResponse> read(Bytes envelope) {
-        if (!isFiltered(envelope)) {
+        if (!isStoredIn(envelope)) {
             return Optional.empty();
         }
         byte[] content = OutcomeKind.content(envelope);
@@ -80,11 +80,11 @@ public record OutcomeWithResponse(Rule rule, long awaitedAt, Bytes unfiltered, B
                         ByteBuffer.wrap(content).getLong(start),
                         Bytes.of(Arrays.copyOfRange(content, body, body + length)),
                         Bytes.of(Arrays.copyOfRange(content, body + length, content.length))))
-                .filter(read -> !isFiltered(read.unfiltered) && !isFiltered(read.response));
+                .filter(read -> !isStoredIn(read.unfiltered) && !isStoredIn(read.response));
     }
 
     /** Returns whether the stored bytes of an outcome, which may be encrypted, hold an {@code OutcomeWithResponse}. */
-    public static boolean isFiltered(Bytes envelope) {
+    public static boolean isStoredIn(Bytes envelope) {
         OutcomeKind kind = OutcomeKind.of(envelope);
         return kind == OutcomeKind.FILTERED || kind == OutcomeKind.FILTERED_REJECTION || isExact(envelope);
     }

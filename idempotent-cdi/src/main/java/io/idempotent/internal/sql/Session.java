@@ -14,8 +14,8 @@ import io.idempotent.internal.sql.statement.Parameters;
 import io.idempotent.internal.sql.statement.Sql;
 
 /**
- * Runs statements on one connection for one piece of work. A session never commits or rolls back. It is all that a
- * {@link Dialect} sees of the store.
+ * Runs statements on one connection for one piece of work. A session never commits or rolls back. A {@link Dialect}
+ * reaches the database through this interface, and so does not depend on {@code SqlDatabase}.
  */
 public interface Session {
 

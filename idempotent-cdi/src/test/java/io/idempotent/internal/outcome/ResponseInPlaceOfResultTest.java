@@ -100,7 +100,7 @@ class ResponseInPlaceOfResultTest {
         Bytes committed = forRequest.returned(WITH_ENUM);
         Bytes sent = forRequest.sent(committed, RESPONSE);
 
-        assertThat(OutcomeWithResponse.isFiltered(committed)).isTrue();
+        assertThat(OutcomeWithResponse.isStoredIn(committed)).isTrue();
         assertThat(forRequest.returned(WITH_ENUM)).isEqualTo(committed);
         assertThat(forRequest.reader().beginning(sent).content()).contains(RESPONSE);
         assertThat(warnings)

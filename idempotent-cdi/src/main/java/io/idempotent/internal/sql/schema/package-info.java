@@ -6,7 +6,8 @@
  * <p>{@link SqlBackend} runs the steps in order. {@link HomeSchema} decides which schema the statements name.
  * {@link Schema} compares the tables with the {@link SchemaScripts} through {@code Tables}, and creates what is missing under a
  * {@code SchemaLock}. {@code DatabaseCheck} then checks the statements and settings, with the help of the probes and
- * {@link StatementCheck}. {@code OtherPrefixes} warns if the table prefix hides records. Afterwards {@code RoutingWatch} warns if a connection leads to another database.
+ * {@link StatementCheck}. {@link FeatureProbes} finds the optional features, and {@code OtherPrefixes} warns if the table
+ * prefix hides records. Afterwards {@code RoutingWatch} warns if a connection leads to another database.
  * {@link SchemaState} inspects the tables without opening the store.
  */
 @NullMarked
