@@ -30,7 +30,6 @@ import io.idempotent.jaxrs.internal.request.ComparisonRules;
 import io.idempotent.jaxrs.internal.request.KeySource;
 import io.idempotent.jaxrs.internal.request.RequestBody;
 import io.idempotent.spi.Binding;
-import io.idempotent.spi.HttpSettings;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -87,16 +86,12 @@ public class IdempotencyFeature implements DynamicFeature {
     }
 
     private void withRequestKey(Resource resource, ComparisonCheck check, FeatureContext context) {
-        HttpSettings settings = bridge().settings();
-        KeySource source = KeySource.of(resource, settings);
+        Bridge bridge = bridge();
         ComparisonRules rules = ComparisonRules.of(resource);
-        check.withRequestKey(rules, source.header());
-        context.register(new RequestBody.Multipart(resource, source.header(), settings.maxRequestBody()));
-        context.register(new IdempotentRequestFilter(
-                registeredPipeline(resource, context),
-                source,
-                rules,
-                check.readsUncomparedHeader(rules, source.header())));
+        bridge.whenConfigured(() -> check.withRequestKey(
+                rules, KeySource.of(resource, bridge.settings()).header()));
+        context.register(new RequestBody.Multipart(resource, bridge::settings));
+        context.register(new IdempotentRequestFilter(registeredPipeline(resource, context), rules, check));
     }
 
     private ResponsePipeline registeredPipeline(Resource resource, FeatureContext context) {

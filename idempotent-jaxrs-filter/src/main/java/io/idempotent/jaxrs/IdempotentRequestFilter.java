@@ -19,6 +19,7 @@ import io.idempotent.jaxrs.internal.replay.Exchange;
 import io.idempotent.jaxrs.internal.replay.Resource;
 import io.idempotent.jaxrs.internal.replay.ResponsePipeline;
 import io.idempotent.jaxrs.internal.replay.ResponseStatus;
+import io.idempotent.jaxrs.internal.request.ComparisonCheck;
 import io.idempotent.jaxrs.internal.request.ComparisonRules;
 import io.idempotent.jaxrs.internal.request.KeySource;
 import io.idempotent.jaxrs.internal.request.MalformedBodyException;
@@ -37,39 +38,41 @@ import org.jspecify.annotations.Nullable;
 @Priority(ResponsePipeline.INNERMOST)
 final class IdempotentRequestFilter implements ContainerRequestFilter {
     private final ResponsePipeline pipeline;
-    private final KeySource source;
     private final ComparisonRules rules;
-    private final boolean readsUncomparedHeader;
-    private volatile @Nullable Beans beans;
+    private final ComparisonCheck check;
+    private volatile @Nullable Setup setup;
 
-    IdempotentRequestFilter(
-            ResponsePipeline pipeline, KeySource source, ComparisonRules rules, boolean readsUncomparedHeader) {
-        this.source = source;
-        this.readsUncomparedHeader = readsUncomparedHeader;
+    IdempotentRequestFilter(ResponsePipeline pipeline, ComparisonRules rules, ComparisonCheck check) {
+        this.check = check;
         this.pipeline = pipeline;
         this.rules = rules;
     }
 
     /**
-     * Caches the beans that were looked up for the method's first request. {@code operation} is empty if the library's
-     * CDI interceptor does not apply to the method, and the filter then does nothing.
+     * Caches the beans and settings that were looked up for the method's first request. {@code operation} is empty if
+     * the library's CDI interceptor does not apply to the method, and the filter then does nothing.
      */
-    private record Beans(Optional<KeyedOperation> operation, RequestReader requests, CurrentRequest present) {
+    private record Setup(
+            Optional<KeyedOperation> operation,
+            RequestReader requests,
+            CurrentRequest present,
+            KeySource source,
+            boolean readsUncomparedHeader) {}
 
-        static Beans of(Resource resource) {
-            CDI<Object> known = CDI.current();
-            return new Beans(
-                    known.select(Bridge.class).get().find(resource.method(), resource.type()),
-                    known.select(RequestReader.class).get(),
-                    known.select(CurrentRequest.class).get());
-        }
-    }
-
-    private Beans beans() {
-        Beans known = beans;
+    private Setup setup() {
+        Setup known = setup;
         if (known == null) {
-            known = Beans.of(pipeline.resource());
-            beans = known;
+            CDI<Object> beans = CDI.current();
+            Bridge bridge = beans.select(Bridge.class).get();
+            Resource resource = pipeline.resource();
+            KeySource source = KeySource.of(resource, bridge.settings());
+            known = new Setup(
+                    bridge.find(resource.method(), resource.type()),
+                    beans.select(RequestReader.class).get(),
+                    beans.select(CurrentRequest.class).get(),
+                    source,
+                    check.readsUncomparedHeader(rules, source.header()));
+            setup = known;
         }
         return known;
     }
@@ -80,7 +83,7 @@ final class IdempotentRequestFilter implements ContainerRequestFilter {
     }
 
     private void decide(ContainerRequestContext request) throws IOException {
-        Beans known = beans();
+        Setup known = setup();
         if (known.operation().isEmpty()) {
             return;
         }
@@ -93,7 +96,7 @@ final class IdempotentRequestFilter implements ContainerRequestFilter {
         operation.checkThread();
         Optional<RequestReader.BufferedRequest> read;
         try {
-            read = known.requests().read(request, pipeline.resource(), source, rules, operation);
+            read = known.requests().read(request, pipeline.resource(), known.source(), rules, operation);
         } catch (MalformedBodyException malformed) {
             request.abortWith(Rejections.malformed(operation.name(), malformed.detail()));
             return;
@@ -106,7 +109,7 @@ final class IdempotentRequestFilter implements ContainerRequestFilter {
     }
 
     private void begin(
-            ContainerRequestContext request, KeyedOperation operation, RequestReader.BufferedRequest read, Beans known)
+            ContainerRequestContext request, KeyedOperation operation, RequestReader.BufferedRequest read, Setup known)
             throws IOException {
         SpooledBody body = read.body();
         ResponseStatus statuses = statuses(operation, read);
@@ -139,7 +142,7 @@ final class IdempotentRequestFilter implements ContainerRequestFilter {
             return ResponseStatus.OF_TOKEN;
         }
         boolean isAnonymous = read.request().principal().isEmpty();
-        return isAnonymous && readsUncomparedHeader
+        return isAnonymous && setup().readsUncomparedHeader()
                 ? ResponseStatus.OF_UNVERIFIED_REQUEST
                 : ResponseStatus.OF_COMPARED_REQUEST;
     }

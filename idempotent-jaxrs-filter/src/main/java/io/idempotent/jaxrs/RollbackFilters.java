@@ -33,7 +33,7 @@ final class RollbackFilters {
     static void register(Resource resource, Bridge bridge, FeatureContext context) {
         if (bridge.isTransactional(resource.method(), resource.type())
                 && !context.getConfiguration().isRegistered(BeforeMethod.class)) {
-            context.register(new BeforeMethod(bridge));
+            context.register(new BeforeMethod(resource, bridge));
             context.register(new AfterMethod());
         }
     }
@@ -44,15 +44,17 @@ final class RollbackFilters {
      */
     @Priority(ResponsePipeline.INNERMOST - 2)
     private static final class BeforeMethod implements ContainerRequestFilter {
+        private final Resource resource;
         private final Bridge bridge;
 
-        BeforeMethod(Bridge bridge) {
+        BeforeMethod(Resource resource, Bridge bridge) {
+            this.resource = resource;
             this.bridge = bridge;
         }
 
         @Override
         public void filter(ContainerRequestContext request) {
-            request.setProperty(PROPERTY, bridge.watchTransaction());
+            request.setProperty(PROPERTY, bridge.watchTransaction(resource.method()));
         }
     }
 

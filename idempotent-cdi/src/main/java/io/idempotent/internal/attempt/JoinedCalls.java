@@ -3,13 +3,15 @@
 package io.idempotent.internal.attempt;
 
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 
 import io.idempotent.TransactionLostException;
 import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.state.AttemptState;
 import io.idempotent.internal.state.CompletionPolicy;
+import io.idempotent.internal.state.Transaction;
 
 /**
  * Collects the idempotent calls that run in the transaction of a JAX-RS resource method. Such a call may return an HTTP
@@ -17,36 +19,58 @@ import io.idempotent.internal.state.CompletionPolicy;
  * {@link #beforeSuccess} prevents the resource method from reporting a success to its client. Thread-safe.
  */
 public final class JoinedCalls {
-    /**
-     * The last attempt of each operation, by the operation's name. Earlier attempts are not checked for a rollback,
-     * because the resource method may have retried the call in a new transaction.
-     */
-    private final Map<String, Attempt> attempts = new ConcurrentHashMap<>();
-
+    private final Queue<Attempt> attempts = new ConcurrentLinkedQueue<>();
     private final boolean rejectsUndoneSuccess;
+    private final boolean isTransactionKnown;
 
     /**
-     * Creates the collection for one request. The argument is {@code idempotent.http.reject-success-after-rollback}.
+     * Creates the collection for a request whose transaction is not known yet. The argument is
+     * {@code idempotent.http.reject-success-after-rollback}.
      */
     public JoinedCalls(boolean rejectsUndoneSuccess) {
+        this(rejectsUndoneSuccess, false);
+    }
+
+    private JoinedCalls(boolean rejectsUndoneSuccess, boolean isTransactionKnown) {
         this.rejectsUndoneSuccess = rejectsUndoneSuccess;
+        this.isTransactionKnown = isTransactionKnown;
+    }
+
+    /**
+     * Returns the collection for the resource method's transaction. It takes over the calls that have already joined
+     * that transaction, for example from an interceptor of an EJB.
+     */
+    public JoinedCalls in(Optional<Transaction> transaction) {
+        JoinedCalls joined = new JoinedCalls(rejectsUndoneSuccess, true);
+        attempts.stream()
+                .filter(attempt -> transaction.filter(attempt.state()::isIn).isPresent())
+                .forEach(joined.attempts::add);
+        return joined;
     }
 
     /** Adds an attempt before its method runs. */
     public void add(Attempt attempt) {
-        attempt.report(AttemptState::calledByResource);
-        attempts.put(attempt.operationName(), attempt);
+        if (isTransactionKnown) {
+            attempt.report(AttemptState::calledByResource);
+        } else {
+            // The transaction stays unknown if the resource cannot be intercepted, and a rollback must not pass
+            // unnoticed
+            // then. The last call of each operation is checked, because it may be the retry of an earlier one.
+            attempts.removeIf(earlier -> earlier.operationName().equals(attempt.operationName()));
+        }
+        attempts.add(attempt);
     }
 
     /**
      * Checks the idempotent calls that ran in the resource method's transaction, just before the HTTP request responds
      * with a success status.
      *
+     * @param isRollbackReported whether an exception of the resource method or its commit reports any rollback
      * @throws TransactionLostException if the transaction was rolled back, and the success status would hide that from
      *     the client
      */
-    public void beforeSuccess() {
-        List<Attempt> joined = List.copyOf(attempts.values());
+    public void beforeSuccess(boolean isRollbackReported) {
+        List<Attempt> joined = List.copyOf(attempts);
         attempts.clear();
         for (Attempt attempt : joined) {
             AttemptState state = attempt.state();
@@ -57,7 +81,7 @@ public final class JoinedCalls {
                                 + " method responded with a success. Pass the status on, or give the method REQUIRES_NEW.",
                         null);
             }
-            if (CompletionPolicy.isUndoneByCaller(state)) {
+            if (!isRollbackReported && CompletionPolicy.isUndoneByCaller(state)) {
                 reportUndoneSuccess(attempt);
             }
         }

@@ -21,4 +21,13 @@ public interface Bridge extends Attempts {
 
     /** Returns whether the named operation has {@code anonymous = ALLOW}, in its annotation or by an override. */
     boolean allowsAnonymous(String operation);
+
+    /** Does the same as {@link #watchTransaction()}, and names the resource method that serves the current request. */
+    Runnable watchTransaction(Method resourceMethod);
+
+    /**
+     * Runs a deployment check as soon as the settings can be read. Quarkus sets up its resource methods before it has
+     * all config sources, so code that runs then must read settings only in such a check, or during a request.
+     */
+    void whenConfigured(Runnable check);
 }

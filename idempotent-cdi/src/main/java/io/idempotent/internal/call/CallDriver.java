@@ -206,22 +206,9 @@ public abstract sealed class CallDriver permits SyncDriver, AsyncDriver {
             Optional<Transaction> callers =
                     caller.mayOwnTransaction(attempt.call().operation()) ? transactions.get() : Optional.empty();
             attempt.report(state -> state.calledIn(callers));
-            callers.filter(this::mayBeOfResource)
-                    .flatMap(any -> joinedCalls.get())
-                    .ifPresent(calls -> calls.add(attempt));
+            callers.flatMap(any -> joinedCalls.get()).ifPresent(calls -> calls.add(attempt));
             return stack.during(attempt, () -> invocation.proceed(Optional.of(attempt)));
         };
-    }
-
-    /**
-     * Returns whether the caller's transaction may be the one in which the JAX-RS resource method runs. If so, its
-     * rollback can be checked against the HTTP response.
-     *
-     * <p>Returns false if this call is nested in another idempotent call that does not run in the caller's transaction.
-     * A rollback of that transaction would not prevent the outer call from being recorded as done.
-     */
-    private boolean mayBeOfResource(Transaction callers) {
-        return stack.innermost().map(outer -> outer.state().isIn(callers)).orElse(true);
     }
 
     private @Nullable Object replayed(Call call, Bytes outcome, long begin) throws Exception {

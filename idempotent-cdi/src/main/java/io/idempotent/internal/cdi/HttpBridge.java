@@ -9,13 +9,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
+import jakarta.annotation.Priority;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.ContextNotActiveException;
+import jakarta.enterprise.event.Observes;
+import jakarta.enterprise.event.Startup;
 import jakarta.inject.Inject;
+import jakarta.interceptor.Interceptor;
 
 import io.idempotent.AnonymousAccess;
 import io.idempotent.Durability;
@@ -26,10 +32,13 @@ import io.idempotent.internal.call.RequestAttempt;
 import io.idempotent.internal.deployment.BeanMethod;
 import io.idempotent.internal.deployment.ReachedCode;
 import io.idempotent.internal.operation.Operation;
+import io.idempotent.internal.platform.Quarkus;
 import io.idempotent.internal.settings.Findings;
 import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.state.RequestMode;
+import io.idempotent.internal.state.Transaction;
+import io.idempotent.internal.tx.ServerTransactions;
 import io.idempotent.internal.types.DeclaredTypes;
 import io.idempotent.spi.AnswerFormat;
 import io.idempotent.spi.Attempts;
@@ -49,14 +58,15 @@ import org.jspecify.annotations.Nullable;
 public class HttpBridge implements Bridge {
     private final IdempotencyRuntime runtime;
     private final RequestState state;
-    private volatile @Nullable HttpSettings settings;
+    private final Queue<Runnable> postponedChecks = new ConcurrentLinkedQueue<>();
+    private volatile boolean hasStarted;
     private volatile @Nullable Findings findings;
 
     /**
-     * True once any transactional resource method has received a request. Until then, idempotent calls skip a lookup in
-     * the request scope, which throws an exception if that scope is not active.
+     * Finds the calling thread's transaction. It is null until a transactional resource method has received a request.
+     * Until then, calls skip a lookup in the request scope, which throws an exception if that scope is not active.
      */
-    private volatile boolean hasTransactionalRequests;
+    private volatile @Nullable Supplier<Optional<Transaction>> transactions;
 
     /** Exists only so that CDI can create a client proxy. */
     protected HttpBridge() {
@@ -100,22 +110,44 @@ public class HttpBridge implements Bridge {
     }
 
     @Override
+    public Runnable watchTransaction(Method resourceMethod) {
+        // The runtime and the container may name different declarations of a generic method, so only names are
+        // compared.
+        return watch(called -> called.getName().equals(resourceMethod.getName()));
+    }
+
+    /** Serves the HTTP jar of release 1.2.0, which does not name the resource method. */
+    @Override
     public Runnable watchTransaction() {
-        hasTransactionalRequests = true;
+        return watch(called -> true);
+    }
+
+    private Runnable watch(Predicate<Method> isResourceMethod) {
+        Supplier<Optional<Transaction>> known = transactions;
+        if (known == null) {
+            // The library is not started for this, because an application without idempotent calls needs no store.
+            known = ServerTransactions.of(runtime.application().server());
+            transactions = known;
+        }
+        RollbackCheck check = new RollbackCheck(
+                isResourceMethod, known, new JoinedCalls(runtime.settings().rejectsSuccessAfterRollback()));
         try {
-            return state.collectJoinedCalls(runtime.settings().rejectsSuccessAfterRollback())::beforeSuccess;
+            state.watch(check);
+            return check::beforeSuccess;
         } catch (ContextNotActiveException noRequestScope) {
             return Bridge.super.watchTransaction();
         }
     }
 
-    /**
-     * Returns the collection of the idempotent calls that run in the transaction of the current HTTP request. Returns
-     * empty unless {@link #watchTransaction} has been called for that request.
-     */
+    /** Returns the calls of the current request's resource method, unless the calling thread is in another transaction. */
     Optional<JoinedCalls> joinedCalls() {
+        return rollbackCheck().flatMap(RollbackCheck::joinedCalls);
+    }
+
+    /** Returns empty unless {@link #watchTransaction} has been called for the current request. */
+    Optional<RollbackCheck> rollbackCheck() {
         try {
-            return hasTransactionalRequests ? state.joinedCalls() : Optional.empty();
+            return transactions != null ? state.rollbackCheck() : Optional.empty();
         } catch (ContextNotActiveException noRequest) {
             return Optional.empty();
         }
@@ -199,22 +231,37 @@ public class HttpBridge implements Bridge {
      */
     @Override
     public HttpSettings settings() {
-        HttpSettings known = settings;
-        if (known == null) {
-            known = runtime.settings().http();
-            settings = known;
+        return runtime.settings().http();
+    }
+
+    @Override
+    public void whenConfigured(Runnable check) {
+        if (hasStarted || !Quarkus.isArc(runtime.application().server().container())) {
+            check.run();
+        } else {
+            postponedChecks.add(check);
         }
-        return known;
+    }
+
+    /** Runs the postponed checks just after the library has started, because Quarkus has all config sources by then. */
+    void runPostponedChecks(@Observes @Priority(Interceptor.Priority.LIBRARY_BEFORE + 1) Startup event) {
+        hasStarted = true;
+        postponedChecks.forEach(Runnable::run);
+        postponedChecks.clear();
     }
 
     @Override
     public void warn(Message message, Method method, String text) {
+        whenConfigured(() -> findings().warn(new Problem(message, Problem.place(method), text)));
+    }
+
+    private Findings findings() {
         Findings known = findings;
         if (known == null) {
             known = new Findings(runtime.settings());
             findings = known;
         }
-        known.warn(new Problem(message, Problem.place(method), text));
+        return known;
     }
 
     /** Serves the HTTP jars up to release 1.2.0, which name a message by its number. */

@@ -16,7 +16,6 @@ import io.idempotent.IdempotencyException;
 import io.idempotent.KeyType;
 import io.idempotent.Refusal;
 import io.idempotent.internal.attempt.Attempt;
-import io.idempotent.internal.attempt.JoinedCalls;
 import io.idempotent.internal.call.CallDriver.Caller;
 import io.idempotent.internal.call.RequestAttempt;
 import io.idempotent.internal.deployment.BeanMethod;
@@ -45,11 +44,8 @@ public class RequestState {
      */
     private volatile Optional<Offer> offer = Optional.empty();
 
-    /**
-     * The idempotent calls in the resource method's transaction. They are collected only if that method is
-     * transactional, and the HTTP module checks its response.
-     */
-    private volatile Optional<JoinedCalls> joinedCalls = Optional.empty();
+    /** It is present only if the resource method is transactional, and the HTTP module checks its response. */
+    private volatile Optional<RollbackCheck> rollbackCheck = Optional.empty();
 
     /** Returns the principal of the request's JAX-RS {@code SecurityContext}. */
     private volatile Supplier<Optional<Principal>> user = Optional::empty;
@@ -200,15 +196,12 @@ public class RequestState {
         return user.get();
     }
 
-    /** Begins to collect the idempotent calls that join a transaction of this request. */
-    JoinedCalls collectJoinedCalls(boolean rejectsUndoneSuccess) {
-        JoinedCalls calls = new JoinedCalls(rejectsUndoneSuccess);
-        joinedCalls = Optional.of(calls);
-        return calls;
+    void watch(RollbackCheck check) {
+        rollbackCheck = Optional.of(check);
     }
 
-    Optional<JoinedCalls> joinedCalls() {
-        return joinedCalls;
+    Optional<RollbackCheck> rollbackCheck() {
+        return rollbackCheck;
     }
 
     /**

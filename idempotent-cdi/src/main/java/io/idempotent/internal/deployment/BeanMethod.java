@@ -72,7 +72,7 @@ public record BeanMethod(Method method, Class<?> beanClass) {
      */
     private static final Pattern SETTING_HEADER = Pattern.compile("set.*|add.*Header");
 
-    private static final String TRANSACTIONAL = "jakarta.transaction.Transactional";
+    static final String TRANSACTIONAL = "jakarta.transaction.Transactional";
     private static final String ATTRIBUTE = "jakarta.ejb.TransactionAttribute";
     private static final String MANAGEMENT = "jakarta.ejb.TransactionManagement";
     private static final String MESSAGE_DRIVEN = "jakarta.ejb.MessageDriven";

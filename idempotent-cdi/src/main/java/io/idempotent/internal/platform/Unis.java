@@ -42,6 +42,11 @@ public final class Unis {
         Object start(Around subscribing) throws Exception;
     }
 
+    /** Returns a {@code Uni} that runs the listener before it passes a failure on. */
+    public static @Nullable Object onFailure(@Nullable Object result, Runnable listener) {
+        return result instanceof Uni<?> uni ? uni.onFailure().invoke(listener) : result;
+    }
+
     /** Returns an executor that runs tasks with the contexts that Mutiny captures from the calling thread now. */
     static Executor inCurrentContext() {
         Consumer<Runnable> run = Runnable::run;

@@ -2,6 +2,8 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.jaxrs.dedicated;
 
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -11,19 +13,33 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
+import jakarta.annotation.Priority;
+import jakarta.ejb.Stateless;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
+import jakarta.interceptor.AroundInvoke;
+import jakarta.interceptor.Interceptor;
+import jakarta.interceptor.InterceptorBinding;
+import jakarta.interceptor.InvocationContext;
+import jakarta.transaction.RollbackException;
+import jakarta.transaction.Synchronization;
+import jakarta.transaction.TransactionSynchronizationRegistry;
 import jakarta.transaction.Transactional;
 import jakarta.transaction.Transactional.TxType;
+import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.RedirectionException;
 import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.ext.ExceptionMapper;
 
+import io.idempotent.Idempotency;
 import io.idempotent.IdempotencyContext;
 import io.idempotent.Idempotent;
 import io.idempotent.KeyType;
+import io.idempotent.TransactionLostException;
 import io.idempotent.WhenSucceeded;
 import io.idempotent.jaxrs.OnServer;
 import io.idempotent.jaxrs.RunningServer;
@@ -37,6 +53,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 /** An idempotent service returns 502 in its caller's transaction. {@code ServerGuaranteeIT} varies keys, statuses and EJBs. */
 public class ResourceTransactionTest {
@@ -55,7 +72,11 @@ public class ResourceTransactionTest {
                         "idempotent.store", "auto",
                         "idempotent.datasource", "default",
                         "idempotent.redis.address", redis.address()),
-                Checkout.class);
+                Checkout.class,
+                FinalMethod.class,
+                FinalClass.class,
+                PrivateConstructor.class,
+                FailedCommits.class);
         server.bean(Database.class).execute("CREATE TABLE charged(event VARCHAR(40))");
     }
 
@@ -77,6 +98,7 @@ public class ResourceTransactionTest {
         "plain/redirects, 500",
         "keyed/redirects, 500",
         "plain/not-done, 503",
+        "plain/ignores-in-another-transaction, 503",
         "keyed/ignores-in-another-transaction, 503",
         "without-transaction/ignores-in-another-transaction, 503"
     })
@@ -110,6 +132,29 @@ public class ResourceTransactionTest {
         }
     }
 
+    @Test
+    void failedCommit_getsTheResponseOfItsMapper() throws Exception {
+        try (LogBook log = LogBook.open()) {
+            assertThat(post("plain/fails-to-commit").statusCode()).isEqualTo(303);
+            assertThat(log.warnings().toString()).doesNotContain("IDEMPOTENT-602");
+        }
+    }
+
+    @Test
+    void transactionThatAnInterceptorRetries_isJudgedByItsLastRun() throws Exception {
+        assertThat(post("retried").statusCode()).isEqualTo(200);
+        assertThat(rows()).isOne();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"final-method", "final-class", "private-constructor"})
+    void resourceThatCannotBeIntercepted_deploys_andHidesNoRollback(String path) throws Exception {
+        try (LogBook log = LogBook.open()) {
+            assertThat(server.get(path).statusCode()).isEqualTo(200);
+            assertThat(log.warnings().toString()).contains("IDEMPOTENT-602 operation '" + path);
+        }
+    }
+
     private HttpResponse<byte[]> post(String path) throws Exception {
         return server.send(server.request("checkout/" + path + "/" + event)
                 .header("Idempotency-Key", event)
@@ -131,6 +176,12 @@ public class ResourceTransactionTest {
         @Inject
         IdempotencyContext context;
 
+        @Inject
+        Idempotency idempotency;
+
+        @Inject
+        TransactionSynchronizationRegistry registry;
+
         @Transactional
         @Idempotent(name = "checkout-charge", key = "#{event}", whenSucceeded = WhenSucceeded.REJECT)
         public Response charge(String event, boolean marksNotDone) {
@@ -148,6 +199,34 @@ public class ResourceTransactionTest {
             // Its record is its only effect.
         }
 
+        /** Each name is another operation, because an operation logs its warning only once. */
+        public void call(String operation) {
+            assertDoesNotThrow(() -> idempotency
+                    .operation(operation)
+                    .build()
+                    .key(UUID.randomUUID().toString())
+                    .run(() -> {}));
+        }
+
+        @Transactional
+        public String swallowRollback(String operation) {
+            call(operation);
+            registry.setRollbackOnly();
+            return "saved";
+        }
+
+        public void failCommit() {
+            registry.registerInterposedSynchronization(new Synchronization() {
+                @Override
+                public void beforeCompletion() {
+                    throw new IllegalStateException("staged");
+                }
+
+                @Override
+                public void afterCompletion(int status) {}
+            });
+        }
+
         @Transactional
         public void fail() {
             throw new IllegalStateException("staged");
@@ -156,6 +235,75 @@ public class ResourceTransactionTest {
         @Transactional(TxType.REQUIRES_NEW)
         public Response inNewTransaction(Supplier<Response> work) {
             return work.get();
+        }
+    }
+
+    /** Reports a failed commit by a redirect. */
+    public static class FailedCommits implements ExceptionMapper<RollbackException> {
+        @Override
+        public Response toResponse(RollbackException failure) {
+            return Response.seeOther(URI.create("failed")).build();
+        }
+    }
+
+    @InterceptorBinding
+    @Retention(RetentionPolicy.RUNTIME)
+    public @interface RetriedOn502 {}
+
+    @RetriedOn502
+    @Interceptor
+    @Priority(Interceptor.Priority.PLATFORM_BEFORE)
+    public static class Retrying {
+        @AroundInvoke
+        Object retry(InvocationContext invocation) throws Exception {
+            Response first = (Response) invocation.proceed();
+            return first.getStatus() == 502 ? invocation.proceed() : first;
+        }
+    }
+
+    /** The library takes these three resources for EJBs, which have a transaction without being intercepted. */
+    @Path("final-method")
+    @Stateless
+    @Dependent
+    public static class FinalMethod {
+        @Inject
+        Charging charging;
+
+        @GET
+        public final String get() {
+            return charging.swallowRollback("final-method");
+        }
+    }
+
+    @Path("final-class")
+    @Stateless
+    @Dependent
+    public static final class FinalClass {
+        @Inject
+        Charging charging;
+
+        @GET
+        public String get() {
+            return charging.swallowRollback("final-class");
+        }
+    }
+
+    @Path("private-constructor")
+    @Stateless
+    @Dependent
+    public static class PrivateConstructor {
+        @Inject
+        Charging charging;
+
+        private PrivateConstructor() {}
+
+        public PrivateConstructor(Charging charging) {
+            this.charging = charging;
+        }
+
+        @GET
+        public String get() {
+            return charging.swallowRollback("private-constructor");
         }
     }
 
@@ -186,6 +334,14 @@ public class ResourceTransactionTest {
             return serve(how, event);
         }
 
+        @POST
+        @Path("retried/{event}")
+        @Transactional
+        @RetriedOn502
+        public Response retried(@PathParam("event") String event) {
+            return serve("passes-on", event);
+        }
+
         private Response serve(String how, String event) {
             Supplier<Response> charge = () -> charging.charge(event, how.equals("not-done"));
             Response success = Response.ok().build();
@@ -203,8 +359,15 @@ public class ResourceTransactionTest {
                 case "ignores" -> charging.charge(event, false);
                 case "ignores-in-another-transaction" -> charging.inNewTransaction(charge);
                 case "retries" -> {
-                    charging.inNewTransaction(charge);
-                    return charging.inNewTransaction(charge);
+                    try {
+                        return charging.inNewTransaction(charge);
+                    } catch (TransactionLostException rolledBack) {
+                        return charging.inNewTransaction(charge);
+                    }
+                }
+                case "fails-to-commit" -> {
+                    charging.call(how);
+                    charging.failCommit();
                 }
                 case "catches" -> catchAfter(() -> charging.note(event));
                 default -> {

@@ -10,12 +10,14 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
 
 import jakarta.json.Json;
@@ -49,6 +51,29 @@ final class Ear {
         archive.put("lib/settings.jar", zip(settings("")));
         archive.put(name + ".war", zip(classes(CLASSES, classes)));
         return write(name, archive);
+    }
+
+    /** Returns an EAR with the library in its lib directory, and the resources of {@link Checkouts} in its WAR. */
+    static Deployment ofCheckouts(String name, String datasource) {
+        Map<String, byte[]> archive = libraries("lib/");
+        archive.keySet().removeIf(jar -> !jar.startsWith("lib/idempotent-"));
+        archive.put("lib/settings.jar", zip(settingsWithoutRedis(datasource)));
+        Map<String, byte[]> web = new LinkedHashMap<>();
+        for (String jar : List.of("scenarios.jar", "scenarios-ee.jar")) {
+            try (ZipFile scenarios = new ZipFile(Installed.file(jar).toFile())) {
+                for (ZipEntry entry : Collections.list(scenarios.entries())) {
+                    if (entry.getName().matches(".*/(\\w*Checkout.*|Effect\\w+|Database|Scenarios)\\.class")) {
+                        web.put(
+                                CLASSES + entry.getName(),
+                                scenarios.getInputStream(entry).readAllBytes());
+                    }
+                }
+            } catch (IOException failed) {
+                throw new UncheckedIOException(failed);
+            }
+        }
+        archive.put(name + ".war", zip(web));
+        return new Deployment(name, write(name, archive), "api/effects/none");
     }
 
     /** One whose web module alone has the library, and whose EJB jar has idempotent beans. */
@@ -92,12 +117,7 @@ final class Ear {
                     "META-INF/MANIFEST.MF",
                     bytes("Manifest-Version: 1.0\nClass-Path: " + String.join("\n  ", archive.keySet()) + '\n'));
         }
-        // They go before the server's environment, which names a Redis.
-        logic.put("META-INF/microprofile-config.properties", bytes("""
-                config_ordinal=1000
-                idempotent.redis.address=\\\s
-                idempotent.http.allow-anonymous=true
-                idempotent.datasource=""" + datasource));
+        logic.putAll(settingsWithoutRedis(datasource));
         if (kind == WebModule.FAT) {
             archive.forEach((jar, content) -> web.put(LIBRARIES + jar, content));
         }
@@ -129,6 +149,15 @@ final class Ear {
                                 .toString())
                         .contains("Idempotency-Key"));
         server.undeploy(skinny);
+    }
+
+    /** These settings take precedence over the server's environment, which names a Redis. */
+    private static Map<String, byte[]> settingsWithoutRedis(String datasource) {
+        return Map.of("META-INF/microprofile-config.properties", bytes("""
+                config_ordinal=1000
+                idempotent.redis.address=\\\s
+                idempotent.http.allow-anonymous=true
+                idempotent.datasource=""" + datasource));
     }
 
     private static byte[] bytes(String text) {

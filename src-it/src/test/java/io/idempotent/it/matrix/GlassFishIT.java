@@ -15,6 +15,13 @@ class GlassFishIT extends ServerSuite {
 
     @Test
     @Order(9)
+    @DisplayName("rollback of a resource's transaction in an EAR")
+    void rollbackCheckInAnEar() {
+        Checkouts.assertInAnEar((DroppingServer) server(), "jdbc/__default");
+    }
+
+    @Test
+    @Order(9)
     @DisplayName("EAR in the default layout")
     void defaultEarLayout() {
         Ear.assertDefaultLayoutDeduplicates((DroppingServer) server(), "jdbc/__default");

@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 
 import io.idempotent.testing.Dashboards;
 import io.idempotent.testing.Eventually;
+import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -72,6 +73,29 @@ class QuarkusIT extends ServerSuite {
                     () -> new ResponseComparison(http, "uni", List.of("header", "optional", "token", "argument"))
                             .assertSame(true, methods));
         }
+    }
+
+    @Test
+    @Order(6)
+    @DisplayName("settings from a run-time source")
+    void runTimeSettings() {
+        try (QuarkusServer configured = new QuarkusServer("Quarkus settings", Jdk.from(17))) {
+            configured.start(
+                    Map.of("IDEMPOTENT_REDIS_ADDRESS", redis().address(), "SECRET_STORE", RunTimeSettings.SETTINGS),
+                    Applications.program().all());
+            RunTimeSettings.assertApplied(
+                    new Http(configured.address(Applications.program().scenarios())), configured.log());
+        }
+    }
+
+    @Test
+    @Order(3)
+    @DisplayName("rollback for a failed stage or Uni")
+    void rollbackCheckOfLaterFailures() {
+        SoftAssertions.assertSoftly(softly -> {
+            Checkouts.check(http(), "checkout-later/stage", softly);
+            Checkouts.check(http(), "checkout-later/uni", softly);
+        });
     }
 
     /** It runs after the console's test, since it leaves a call in doubt. */

@@ -88,6 +88,8 @@ abstract class ServerSuite implements Reported {
                 "PT5S",
                 "IDEMPOTENT_REDIS_MAX_DURABLE_TIMEOUT",
                 "PT5S",
+                "IDEMPOTENT_HTTP_REJECT_SUCCESS_AFTER_ROLLBACK",
+                "true",
                 "IDEMPOTENT_HTTP_OPERATORS_ROLE",
                 "tester");
         measured.start(() -> server.start(environment, applications.all()));
@@ -458,6 +460,13 @@ abstract class ServerSuite implements Reported {
         assertEffects(key, 0);
         assertSameResponse(http().call("joined/" + key), http().call("joined/" + key), 200);
         assertEffects(key, 1);
+    }
+
+    @Test
+    @Order(3)
+    @DisplayName("rollback of a resource's transaction")
+    void rollbackCheck() {
+        Checkouts.assertAllResources(http(), applications.hasEnterpriseBeans());
     }
 
     @Test

@@ -268,6 +268,13 @@ class WildFlyIT extends RedeploySuite {
                         "IDEMPOTENT-394 " + Payments.class.getName());
     }
 
+    @Test
+    @Order(9)
+    @DisplayName("rollback of a resource's transaction in an EAR")
+    void rollbackCheckInAnEar() {
+        Checkouts.assertInAnEar(server(), DEFAULT_DATABASE);
+    }
+
     /** The application's datasource has XA, so its calls would commit together with records that a restart loses. */
     @Test
     @Order(9)

@@ -30,7 +30,6 @@ import io.idempotent.spi.Attempts;
 public final class Classifier {
     private final Bridge bridge;
 
-    private final Set<String> declared;
     private final Map<Key, ClassifiedProvider> classified = new ConcurrentHashMap<>();
     private final Set<Class<?>> reported = ConcurrentHashMap.newKeySet();
 
@@ -45,7 +44,6 @@ public final class Classifier {
 
     public Classifier(Bridge bridge) {
         this.bridge = bridge;
-        this.declared = bridge.repeatableProviders();
     }
 
     /**
@@ -93,7 +91,7 @@ public final class Classifier {
 
     boolean isDeclared(Class<?> type) {
         return type.isAnnotationPresent(RepeatableProvider.class)
-                || declared.contains(name(type).replace('$', '.'));
+                || bridge.repeatableProviders().contains(name(type).replace('$', '.'));
     }
 
     /** Returns the name of a class, or for a lambda the name of the class in which it is written. */

@@ -62,7 +62,6 @@ public final class ResponsePipeline {
     private final Bridge bridge;
 
     private final Classifier classifier;
-    private final int maxBody;
     private final Optional<Providers> providers;
     private final Configuration configuration;
     private final JacksonViews views;
@@ -98,7 +97,6 @@ public final class ResponsePipeline {
         this.resource = resource;
         this.bridge = bridge;
         this.classifier = classifier;
-        this.maxBody = bridge.settings().maxBody();
         this.providers = providers;
         this.configuration = configuration;
         this.views = new JacksonViews(resource.type());
@@ -118,7 +116,7 @@ public final class ResponsePipeline {
     }
 
     int maxBody() {
-        return maxBody;
+        return bridge.settings().maxBody();
     }
 
     /**
@@ -126,9 +124,7 @@ public final class ResponsePipeline {
      * far that is opaque: it may hide less data from the client in a replay, because the method does not run.
      */
     public void register(FeatureContext context, @Nullable Configuration global) {
-        if (bridge.isReplayExact()) {
-            context.register(new Arrival());
-        }
+        context.register(new Arrival());
         context.register(new BeforeFilters());
         context.register(new AfterFilters());
         if (DirectWriters.areUsedBy(context)) {
@@ -137,11 +133,8 @@ public final class ResponsePipeline {
             context.register(new AroundInterceptors());
             context.register(new AroundWriter());
         }
-        new ProviderChain(
-                        classifier,
-                        RegisteredProviders.atStartup(context, global, resource.bindings()),
-                        resource.bindings())
-                .reportOpaque();
+        RegisteredProviders registered = RegisteredProviders.atStartup(context, global, resource.bindings());
+        bridge.whenConfigured(() -> new ProviderChain(classifier, registered, resource.bindings()).reportOpaque());
     }
 
     /**
@@ -243,11 +236,11 @@ public final class ResponsePipeline {
                         .map(type -> direct.map(runtime -> runtime.label(type)).orElse(type))
                         .toList(),
                 providers.map(known -> new ResultRenderer.Writing(
-                        new EntityWriter(known, direct, resource, views, maxBody),
+                        new EntityWriter(known, direct, resource, views, maxBody()),
                         direct.map(DirectWriters::declaredType).orElseGet(operation::resultType),
                         endpoint(request).chain(),
                         restorer)),
-                maxBody,
+                maxBody(),
                 statuses,
                 !resource.isAsynchronous() || !Jersey.hasUncertainEmptyStatus(request));
     }
@@ -287,10 +280,12 @@ public final class ResponsePipeline {
      * application's request filters, because they may remove the header that identifies a caller.
      */
     @Priority(OUTERMOST)
-    private static final class Arrival implements ContainerRequestFilter {
+    private final class Arrival implements ContainerRequestFilter {
         @Override
         public void filter(ContainerRequestContext request) {
-            Recipient.rememberHeaders(request);
+            if (bridge.isReplayExact()) {
+                Recipient.rememberHeaders(request);
+            }
         }
     }
 

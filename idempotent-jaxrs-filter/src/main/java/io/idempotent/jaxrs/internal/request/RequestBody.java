@@ -11,6 +11,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -30,6 +31,7 @@ import io.idempotent.jaxrs.internal.platform.ServletBody;
 import io.idempotent.jaxrs.internal.platform.Servlets;
 import io.idempotent.jaxrs.internal.provider.LeavesEntity;
 import io.idempotent.jaxrs.internal.replay.Resource;
+import io.idempotent.spi.HttpSettings;
 
 /**
  * Reads a request body for its fingerprint, in such a way that the resource method and the servlet container can still
@@ -54,27 +56,25 @@ public final class RequestBody {
     @LeavesEntity
     public static final class Multipart implements ContainerRequestFilter, ContainerResponseFilter {
         private final Resource resource;
-        private final String keyHeader;
-        private final long limit;
+        private final Supplier<HttpSettings> settings;
 
         /**
          * Creates the filter for one resource method.
          *
          * @param resource the resource method that serves the requests
-         * @param keyHeader the name of the key's header; without that header the body is not read, because the request
-         *     is either rejected or not deduplicated
-         * @param limit the maximum size of the body in bytes
+         * @param settings returns the maximum size of the body and the name of the key's header; without that header the
+         *     body is not read, because the request is either rejected or not deduplicated
          */
-        public Multipart(Resource resource, String keyHeader, long limit) {
+        public Multipart(Resource resource, Supplier<HttpSettings> settings) {
             this.resource = resource;
-            this.keyHeader = keyHeader;
-            this.limit = limit;
+            this.settings = settings;
         }
 
         @Override
         public void filter(ContainerRequestContext request) {
             if (MediaType.MULTIPART_FORM_DATA_TYPE.isCompatible(request.getMediaType())
-                    && request.getHeaders().containsKey(keyHeader)
+                    && request.getHeaders()
+                            .containsKey(KeySource.of(resource, settings.get()).header())
                     && !EventLoopRequest.isOnEventLoop(request)) {
                 try {
                     Optional<SpooledBody> body = read(request);
@@ -90,6 +90,7 @@ public final class RequestBody {
         }
 
         private Optional<SpooledBody> read(ContainerRequestContext request) throws IOException {
+            long limit = settings.get().maxRequestBody();
             if (RequestReader.length(request) > limit) {
                 return Optional.empty();
             }

@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.internal.deployment;
+
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+import jakarta.enterprise.inject.build.compatible.spi.ClassConfig;
+import jakarta.enterprise.inject.spi.AnnotatedType;
+import jakarta.enterprise.inject.spi.ProcessAnnotatedType;
+import jakarta.enterprise.lang.model.declarations.MethodInfo;
+import jakarta.inject.Inject;
+
+import io.idempotent.Idempotent;
+
+/**
+ * Adds the binding {@link TransactionalResource} to the JAX-RS resource methods that run in a transaction. The
+ * application has not asked for this binding, so it is never added where it could fail the deployment.
+ */
+public final class TransactionalResources {
+    private TransactionalResources() {}
+
+    /** Adds the binding on CDI Full, where each bean class has its own annotations for the methods that it inherits. */
+    public static void bind(ProcessAnnotatedType<?> found, TransactionalResource binding) {
+        Class<?> type = found.getAnnotatedType().getJavaClass();
+        List<Method> methods = methodsOf(type).stream()
+                .filter(method -> !Modifier.isFinal(method.getModifiers()))
+                .toList();
+        if (!methods.isEmpty() && allowsSubclass(found.getAnnotatedType())) {
+            found.configureAnnotatedType()
+                    .filterMethods(method -> methods.contains(method.getJavaMember()))
+                    .forEach(method -> method.add(binding));
+        }
+    }
+
+    private static boolean allowsSubclass(AnnotatedType<?> type) {
+        boolean hasInjectedConstructor =
+                type.getConstructors().stream().anyMatch(constructor -> constructor.isAnnotationPresent(Inject.class));
+        return !Modifier.isFinal(type.getJavaClass().getModifiers())
+                && !type.getJavaClass().isSealed()
+                && type.getConstructors().stream()
+                        .filter(constructor -> hasInjectedConstructor
+                                ? constructor.isAnnotationPresent(Inject.class)
+                                : constructor.getParameters().isEmpty())
+                        .noneMatch(constructor ->
+                                Modifier.isPrivate(constructor.getJavaMember().getModifiers()));
+    }
+
+    /**
+     * Adds the binding on ArC, the CDI container of Quarkus. All subclasses share the annotations of an inherited method
+     * there. So the binding goes beside {@code @Transactional}, and reaches only classes that are intercepted anyway.
+     */
+    static void bind(ClassConfig config, Class<?> type) {
+        List<Method> methods = methodsOf(type);
+        if (methods.isEmpty()) {
+            return;
+        }
+        if (BeanMethod.annotations(type).contains(BeanMethod.TRANSACTIONAL)) {
+            config.addAnnotation(TransactionalResource.class);
+        } else {
+            config.methods().stream()
+                    .filter(candidate -> methods.stream()
+                            .anyMatch(method -> matches(candidate.info(), method)
+                                    && BeanMethod.annotations(method).contains(BeanMethod.TRANSACTIONAL)))
+                    .filter(candidate -> !candidate.info().hasAnnotation(TransactionalResource.class))
+                    .forEach(candidate -> candidate.addAnnotation(TransactionalResource.class));
+        }
+    }
+
+    /** An overload with the same modifiers matches, too. That is harmless, because it can be intercepted as well. */
+    private static boolean matches(MethodInfo candidate, Method method) {
+        return candidate.name().equals(method.getName())
+                && candidate.modifiers() == method.getModifiers()
+                && candidate
+                        .declaringClass()
+                        .name()
+                        .equals(method.getDeclaringClass().getName());
+    }
+
+    /** Returns the transactional resource methods of a concrete class, if its module uses this copy of the library. */
+    private static List<Method> methodsOf(Class<?> type) {
+        if (Modifier.isAbstract(type.getModifiers())
+                || !Modules.annotationSeenBy(type).equals(Optional.of(Idempotent.class))) {
+            return List.of();
+        }
+        try {
+            return Stream.of(type.getMethods())
+                    .filter(method ->
+                            method.getDeclaringClass() != Object.class && !Modifier.isStatic(method.getModifiers()))
+                    .map(method -> new BeanMethod(method, type).resolveBridge())
+                    .filter(method -> method.transaction().isTransactional() && method.servesRequests())
+                    .map(BeanMethod::method)
+                    .toList();
+        } catch (LinkageError | TypeNotPresentException missingDependency) {
+            // No JAX-RS runtime can inspect this class either, so it is not a resource.
+            return List.of();
+        }
+    }
+}
