@@ -59,6 +59,7 @@
       <item name="REST API" href="docs/how-to/api.html"/>
       <item name="Scheduled jobs" href="docs/how-to/scheduled-jobs.html"/>
       <item name="JMS and Kafka" href="docs/how-to/message-consumer.html"/>
+      <item name="Publish after the commit" href="docs/how-to/outbox.html"/>
       <item name="Migrating an endpoint" href="docs/how-to/existing-endpoint.html"/>
       <item name="Several datasources" href="docs/how-to/several-datasources.html"/>
     </menu>

@@ -32,7 +32,7 @@ import io.idempotent.Idempotent;
 @RequestScoped
 public class GitHubWebhook {
     @Inject
-    Inbox inbox;
+    TaskQueue tasks;
 
     @POST
     @Signed
@@ -47,7 +47,7 @@ public class GitHubWebhook {
             @HeaderParam("X-GitHub-Hook-ID") String hookId,
             @HeaderParam("X-GitHub-Delivery") String deliveryId,
             JsonObject event) {
-        inbox.add(hookId + "/" + deliveryId, event.toString());
+        tasks.add(TaskQueue.INBOX, hookId + "/" + deliveryId, event.toString());
         return Response.accepted().build();
     }
 

@@ -14,16 +14,16 @@ public class Lifecycle implements ServletContextListener {
     Database database;
 
     @Inject
-    Inbox inbox;
+    TaskQueue tasks;
 
     @Override
     public void contextInitialized(ServletContextEvent event) {
         database.createTables();
-        inbox.start();
+        tasks.start();
     }
 
     @Override
     public void contextDestroyed(ServletContextEvent event) {
-        inbox.stop();
+        tasks.stop();
     }
 }

@@ -4,26 +4,37 @@ package webhooks;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Arrays;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ConcurrentHashMap;
 
 import org.h2.api.Trigger;
 
-/** A trigger that holds the statements for some rows until the node is dead, and then fails them. */
+/** A trigger that holds one statement until the node is dead, and then fails it. Its name is the id of the row. */
 public class CrashPoint implements Trigger {
-    static final String BEFORE_COMMIT = "S-before-commit";
-    static final String AFTER_COMMIT = "S-after-commit";
-    static final CountDownLatch BOTH_REACHED = new CountDownLatch(2);
-    static final CompletableFuture<Void> KILLED = new CompletableFuture<>();
+    private static final Map<String, CompletableFuture<Void>> REACHED = new ConcurrentHashMap<>();
+
+    private String id;
+
+    static boolean isReached(String id) {
+        return REACHED.containsKey(id);
+    }
+
+    static void failHeldStatements() {
+        REACHED.values().forEach(killed -> killed.complete(null));
+    }
 
     @Override
-    public void fire(Connection connection, Object[] deletedTask, Object[] insertedBooking) throws SQLException {
-        boolean reached = insertedBooking != null
-                ? BEFORE_COMMIT.equals(insertedBooking[0])
-                : deletedTask[1].toString().endsWith(AFTER_COMMIT);
-        if (reached && !KILLED.isDone()) {
-            BOTH_REACHED.countDown();
-            KILLED.join();
+    public void init(Connection connection, String schema, String name, String table, boolean before, int type) {
+        id = name;
+    }
+
+    @Override
+    public void fire(Connection connection, Object[] oldRow, Object[] newRow) throws SQLException {
+        var killed = new CompletableFuture<Void>();
+        if (Arrays.toString(newRow == null ? oldRow : newRow).contains(id) && REACHED.putIfAbsent(id, killed) == null) {
+            killed.join();
             throw new SQLException("The node is dead");
         }
     }

@@ -13,7 +13,7 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 import org.awaitility.Awaitility;
@@ -36,20 +36,23 @@ class WebhooksIT {
 
     private static DatabaseServer database;
     private static KeyPair alipayKeys;
+    private static Subscriber subscriber;
     private static Server server;
 
     @BeforeAll
     static void start() throws Exception {
         Awaitility.setDefaultTimeout(Duration.ofMinutes(1));
         database = new DatabaseServer();
+        subscriber = new Subscriber();
         alipayKeys = KeyPairGenerator.getInstance("RSA").generateKeyPair();
         String publicKey =
                 Base64.getEncoder().encodeToString(alipayKeys.getPublic().getEncoded());
         Map<String, String> settings = new HashMap<>();
         settings.put("database.url", database.url());
         settings.put("alipay.public-key", publicKey);
+        settings.put("orders.subscriber", subscriber.url());
         // Only to notice a crash sooner.
-        settings.put("inbox.heartbeat", "PT1S");
+        settings.put("tasks.heartbeat", "PT1S");
         settings.put("idempotent.lease", "PT10S");
         server = new Server(settings);
         server.start();
@@ -58,6 +61,7 @@ class WebhooksIT {
     @AfterAll
     static void stop() throws Exception {
         server.kill();
+        subscriber.close();
         database.close();
     }
 
@@ -111,19 +115,18 @@ class WebhooksIT {
 
     @Test
     void nodeKilledAfterThe202_doesTheWorkOnce() throws Exception {
-        database.execute("CREATE TRIGGER booking AFTER INSERT ON ledger FOR EACH ROW CALL 'webhooks.CrashPoint'");
-        database.execute(
-                "CREATE TRIGGER done BEFORE DELETE ON scheduled_tasks FOR EACH ROW CALL 'webhooks.CrashPoint'");
-        List<String> events = List.of(CrashPoint.BEFORE_COMMIT, CrashPoint.AFTER_COMMIT, "S-not-started");
+        crashPoint("S-before-commit", "AFTER INSERT ON ledger");
+        crashPoint("S-after-commit", "BEFORE DELETE ON scheduled_tasks");
+        List<String> events = List.of("S-before-commit", "S-after-commit", "S-not-started");
         try {
-            assertThat(status(sponsorship(CrashPoint.BEFORE_COMMIT))).isEqualTo(202);
-            assertThat(status(sponsorship(CrashPoint.AFTER_COMMIT))).isEqualTo(202);
-            assertThat(CrashPoint.BOTH_REACHED.await(1, TimeUnit.MINUTES)).isTrue();
+            assertThat(status(sponsorship("S-before-commit"))).isEqualTo(202);
+            assertThat(status(sponsorship("S-after-commit"))).isEqualTo(202);
+            await().until(() -> CrashPoint.isReached("S-before-commit") && CrashPoint.isReached("S-after-commit"));
             // Both threads of the scheduler are busy now.
             assertThat(status(sponsorship("S-not-started"))).isEqualTo(202);
             server.kill();
         } finally {
-            CrashPoint.KILLED.complete(null);
+            CrashPoint.failHeldStatements();
         }
         assertThat(events).map(WebhooksIT::rows).containsExactly(0, 1, 0);
         assertThat(database.count("scheduled_tasks")).isEqualTo(3);
@@ -136,6 +139,41 @@ class WebhooksIT {
                     .hasValue("true");
             assertThat(booked(event)).isOne();
         }
+    }
+
+    @Test
+    void nodeKilledBeforeOrAfterTheCommit_leavesOneOrderAndItsMessage() throws Exception {
+        crashPoint("O-sent", "BEFORE DELETE ON scheduled_tasks");
+        crashPoint("O-committed", "BEFORE UPDATE ON scheduled_tasks");
+        crashPoint("O-uncommitted", "AFTER INSERT ON scheduled_tasks");
+        List<String> orders = List.of("O-sent", "O-committed", "O-uncommitted");
+        try {
+            for (String order : List.of("O-sent", "O-committed")) {
+                assertThat(status(order(order))).isEqualTo(204);
+                await().until(() -> CrashPoint.isReached(order));
+            }
+            var unanswered = CompletableFuture.supplyAsync(() -> status(order("O-uncommitted")));
+            await().until(() -> CrashPoint.isReached("O-uncommitted"));
+            server.kill();
+            await().until(unanswered::isCompletedExceptionally);
+        } finally {
+            CrashPoint.failHeldStatements();
+        }
+        assertThat(orders).map(WebhooksIT::rows).containsExactly(1, 1, 0);
+        assertThat(database.count("scheduled_tasks")).isEqualTo(2);
+        assertThat(subscriber.messages()).containsExactly(message("O-sent"));
+
+        server.start();
+        for (String order : orders) {
+            // A retry gets 409 until the dead node's lease has expired.
+            assertThat(await().until(() -> status(order(order)), status -> status != 409))
+                    .isEqualTo(204);
+        }
+
+        assertThat(orders).map(WebhooksIT::booked).containsExactly(1, 1, 1);
+        assertThat(subscriber.messages())
+                .containsExactlyInAnyOrder(
+                        message("O-sent"), message("O-sent"), message("O-committed"), message("O-uncommitted"));
     }
 
     @Test
@@ -176,6 +214,18 @@ class WebhooksIT {
         assertThat(script.start().getInputStream()).asString(UTF_8).contains(REPLAYED + ": true");
         assertThat(booked("S-1")).isOne();
         assertThat(server.send(server.request("ledger/S-1")).body()).isEqualTo("1\n");
+    }
+
+    private static void crashPoint(String id, String when) throws SQLException {
+        database.execute("CREATE TRIGGER \"" + id + "\" " + when + " FOR EACH ROW CALL 'webhooks.CrashPoint'");
+    }
+
+    private static HttpRequest.Builder order(String number) {
+        return server.post("orders", "application/json", "{\"number\": \"" + number + "\", \"amount\": 5}");
+    }
+
+    private static Subscriber.Message message(String order) {
+        return new Subscriber.Message("placed-" + order, "{\"placed\":\"" + order + "\"}");
     }
 
     /** Makes writes of some rows fail, until it is closed. */

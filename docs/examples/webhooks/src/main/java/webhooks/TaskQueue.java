@@ -5,6 +5,7 @@ package webhooks;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.Executors;
+import java.util.function.BiConsumer;
 import javax.sql.DataSource;
 
 import jakarta.annotation.Resource;
@@ -14,14 +15,20 @@ import jakarta.inject.Inject;
 
 import com.github.kagkarlsson.scheduler.Scheduler;
 import com.github.kagkarlsson.scheduler.task.FailureHandler.ExponentialBackoffFailureHandler;
+import com.github.kagkarlsson.scheduler.task.Task;
 import com.github.kagkarlsson.scheduler.task.TaskDescriptor;
 import com.github.kagkarlsson.scheduler.task.helper.Tasks;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 
-/** Accepted events. db-scheduler runs each on some node, and retries it until it succeeds. */
+/** Stores work for after the commit. db-scheduler runs each task on some node, and retries it until it succeeds. */
 @ApplicationScoped
-public class Inbox {
-    private static final TaskDescriptor<String> EVENT = TaskDescriptor.of("github-event", String.class);
+public class TaskQueue {
+    /** Processes an event that GitHub has delivered. */
+    static final TaskDescriptor<String> INBOX = TaskDescriptor.of("github-event", String.class);
+
+    /** Publishes a message about an order. */
+    static final TaskDescriptor<String> OUTBOX = TaskDescriptor.of("order-message", String.class);
+
     private static final int THREADS = 2;
 
     @Resource(lookup = Database.NAME)
@@ -31,24 +38,24 @@ public class Inbox {
     ManagedThreadFactory threads;
 
     @Inject
-    @ConfigProperty(name = "inbox.heartbeat")
+    @ConfigProperty(name = "tasks.heartbeat")
     Duration heartbeat;
 
     @Inject
     Sponsorships sponsorships;
 
+    @Inject
+    Publisher publisher;
+
     private Scheduler scheduler;
 
     /** Inserts a row in the caller's transaction. */
-    public void add(String deliveryId, String event) {
-        scheduler.scheduleIfNotExists(EVENT.instance(deliveryId).data(event).scheduledTo(Instant.now()));
+    public void add(TaskDescriptor<String> kind, String id, String data) {
+        scheduler.scheduleIfNotExists(kind.instance(id).data(data).scheduledTo(Instant.now()));
     }
 
     void start() {
-        var task = Tasks.oneTime(EVENT)
-                .onFailure(new ExponentialBackoffFailureHandler<>(Duration.ofSeconds(1)))
-                .execute((stored, context) -> sponsorships.process(stored.getId(), stored.getData()));
-        scheduler = Scheduler.create(database, task)
+        scheduler = Scheduler.create(database, task(INBOX, sponsorships::process), task(OUTBOX, publisher::send))
                 .threads(THREADS)
                 .executorService(Executors.newFixedThreadPool(THREADS, threads))
                 .pollingInterval(Duration.ofMillis(500))
@@ -56,6 +63,12 @@ public class Inbox {
                 .missedHeartbeatsLimit(6)
                 .build();
         scheduler.start();
+    }
+
+    private static Task<String> task(TaskDescriptor<String> kind, BiConsumer<String, String> work) {
+        return Tasks.oneTime(kind)
+                .onFailure(new ExponentialBackoffFailureHandler<>(Duration.ofSeconds(1)))
+                .execute((stored, context) -> work.accept(stored.getId(), stored.getData()));
     }
 
     void stop() {

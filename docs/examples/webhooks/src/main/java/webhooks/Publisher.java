@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package webhooks;
+
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+
+import org.eclipse.microprofile.config.inject.ConfigProperty;
+
+/** Sends the outbox's messages. A crash can repeat one, so each has an id by which the subscriber deduplicates. */
+@ApplicationScoped
+public class Publisher {
+    private final HttpClient client = HttpClient.newHttpClient();
+
+    @Inject
+    @ConfigProperty(name = "orders.subscriber")
+    String subscriber;
+
+    /** Throws unless the subscriber has acknowledged the message, so that db-scheduler retries it. */
+    public void send(String id, String json) {
+        HttpRequest request = HttpRequest.newBuilder(URI.create(subscriber))
+                .timeout(Duration.ofSeconds(30))
+                .header("Idempotency-Key", id)
+                .header("Content-Type", "application/json")
+                .POST(HttpRequest.BodyPublishers.ofString(json))
+                .build();
+        int status = client.sendAsync(request, HttpResponse.BodyHandlers.discarding())
+                .join()
+                .statusCode();
+        if (status / 100 != 2) {
+            throw new IllegalStateException("The subscriber responded with " + status);
+        }
+    }
+}
