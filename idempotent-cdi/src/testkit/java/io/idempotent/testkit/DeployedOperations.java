@@ -21,7 +21,15 @@ import jakarta.enterprise.inject.spi.CDI;
 import io.idempotent.IdempotentOperation;
 import io.idempotent.internal.cdi.IdempotencyRuntime;
 import io.idempotent.internal.changes.DeployedOperation;
+import io.idempotent.internal.deployment.BeanClassCheck;
+import io.idempotent.internal.deployment.BeanMethod;
+import io.idempotent.internal.deployment.DatasourceDeclarations;
+import io.idempotent.internal.operation.Definition;
+import io.idempotent.internal.settings.Problem;
+import io.idempotent.internal.settings.SettingsReader;
+import io.idempotent.spi.Binding;
 import io.idempotent.spi.TenantResolver;
+import io.idempotent.testkit.internal.UndeployedEjbs;
 
 /** Catches a change to an application's operations that could make it forget its records, before that change is deployed. */
 public final class DeployedOperations {
@@ -35,6 +43,7 @@ public final class DeployedOperations {
      * Compares the operations of the running application with a checked-in file: their names, their stores and datasources, and the shapes of their
      * keys, payloads and results. If they differ, or the file does not exist, it writes the present state beside the file, with
      * {@code .new} appended to the name, and fails. To accept a change, move that file over the old one.
+     * Under {@code @IdempotentTest}, the operations of EJBs are compared too, although they cannot run there.
      *
      * @param file the checked-in file
      * @param programmatic the operations of the programmatic API to compare, too; only their names, stores and results are known
@@ -72,7 +81,30 @@ public final class DeployedOperations {
                 all.put(each.name().strip(), OperationShape.lines(each, hasTenants));
             }
         }
+        CDI.current().select(UndeployedEjbs.class).stream()
+                .flatMap(ejbs -> ejbs.classes().stream())
+                .flatMap(type -> BeanClassCheck.idempotentMethods(type).stream())
+                .filter(method -> !method.isExemptFromClassAnnotation())
+                .forEach(method -> {
+                    Definition definition = definition(method);
+                    all.put(definition.name().strip(), OperationShape.lines(method, definition, hasTenants));
+                });
         return all;
+    }
+
+    private static Definition definition(BeanMethod method) {
+        List<Problem> problems = new ArrayList<>();
+        Definition definition = Definition.ofMethod(
+                method.method(),
+                Binding.find(method.method(), method.beanClass()).orElseThrow(),
+                DatasourceDeclarations.of(method),
+                SettingsReader::value,
+                SettingsReader.read(SettingsReader::value),
+                problems);
+        if (!problems.isEmpty()) {
+            throw new AssertionError("The operation of an EJB cannot be read: " + problems);
+        }
+        return definition;
     }
 
     private static String text(Map<String, List<String>> operations) {

@@ -3,13 +3,17 @@
 package io.idempotent.testkit;
 
 import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 import io.idempotent.internal.changes.DeployedOperation;
 import io.idempotent.internal.deployment.BeanMethod;
+import io.idempotent.internal.deployment.MethodCheck;
+import io.idempotent.internal.key.KeyTemplate;
 import io.idempotent.internal.key.Shapes;
 import io.idempotent.internal.operation.Definition;
 import io.idempotent.internal.operation.Operation;
@@ -21,7 +25,28 @@ final class OperationShape {
 
     static List<String> lines(DeployedOperation deployed, boolean hasTenants) {
         Operation operation = deployed.operation();
-        Definition definition = operation.definition();
+        String store = operation.recordsInTransaction() ? "database" : store(operation.definition());
+        return lines(operation.definition(), operation.keys(), deployed.result(), deployed.method(), store, hasTenants);
+    }
+
+    /** Describes a method that is not deployed, with the lines that it has on a server. */
+    static List<String> lines(BeanMethod method, Definition definition, boolean hasTenants) {
+        return lines(
+                definition,
+                MethodCheck.keys(method, definition),
+                method.result(),
+                Optional.of(method),
+                store(definition),
+                hasTenants);
+    }
+
+    private static List<String> lines(
+            Definition definition,
+            KeyTemplate keys,
+            Type resultType,
+            Optional<BeanMethod> method,
+            String store,
+            boolean hasTenants) {
         List<String> key = new ArrayList<>();
         if (hasTenants) {
             key.add("tenant");
@@ -29,22 +54,21 @@ final class OperationShape {
         if (definition.includePrincipal() || definition.isForRequests()) {
             key.add("principal");
         }
-        List<String> payload = Shapes.ofPayload(operation.keys());
-        String result = ResultShape.of(deployed.result());
+        List<String> payload = Shapes.ofPayload(keys);
+        String result = ResultShape.of(resultType);
         if (definition.isForRequests()) {
             key.add(definition.type().name());
-            payload = Stream.concat(
-                            Stream.of("the request"), deployed.method().stream().flatMap(OperationShape::comparison))
+            payload = Stream.concat(Stream.of("the request"), method.stream().flatMap(OperationShape::comparison))
                     .toList();
             result = "the response";
-        } else if (deployed.method().isEmpty()) {
+        } else if (method.isEmpty()) {
             key.add("set by each call");
             payload = List.of("set by each call");
         } else {
-            key.addAll(Shapes.ofKey(operation.keys()));
+            key.addAll(Shapes.ofKey(keys));
         }
         List<String> lines = new ArrayList<>(List.of(
-                "store: " + store(deployed),
+                "store: " + store,
                 "key: " + String.join(", ", key),
                 "payload: " + (payload.isEmpty() ? "none" : String.join(", ", payload)),
                 "result: " + result));
@@ -69,11 +93,8 @@ final class OperationShape {
     }
 
     /** In memory, the declaration is all that tells which store production uses. */
-    private static String store(DeployedOperation deployed) {
-        if (deployed.operation().store().completesInTransaction()) {
-            return "database";
-        }
-        return switch (deployed.operation().definition().durability()) {
+    private static String store(Definition definition) {
+        return switch (definition.durability()) {
             case AUTO -> "default";
             case VOLATILE -> "volatile";
             case DURABLE, CLAIMED -> "database";

@@ -7,8 +7,11 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.jar.JarEntry;
+import java.util.jar.JarOutputStream;
 import java.util.stream.Stream;
 
 import io.idempotent.testing.Page;
@@ -74,6 +77,8 @@ class UserProjectTest {
 
     @TempDir
     Path folder;
+
+    private final List<URL> jars = new ArrayList<>();
 
     @Test
     void guide_passes() throws Exception {
@@ -164,13 +169,15 @@ class UserProjectTest {
         assertThat(summary.getTestsAbortedCount()).isOne();
     }
 
-    @Test
-    void persistenceXmlThatIsNewerThanHibernate_isNamedWithItsCure() throws Exception {
-        Files.writeString(Files.createDirectory(folder.resolve("META-INF")).resolve("persistence.xml"), """
-                <persistence xmlns="https://jakarta.ee/xml/ns/persistence" version="3.2">
+    @ParameterizedTest
+    @CsvSource({"version=\"3.2\", hibernate-core 7", "'', add version=\"3.0\""})
+    void persistenceXmlOfAnUnknownVersion_isNamedWithItsCure(String version, String cure) throws Exception {
+        Files.writeString(
+                Files.createDirectory(folder.resolve("META-INF")).resolve("persistence.xml"), """
+                <persistence xmlns="https://jakarta.ee/xml/ns/persistence" %s>
                   <persistence-unit name="newer"/>
                 </persistence>
-                """);
+                """.formatted(version));
         Page.compile(folder, List.of(source("Newer", """
                 @io.idempotent.junit.IdempotentTest class Newer { @org.junit.jupiter.api.Test void run() {} }
                 """)));
@@ -178,7 +185,7 @@ class UserProjectTest {
         assertThat(launch("Newer").getFailures())
                 .extracting(Failure::getException)
                 .singleElement()
-                .satisfies(failure -> assertThat(failure).hasMessageContaining("hibernate-core 7"));
+                .satisfies(failure -> assertThat(failure).hasMessageContaining(cure));
     }
 
     /** The observer is the first to use the persistence unit, so Hibernate creates the tables during its transaction. */
@@ -218,14 +225,74 @@ class UserProjectTest {
         assertThat(summary.getTestsSucceededCount()).isOne();
     }
 
+    @Test
+    void deployedOperations_listsEjbs_andNoticesARename() throws Exception {
+        Path file = folder.resolve("operations.txt");
+        String project = """
+                import io.idempotent.*;
+
+                @jakarta.ejb.Stateless class Till { @Idempotent(name = "pay", key = "#{id}") public void pay(String id) {} }
+                @jakarta.ejb.Singleton class Safe { @Idempotent(name = "lock", key = "#{id}") public void lock(long id) {} }
+                @io.idempotent.junit.IdempotentTest class Unchanged {
+                    @org.junit.jupiter.api.Test void run() {
+                        io.idempotent.testkit.DeployedOperations.assertUnchanged(java.nio.file.Path.of("%s"));
+                    }
+                }
+                """.formatted(file);
+        Page.compile(folder, List.of(source("Unchanged", project)));
+        moveToJar("Safe.class", "module.jar", "META-INF/ejb-jar.xml");
+        assertThat(launch("Unchanged").getFailures()).hasSize(1);
+        assertThat(Files.move(folder.resolve("operations.txt.new"), file))
+                .content()
+                .contains("operation pay\n  store: database\n  key: #{id} text\n", "operation lock\n");
+        assertThat(launch("Unchanged").getTestsSucceededCount()).isOne();
+
+        Page.compile(folder, List.of(source("Unchanged", project.replace("\"pay\"", "\"pay2\""))));
+
+        assertThat(launch("Unchanged").getFailures())
+                .extracting(Failure::getException)
+                .singleElement()
+                .satisfies(failure -> assertThat(failure).hasMessageContaining("operation pay is gone"));
+    }
+
+    @Test
+    void olderLibrary_isNamed() throws Exception {
+        Page.compile(
+                folder,
+                List.of(
+                        source("Log", "package logs; public class Log { public static void open() {} }"),
+                        source("Conflict", """
+                @io.idempotent.junit.IdempotentTest class Conflict { @org.junit.jupiter.api.Test void run() { logs.Log.open(); } }
+                """)));
+        Page.compile(folder, List.of(source("Log", "package logs; public class Log {}")));
+        moveToJar("logs/Log.class", "logs-1.0.jar");
+
+        assertThat(launch("Conflict").getFailures())
+                .extracting(Failure::getException)
+                .singleElement()
+                .satisfies(failure -> assertThat(failure).hasMessageContaining("versions conflict: logs-1.0.jar."));
+    }
+
+    private void moveToJar(String file, String name, String... emptyFiles) throws IOException {
+        try (JarOutputStream jar = new JarOutputStream(Files.newOutputStream(folder.resolve(name)))) {
+            jar.putNextEntry(new JarEntry(file));
+            Files.copy(folder.resolve(file), jar);
+            for (String empty : emptyFiles) {
+                jar.putNextEntry(new JarEntry(empty));
+            }
+        }
+        Files.delete(folder.resolve(file));
+        jars.add(folder.resolve(name).toUri().toURL());
+    }
+
     private Path source(String name, String text) throws IOException {
         return Files.writeString(folder.resolve(name + ".java"), text);
     }
 
     private TestExecutionSummary launch(String... classes) throws IOException {
         ClassLoader tests = Thread.currentThread().getContextClassLoader();
-        try (URLClassLoader project =
-                new URLClassLoader(new URL[] {folder.toUri().toURL()}, tests)) {
+        try (URLClassLoader project = new URLClassLoader(
+                Stream.concat(Stream.of(folder.toUri().toURL()), jars.stream()).toArray(URL[]::new), tests)) {
             Thread.currentThread().setContextClassLoader(project);
             var request = LauncherDiscoveryRequestBuilder.request()
                     .selectors(Stream.of(classes)

@@ -209,6 +209,9 @@ public final class CommitPoint {
             attempt.report(state -> state.methodReported(exit.status()));
         }
         CommitStep step = attempt.policy().atCommitPoint(attempt.state(), exit, canCommit);
+        if (isOwnResult && canCommit && attempt.policy().rollsBackForStatus(attempt.state(), exit)) {
+            attempt.call().operation().logRollbackForStatus();
+        }
         take(step, attempt, transaction, exit);
         if (isOwnResult && canCommit && step != CommitStep.ROLL_BACK) {
             attempt.report(state -> state.accepted(result));

@@ -144,6 +144,9 @@ public final class AsyncDriver extends CallDriver {
         boolean isNeeded = attempt.policy().mustRollBackStart(attempt.state(), exit, scope) && transaction.isActive();
         if (isNeeded) {
             transaction.setRollbackOnly();
+            if (attempt.policy().rollsBackForStatus(attempt.state(), exit)) {
+                attempt.call().operation().logRollbackForStatus();
+            }
         }
         if (!transaction.isActive() && transactions.get().equals(Optional.of(transaction))) {
             // The transaction can only roll back now. Report that at once, because the caller may get its result before

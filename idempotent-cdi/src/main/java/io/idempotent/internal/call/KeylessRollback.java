@@ -86,6 +86,9 @@ public final class KeylessRollback {
                 && rollsBackErrorStatus()
                 && (isRequest || isOwn(transaction))
                 && CompletionPolicy.asksForRetry(status(result))) {
+            if (transaction.isActive()) {
+                operation.logRollbackForStatus();
+            }
             transaction.setRollbackOnly();
         }
     }

@@ -44,6 +44,7 @@ import io.idempotent.internal.settings.Settings;
 import io.idempotent.internal.settings.SettingsReader;
 import io.idempotent.internal.settings.Warnings;
 import io.idempotent.internal.sql.admin.SqlAdmin;
+import io.idempotent.internal.types.DeclaredTypes;
 import io.idempotent.spi.AnswerFormat;
 import io.idempotent.spi.Binding;
 import io.idempotent.spi.Bytes;
@@ -79,6 +80,7 @@ final class Operations {
 
     private final Map<BeanMethod, Operation> methods = new ConcurrentHashMap<>();
     private final Set<Class<?>> lateClasses = ConcurrentHashMap.newKeySet();
+    private final Map<List<Object>, Warnings> loggers = new ConcurrentHashMap<>();
     private final Set<String> offered = ConcurrentHashMap.newKeySet();
     private final Map<String, Operation> byName = new ConcurrentHashMap<>();
     private final Map<String, DeployedOperation> deployed = new ConcurrentHashMap<>();
@@ -238,14 +240,26 @@ final class Operations {
                 MethodCheck.keys(method, definition),
                 method.isAsync(),
                 method.transactionRules(settings.rollback()),
-                List.of(
-                        method.beanClass().getName(),
-                        method.method().getDeclaringClass().getName()));
+                warningsOf(method, definition.name()));
         // An @Idempotent on a resource class does not apply to its helper methods. Such a method may have the same
         // operation name as a resource method, so it is not registered under that name.
         return method.isExemptFromClassAnnotation()
                 ? operation
                 : register(new DeployedOperation(operation, method.result(), Optional.of(method)));
+    }
+
+    /**
+     * Returns the logger of a method. A JAX-RS filter resolves the method for its bean class, and the interceptor for the
+     * container's generated subclass. Both must share the logger, or each would log what is meant to appear once.
+     */
+    private Warnings warningsOf(BeanMethod method, String name) {
+        Class<?> written = DeclaredTypes.superclasses(method.beanClass()).stream()
+                .filter(type -> !type.isSynthetic())
+                .findFirst()
+                .orElse(method.beanClass());
+        List<String> classes =
+                List.of(written.getName(), method.method().getDeclaringClass().getName());
+        return loggers.computeIfAbsent(List.of(name, classes), any -> new Warnings(name, classes));
     }
 
     /**
@@ -285,7 +299,7 @@ final class Operations {
                         KeyTemplate.none(),
                         false,
                         rules,
-                        List.of()),
+                        new Warnings(definition.name(), List.of())),
                 result,
                 Optional.empty()));
     }
@@ -332,8 +346,7 @@ final class Operations {
             KeyTemplate keys,
             boolean isAsync,
             TransactionRules rules,
-            List<String> classes) {
-        Warnings warnings = new Warnings(definition.name(), classes);
+            Warnings warnings) {
         return new Operation(
                 definition,
                 stores.of(definition),

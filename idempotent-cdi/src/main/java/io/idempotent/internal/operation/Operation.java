@@ -137,4 +137,10 @@ public record Operation(
     public boolean reconciles() {
         return definition.recovery() == Recovery.RECONCILE;
     }
+
+    /** Logs once that a returned status has caused a rollback, which {@code @Transactional} alone would not do. */
+    public void logRollbackForStatus() {
+        warnings.noticeOnce("the method returned an error status, so its writes are rolled back. To commit them, set"
+                + " onErrorStatus = COMMIT (docs/guide/failures.md#do-my-writes-commit). This is logged once");
+    }
 }

@@ -21,6 +21,7 @@ public final class Warnings {
     private final String place;
     private final List<String> classes;
     private final Set<Message> logged = ConcurrentHashMap.newKeySet();
+    private final Set<String> notices = ConcurrentHashMap.newKeySet();
     private final LogThrottle throttle = new LogThrottle(System::nanoTime);
     private final Map<Message, Boolean> checks = new ConcurrentHashMap<>();
 
@@ -42,6 +43,13 @@ public final class Warnings {
     public void once(Message message, String text) {
         if (logged.add(message)) {
             each(message, text);
+        }
+    }
+
+    /** Logs a constant text at INFO, once for this operation. Use it for correct behaviour that can surprise. */
+    public void noticeOnce(String text) {
+        if (notices.add(text)) {
+            LOG.log(System.Logger.Level.INFO, "Idempotent " + place + ": " + text);
         }
     }
 

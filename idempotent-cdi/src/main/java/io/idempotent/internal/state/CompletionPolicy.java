@@ -113,9 +113,7 @@ public record CompletionPolicy(
      */
     private boolean mustRollBack(AttemptState state, CallState exit, Scope scope) {
         return isNotDone(state)
-                || (exit instanceof CallState.Returned returned
-                        && state.method().hasStarted()
-                        && rollsBack(returned.status()))
+                || rollsBackForStatus(state, exit)
                 || (scope == Scope.OWN && exit instanceof CallState.Threw threw && threw.rollsBack());
     }
 
@@ -130,6 +128,14 @@ public record CompletionPolicy(
                         && exit instanceof CallState.Threw threw
                         && threw.type() == FailureType.UNCHECKED
                         && !isRedirect(state, threw));
+    }
+
+    /** Returns whether the status that the call has returned, and not {@code markNotDone()}, requires a rollback. */
+    public boolean rollsBackForStatus(AttemptState state, CallState exit) {
+        return !isNotDone(state)
+                && exit instanceof CallState.Returned returned
+                && state.method().hasStarted()
+                && rollsBack(returned.status());
     }
 
     private boolean rollsBack(PendingAnswer.Kind status) {

@@ -174,7 +174,14 @@ class MigrationsFirstTest {
         String url = database.newUrl();
         try (LogBook log = LogBook.open();
                 Application application = start(database, url, mode, Payments.class)) {
-            assertThat(log.said()).anyMatch(line -> line.contains("IDEMPOTENT-260"));
+            String schema =
+                    application.text(database == TestDatabase.MARIADB ? "SELECT DATABASE()" : "SELECT CURRENT_SCHEMA");
+            assertThat(log.said())
+                    .filteredOn(line -> line.contains("IDEMPOTENT-260"))
+                    .singleElement()
+                    .asString()
+                    .containsOnlyOnce("looked in the schema '" + schema + "'")
+                    .containsOnlyOnce("idempotent.sql.schema-name");
             assertThat(state(application)).isEqualTo(State.DOWN);
             Payments payments = application.bean(Payments.class);
             assertThatThrownBy(() -> payments.pay("order")).isInstanceOf(StoreUnavailableException.class);

@@ -16,6 +16,7 @@ import jakarta.enterprise.context.NormalScope;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.inject.Alternative;
 import jakarta.enterprise.inject.Stereotype;
+import jakarta.enterprise.inject.spi.AfterBeanDiscovery;
 import jakarta.enterprise.inject.spi.BeforeBeanDiscovery;
 import jakarta.enterprise.inject.spi.Extension;
 import jakarta.enterprise.inject.spi.ProcessAnnotatedType;
@@ -23,6 +24,7 @@ import jakarta.enterprise.util.AnnotationLiteral;
 import jakarta.interceptor.Interceptor;
 
 import io.idempotent.junit.IdempotentTest;
+import io.idempotent.testkit.internal.UndeployedEjbs;
 import org.junit.jupiter.api.Nested;
 import org.junit.platform.commons.annotation.Testable;
 import org.junit.platform.commons.support.AnnotationSupport;
@@ -86,6 +88,19 @@ class BeanSelection implements Extension {
                 && !type.isAnnotationPresent(Priority.class)) {
             found.configureAnnotatedType().add(new HighPriority());
         }
+    }
+
+    /** The jars are searched only if a test asks for the bean. */
+    void listEjbs(@Observes AfterBeanDiscovery beans) {
+        beans.addBean().types(UndeployedEjbs.class).createWith(any -> new UndeployedEjbs(ejbs()));
+    }
+
+    private List<Class<?>> ejbs() {
+        return Stream.concat(candidates.stream(), ProjectClasses.inModuleJars())
+                .filter(type -> isEjb(type) && !excluded.contains(type))
+                .filter(type -> included.contains(type) || !isOfOtherTest(type))
+                .distinct()
+                .toList();
     }
 
     private boolean isOfTest(Class<?> type) {

@@ -159,6 +159,8 @@ public final class IdempotentExtension extends WeldJunit5Extension
             try {
                 stopWeld.accept(context);
             } finally {
+                // An older weld-junit5 leaves the stopped container in the store, where JUnit would close it again.
+                ExtensionContextUtils.setContainerToStore(context, null);
                 own.server().close();
             }
         });

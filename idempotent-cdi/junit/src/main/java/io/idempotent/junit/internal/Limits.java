@@ -12,6 +12,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.ServiceConfigurationError;
 import java.util.function.Predicate;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import jakarta.transaction.Transactional;
@@ -35,6 +37,7 @@ final class Limits {
     static final String USE_QUARKUS_TEST = "Use @QuarkusTest with the test kit; see docs/guide/testing.md#quarkus.";
 
     private static final int MAX_CAUSES = 50;
+    private static final Pattern CLASS_NAME = Pattern.compile("(?:[a-z]\\w*[./])+[A-Z][\\w$]*");
 
     private Limits() {}
 
@@ -57,6 +60,7 @@ final class Limits {
         List<Class<?>> tests = testClasses(context);
         List<String> limits = new ArrayList<>(MissingBeans.explain(causes, tests));
         brokenService(causes).ifPresent(limits::add);
+        conflict(causes).ifPresent(limits::add);
         unknownJpaVersion(causes).ifPresent(limits::add);
         if (isTransactional(context)) {
             limits.add(TRANSACTIONAL);
@@ -96,6 +100,31 @@ final class Limits {
                         + " that jar.");
     }
 
+    /**
+     * Names the jars of the classes that do not fit each other. If the error has occurred in a static initializer, later
+     * tests get only its text and its stack trace.
+     */
+    private static Optional<String> conflict(List<Throwable> causes) {
+        List<String> jars = causes.stream()
+                .filter(cause -> cause instanceof IncompatibleClassChangeError
+                        || (cause instanceof LinkageError
+                                && cause.toString().matches("(?s).*NoSuch(Method|Field)Error.*")))
+                .flatMap(error -> Stream.concat(
+                        CLASS_NAME.matcher(error.toString()).results().map(MatchResult::group),
+                        Stream.of(error.getStackTrace()).limit(1).map(StackTraceElement::getClassName)))
+                .flatMap(type -> ProjectClasses.jarsWith(type.replace('.', '/') + ".class")
+                        .limit(1))
+                .map(jar -> jar.toString().replaceFirst(".*/", ""))
+                .distinct()
+                .toList();
+        return jars.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        "@IdempotentTest has met libraries whose versions conflict: " + String.join(", ", jars)
+                                + ". Find out with 'mvn dependency:tree -Dverbose' which of your dependencies brings the older"
+                                + " one, and remove it or raise its version; see docs/guide/testing.md#what-idempotenttest-cannot-run.");
+    }
+
     /** Hibernate looks up the XML schema for the version of a JPA descriptor, and throws if it has none. */
     private static Optional<String> unknownJpaVersion(List<Throwable> causes) {
         return passes(
@@ -103,7 +132,9 @@ final class Limits {
                         frame -> frame.getClassName().startsWith("org.hibernate.boot.xsd.")
                                 && frame.getMethodName().equals("jpaXsd"))
                 ? Optional.of("@IdempotentTest runs JPA on a Hibernate that does not know the version of your"
-                        + " persistence.xml or orm.xml. For version 3.2, which belongs to Jakarta EE 11, add"
+                        + " persistence.xml or orm.xml. If the file has no version, add version=\"3.0\" and"
+                        + " xmlns=\"https://jakarta.ee/xml/ns/persistence\" (for orm.xml, with /orm) to its root element."
+                        + " For version 3.2, which belongs to Jakarta EE 11, add"
                         + " org.hibernate.orm:hibernate-core 7 in test scope.")
                 : Optional.empty();
     }

@@ -45,6 +45,23 @@ final class ProjectClasses {
                 .flatMap(name -> load(name, Thread.currentThread().getContextClassLoader()));
     }
 
+    /** Returns the classes of the jars that have a {@code beans.xml} or an {@code ejb-jar.xml}. */
+    static Stream<Class<?>> inModuleJars() {
+        return Stream.of("META-INF/beans.xml", "META-INF/ejb-jar.xml")
+                .flatMap(ProjectClasses::jarsWith)
+                .distinct()
+                .flatMap(ProjectClasses::in);
+    }
+
+    /** Returns the jars that contain a resource, in the order of the class path. */
+    static Stream<URI> jarsWith(String resource) {
+        return Thread.currentThread()
+                .getContextClassLoader()
+                .resources(resource)
+                .filter(url -> url.getProtocol().equals("jar"))
+                .map(url -> URI.create(url.getPath().replaceFirst("!/.*", "")));
+    }
+
     /** Returns whether a class of this name is on the test's class path. */
     static boolean exists(String name) {
         return Thread.currentThread().getContextClassLoader().getResource(name.replace('.', '/') + ".class") != null;

@@ -106,6 +106,18 @@ public final class Schema {
         return problems;
     }
 
+    /** Returns the remedy if a table cannot be read. It explains why another check fails if tables are not validated. */
+    public Optional<String> remedyIfUnreadable() {
+        try (Connection connection = database.source().getConnection()) {
+            Tables tables = new Tables(connection, database.dialect(), database.tableNames());
+            return database.tableNames().tables().stream().allMatch(tables::isReadable)
+                    ? Optional.empty()
+                    : Optional.of(tables.remedyIfUnreadable("run " + source(SchemaScripts.SCHEMA)));
+        } catch (SQLException reportedByThatCheck) {
+            return Optional.empty();
+        }
+    }
+
     private String source(String script) {
         return scripts.source(script, database.tableNames().prefix());
     }

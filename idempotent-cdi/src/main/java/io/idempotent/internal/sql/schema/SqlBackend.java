@@ -218,8 +218,9 @@ public final class SqlBackend {
             SqlDatabase database, SchemaMode schema, int maxResult, int overhead, Consumer<Problem> warnings) {
         DatabaseCheck check = new DatabaseCheck(database, warnings);
         check.warnIfUntested();
-        return Stream.<Supplier<List<String>>>of(
-                        () -> new Schema(database, maxResult, overhead, warnings).apply(schema),
+        Schema tables = new Schema(database, maxResult, overhead, warnings);
+        List<String> found = Stream.<Supplier<List<String>>>of(
+                        () -> tables.apply(schema),
                         () -> check.problems(maxResult),
                         () -> enlistmentProblem(database).stream().toList(),
                         check::problemsInTransactions)
@@ -227,6 +228,10 @@ public final class SqlBackend {
                 .filter(problems -> !problems.isEmpty())
                 .findFirst()
                 .orElse(List.of());
+        return schema == SchemaMode.NONE && !found.isEmpty()
+                ? Stream.concat(tables.remedyIfUnreadable().stream(), found.stream())
+                        .toList()
+                : found;
     }
 
     /**

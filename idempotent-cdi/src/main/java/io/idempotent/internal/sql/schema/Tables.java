@@ -91,9 +91,20 @@ final class Tables {
      */
     List<String> differences(int maxResult, int overhead, String ifMissing) throws SQLException {
         List<String> problems = new ArrayList<>();
-        problems.addAll(differences(names.reservation(), RESERVATIONS, ifMissing));
-        problems.addAll(differences(names.lease(), LEASES, ifMissing));
-        problems.addAll(differences(names.series(), NUMBERS, ifMissing));
+        List<String> unreadable = new ArrayList<>();
+        for (Map.Entry<String, List<Column>> table : List.of(
+                Map.entry(names.reservation(), RESERVATIONS),
+                Map.entry(names.lease(), LEASES),
+                Map.entry(names.series(), NUMBERS))) {
+            try {
+                problems.addAll(differences(table.getKey(), table.getValue()));
+            } catch (SQLException failure) {
+                unreadable.add(names.of(table.getKey()) + " cannot be read: " + failure.getMessage());
+            }
+        }
+        if (!unreadable.isEmpty()) {
+            problems.add(remedyIfUnreadable(ifMissing) + ". " + String.join("; ", unreadable));
+        }
         if (problems.isEmpty()) {
             if (!indexes(names.reservation(), true).containsValue(List.of("digest"))) {
                 problems.add(
@@ -138,13 +149,26 @@ final class Tables {
                         .toList());
     }
 
-    private List<String> differences(String table, List<Column> expected, String ifMissing) {
+    String remedyIfUnreadable(String ifMissing) {
+        return "The library looked in " + searchedSchema()
+                + ". If the tables are in another schema, set idempotent.sql.schema-name, or leave that unset"
+                + " and change the datasource's default schema (docs/tables.md#flyway-and-liquibase). If they"
+                + " are in this one, grant this user access to them and the schema (docs/tables.md#privileges)."
+                + " If they do not exist, " + ifMissing;
+    }
+
+    /** Returns the schema in which the statements look for the tables. Some drivers call it a catalog. */
+    private String searchedSchema() {
         try {
-            return differences(table, expected);
-        } catch (SQLException failure) {
-            return List.of(names.of(table) + " cannot be read: " + failure.getMessage()
-                    + ". If it exists, grant this user access to it and its schema (docs/tables.md#privileges). If it does not exist, "
-                    + ifMissing);
+            String schema = names.schema().orElse(connection.getSchema());
+            String name = schema != null || connection.getMetaData().supportsSchemasInDataManipulation()
+                    ? schema
+                    : connection.getCatalog();
+            return name == null
+                    ? "the connection's default schema, which is unset or does not exist"
+                    : "the schema '" + name + "'";
+        } catch (SQLException unknown) {
+            return "the connection's default schema";
         }
     }
 

@@ -107,8 +107,10 @@ class SchemaTest {
     @Test
     void validate_withoutTables_reportsEachTable() {
         assertThat(schema.apply(SchemaMode.VALIDATE))
-                .hasSize(3)
-                .allMatch(problem -> problem.contains("cannot be read"));
+                .singleElement()
+                .asString()
+                .contains("_reservation cannot be read", "_lease cannot be read", "_series cannot be read")
+                .containsOnlyOnce("looked in the schema");
     }
 
     @Test
