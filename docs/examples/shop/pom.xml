@@ -20,6 +20,11 @@
       <version>1.2.0</version>
     </dependency>
     <dependency>
+      <groupId>org.redisson</groupId>
+      <artifactId>redisson</artifactId>
+      <version>4.7.0</version>
+    </dependency>
+    <dependency>
       <groupId>jakarta.platform</groupId>
       <artifactId>jakarta.jakartaee-api</artifactId>
       <version>10.0.0</version>
@@ -42,6 +47,12 @@
       <groupId>io.idempotent</groupId>
       <artifactId>idempotent-junit</artifactId>
       <version>1.2.0</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.signal</groupId>
+      <artifactId>embedded-redis</artifactId>
+      <version>0.9.1</version>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -10,6 +10,7 @@ import jakarta.inject.Inject;
 import jakarta.inject.Named;
 
 import io.idempotent.KeyReusedException;
+import io.idempotent.OperationInProgressException;
 
 /** The bean of the Faces form, {@code checkout.xhtml}. */
 @Named
@@ -29,6 +30,9 @@ public class Checkout {
         } catch (KeyReusedException changed) {
             formId = UUID.randomUUID().toString();
             message = "This form was already submitted with other values. Submit it again to place a second order.";
+            return null;
+        } catch (OperationInProgressException running) {
+            message = "Your order is still being placed. Submit this form again to get its confirmation.";
             return null;
         }
     }

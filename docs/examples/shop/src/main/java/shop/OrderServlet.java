@@ -13,6 +13,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 
 import io.idempotent.KeyReusedException;
+import io.idempotent.OperationInProgressException;
 
 /** The order form as a plain servlet. */
 @WebServlet("/order")
@@ -40,6 +41,8 @@ public class OrderServlet extends HttpServlet {
             response.sendRedirect("placed.xhtml?confirmation=" + confirmation);
         } catch (KeyReusedException changed) {
             response.sendError(422, "This form was already submitted with other values.");
+        } catch (OperationInProgressException running) {
+            response.sendError(409, "Your order is still being placed. Reload this page to get its confirmation.");
         }
     }
 }

@@ -2,6 +2,8 @@
 // Copyright the Idempotent for Jakarta EE authors
 package shop;
 
+import java.util.Set;
+
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.security.enterprise.authentication.mechanism.http.BasicAuthenticationMechanismDefinition;
 import jakarta.security.enterprise.credential.UsernamePasswordCredential;
@@ -14,7 +16,7 @@ import jakarta.security.enterprise.identitystore.IdentityStore;
 public class Users implements IdentityStore {
     public CredentialValidationResult validate(UsernamePasswordCredential login) {
         return login.compareTo("ann", "secret")
-                ? new CredentialValidationResult("ann")
+                ? new CredentialValidationResult("ann", Set.of("customer"))
                 : CredentialValidationResult.INVALID_RESULT;
     }
 }

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -24,15 +25,19 @@ final class Server {
     private final HttpClient client =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final List<String> command = new ArrayList<>();
-    private final int port;
+    private final int port = freePort();
     private Process process;
 
-    Server() throws IOException {
-        try (var free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = free.getLocalPort();
-        }
+    Server(Map<String, String> settings) throws IOException {
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        settings.forEach((name, value) -> command.add("-D" + name + "=" + value));
         command.addAll(List.of("@payara/arguments.txt", "--port", String.valueOf(port)));
+    }
+
+    static int freePort() throws IOException {
+        try (var free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            return free.getLocalPort();
+        }
     }
 
     void start() throws IOException {
@@ -53,7 +58,8 @@ final class Server {
     }
 
     HttpRequest.Builder request(String path) {
-        return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/shop/" + path))
+        return HttpRequest.newBuilder(
+                        URI.create("http://127.0.0.1:" + port + "/shop/").resolve(path))
                 .timeout(Duration.ofMinutes(1));
     }
 

@@ -3,9 +3,11 @@
 package shop;
 
 import java.net.http.HttpRequest;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
@@ -16,9 +18,11 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import redis.embedded.RedisServer;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 class ShopIT {
     private static final String KEY = "Idempotency-Key";
@@ -27,16 +31,25 @@ class ShopIT {
     private static final String FORM = "application/x-www-form-urlencoded";
     private static final String ANN = "Basic " + Base64.getEncoder().encodeToString("ann:secret".getBytes(UTF_8));
 
+    private static RedisServer redis;
     private static Server server;
 
     @BeforeAll
     static void start() throws Exception {
-        server = new Server();
+        int port = Server.freePort();
+        redis = RedisServer.builder()
+                .bind("127.0.0.1")
+                .port(port)
+                .setting("save \"\"")
+                .build();
+        redis.start();
+        server = new Server(Map.of("idempotent.redis.address", "redis://127.0.0.1:" + port));
         server.start();
     }
 
     @AfterAll
     static void stop() throws Exception {
+        redis.stop();
         server.kill();
     }
 
@@ -55,6 +68,26 @@ class ShopIT {
 
         assertThat(responses).map(Future::get).containsOnly(201);
         assertThat(rows("dan")).isOne();
+    }
+
+    @Test
+    void lossOfRedis_stopsNeitherReplaysNorNewCalls() {
+        awaitRedis("up");
+        var request = transfer("gus", 5).header(KEY, "before-the-loss");
+        assertThat(status(request)).isEqualTo(201);
+
+        redis.stop();
+        try {
+            assertThat(server.send(request).headers().firstValue(REPLAYED)).hasValue("true");
+            assertRunsAndReplays(201, transfer("hal", 5).header(KEY, "after-the-loss"));
+            awaitRedis("degraded");
+        } finally {
+            redis.start();
+        }
+
+        awaitRedis("up");
+        assertThat(server.send(request).headers().firstValue(REPLAYED)).hasValue("true");
+        assertThat(List.of(rows("gus"), rows("hal"))).containsOnly(1);
     }
 
     @Test
@@ -133,9 +166,24 @@ class ShopIT {
     }
 
     @Test
+    void equalQuickOrders_countAsOne_untilTheRetentionEnds() {
+        assertThat(status(server.post("quick-order", FORM, "article=jam&amount=5")))
+                .isEqualTo(401);
+
+        String confirmation = quickOrder("article=jam&amount=5");
+        assertThat(quickOrder("article=jam&amount=5")).isEqualTo(confirmation);
+        assertThat(quickOrder("article=jam&amount=6")).isNotEqualTo(confirmation);
+        assertThat(rows("jam")).isEqualTo(2);
+
+        await().atMost(Duration.ofSeconds(20))
+                .until(() -> !quickOrder("article=jam&amount=5").equals(confirmation));
+        assertThat(rows("jam")).isEqualTo(3);
+    }
+
+    @Test
     void startPage_linksToPagesThatExist() {
         assertThat(Pattern.compile("href=\"(.*?)\"").matcher(get("")).results())
-                .map(link -> status(server.request(link.group(1))))
+                .map(link -> status(server.request(link.group(1)).header("Authorization", ANN)))
                 .containsOnly(200);
     }
 
@@ -152,6 +200,19 @@ class ShopIT {
         assertThat(retry.body()).isEqualTo(first.body());
         assertThat(first.headers().firstValue(REPLAYED)).isEmpty();
         assertThat(retry.headers().firstValue(REPLAYED)).hasValue("true");
+    }
+
+    private static void awaitRedis(String state) {
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(() -> assertThat(get("/health/ready")).contains("\"redis\":\"" + state + "\""));
+    }
+
+    /** Returns the URL of the confirmation. */
+    private static String quickOrder(String fields) {
+        return server.send(server.post("quick-order", FORM, fields).header("Authorization", ANN))
+                .headers()
+                .firstValue("Location")
+                .orElseThrow();
     }
 
     private static HttpRequest.Builder transfer(String to, int amount) {

@@ -15,25 +15,53 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** The Faces form and the servlet form of the shop example, in a browser. */
+/** Double-clicks each form of the shop example in a browser, on an order that takes five seconds. */
 abstract class FormRecipe extends WithBrowser {
     private static final String SHOP = "docs/examples/shop/src/main/";
-    private static final String FORM = "document.readyState === 'complete' && document.querySelector('[name$=formId]')";
+    private static final String FORM = "document.readyState === 'complete' && document.querySelector('form')";
     private static final String CLICK = "document.querySelector('[type=submit]').click()";
+
+    private static final String SLOW_LEDGER = """
+            package shop;
+
+            @jakarta.enterprise.inject.Specializes
+            @jakarta.enterprise.context.ApplicationScoped
+            public class SlowLedger extends Ledger {
+                @Override
+                public void add(String order, java.math.BigDecimal amount) {
+                    if (order.startsWith("twice") && rows(order) == 0) {
+                        try { Thread.sleep(5000); } catch (InterruptedException stopped) { throw new IllegalStateException(stopped); }
+                    }
+                    super.add(order, amount);
+                }
+            }
+            """;
+
+    private static final String CUSTOMER = """
+            package shop;
+
+            @jakarta.enterprise.context.ApplicationScoped
+            public class Customer implements io.idempotent.spi.PrincipalResolver {
+                public java.util.Optional<String> principal() { return java.util.Optional.of("ann"); }
+            }
+            """;
 
     abstract URI application();
 
     static Page[] classes() throws IOException {
         return new Page[] {
             Page.of("guide/first-method.md", "Ledger", "LedgerResource"),
-            Page.ofSources(SHOP + "java/shop", "Orders", "Checkout", "OrderServlet")
+            Page.ofSources(
+                    SHOP + "java/shop", "Orders", "Checkout", "OrderServlet", "QuickOrderServlet", "OrderResource"),
+            Page.ofJava(SLOW_LEDGER),
+            Page.ofJava(CUSTOMER)
         };
     }
 
     /** By their names in the WAR. */
     static Map<String, String> files() throws IOException {
         Map<String, String> files = new HashMap<>();
-        for (String name : List.of("checkout.xhtml", "placed.xhtml", "WEB-INF/faces-config.xml")) {
+        for (String name : List.of("order.html", "checkout.xhtml", "placed.xhtml", "WEB-INF/faces-config.xml")) {
             files.put(name, Page.source(SHOP + "webapp/" + name));
         }
         return files;
@@ -72,9 +100,25 @@ abstract class FormRecipe extends WithBrowser {
         assertThat(orders(article)).isEqualTo("2");
     }
 
-    /** Double-clicks, goes back and submits, goes back and submits another amount. Returns the article. */
-    private String resubmitted(String form) {
-        String article = "twice-" + UUID.randomUUID();
+    @Test
+    void formWithoutAnId_placesOneOrder() {
+        assertDoubleClickOrdersOnce("quick-order", "twice-" + UUID.randomUUID());
+    }
+
+    @Test
+    void formWithAToken_placesOneOrder() {
+        String number = "twice-" + UUID.randomUUID();
+        browser.open(application().resolve("order.html"), FORM);
+        browser.value("form.number.value = '" + number + "'");
+
+        browser.value("form.querySelector('button').click(); form.querySelector('button').click()");
+
+        browser.await("performance.getEntriesByName(new URL('api/orders', location).href).length === 2");
+        browser.await("document.querySelector('output').value === 'Ordered: " + number + "'");
+        assertThat(orders(number)).isEqualTo("1");
+    }
+
+    private void assertDoubleClickOrdersOnce(String form, String article) {
         browser.open(application().resolve(form), FORM);
         fill(article, "5");
 
@@ -85,9 +129,16 @@ abstract class FormRecipe extends WithBrowser {
                   while (await (await fetch("order?clicks=%s")).text() !== "1");
                   %s;
                 })()""".formatted(CLICK, article, CLICK));
-        String confirmation = confirmation();
+        confirmation();
         assertThat(fetched("order?clicks=" + article)).as("missing clicks").isEqualTo("0");
         assertThat(orders(article)).isEqualTo("1");
+    }
+
+    /** Double-clicks, goes back and submits, goes back and submits another amount. Returns the article. */
+    private String resubmitted(String form) {
+        String article = "twice-" + UUID.randomUUID();
+        assertDoubleClickOrdersOnce(form, article);
+        String confirmation = confirmation();
 
         backAndSubmit(article, "5");
         assertThat(confirmation()).isEqualTo(confirmation);

@@ -18,7 +18,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 
 /** Holds a form with a value that begins with "twice" until it is submitted again, and then lets both requests go on at once. */
-@WebFilter({"/checkout.xhtml", "/order"})
+@WebFilter({"/checkout.xhtml", "/order", "/quick-order"})
 public class SecondClick extends HttpFilter {
     private static final long serialVersionUID = 1L;
 

@@ -1,0 +1,14 @@
+<web-app xmlns="https://jakarta.ee/xml/ns/jakartaee" version="6.0">
+  <security-constraint>
+    <web-resource-collection>
+      <web-resource-name>Quick order</web-resource-name>
+      <url-pattern>/quick-order</url-pattern>
+    </web-resource-collection>
+    <auth-constraint>
+      <role-name>customer</role-name>
+    </auth-constraint>
+  </security-constraint>
+  <security-role>
+    <role-name>customer</role-name>
+  </security-role>
+</web-app>
