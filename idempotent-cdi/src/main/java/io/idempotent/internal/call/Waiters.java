@@ -63,7 +63,8 @@ public final class Waiters {
                 warnings.once(
                         Message.TOO_MANY_WAITING,
                         "a call was rejected before its waitLimit, because " + most
-                                + " calls already wait on this node. Raise idempotent.max-waiting-calls, but keep it below the server's number of request threads");
+                                + " calls already wait on this node. Raise idempotent.max-waiting-calls, but keep"
+                                + " it below the server's number of request threads");
             }
             return first;
         }

@@ -124,7 +124,8 @@ class ShortRetentionTest {
             if (stores.contains("redis")) {
                 settings.put("idempotent.redis.address", redis.address());
             }
-            try (Application application = Application.start(database, settings, Orders.class, Caller.class, Ledger.class)) {
+            try (Application application =
+                    Application.start(database, settings, Orders.class, Caller.class, Ledger.class)) {
                 application.execute(Ledger.table(database));
                 assertDoubleClicks(clicks(application), application.bean(Ledger.class));
             }
@@ -147,6 +148,8 @@ class ShortRetentionTest {
         release.countDown();
 
         assertThat(results(second)).isEqualTo(results(first));
+        List<Future<Long>> withinRetention = submit(clicks, () -> ledger.add("order"));
+        assertThat(results(withinRetention)).isEqualTo(results(first));
         assertThat(ledger.rows("order")).isEqualTo(clicks.size());
         for (Click click : clicks) {
             Eventually.holds(Duration.ofSeconds(20), () -> assertDoesNotThrow(() -> click.submit(() -> -1L)) == -1);
