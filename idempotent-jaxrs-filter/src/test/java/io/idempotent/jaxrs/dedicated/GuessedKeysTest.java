@@ -9,9 +9,7 @@ import java.util.Map;
 import java.util.UUID;
 
 import io.idempotent.it.hidden.Wire;
-import io.idempotent.it.ordinary.OrdinaryCases;
 import io.idempotent.it.ordinary.OrdinaryFilters;
-import io.idempotent.it.ordinary.Purchases;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -25,15 +23,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class GuessedKeysTest {
     private RetryNode node;
-
-    /** {@link OrdinaryRetriesTest} runs every case, and a second node. */
-    @Test
-    void ordinaryRetry_getsTheFirstResponse() {
-        assertThat(OrdinaryCases.cases(29))
-                .map(node.cases()::first)
-                .flatMap(node.cases()::breaches)
-                .isEmpty();
-    }
 
     @Test
     void headerThatAFilterHidesFromAStranger_staysHidden() {
@@ -121,7 +110,7 @@ class GuessedKeysTest {
 
     @BeforeAll
     void start() throws Exception {
-        node = new RetryNode("1.3", Notices.class, Purchases.class, OrdinaryFilters.class);
+        node = new RetryNode("1.3", Notices.class, OrdinaryFilters.class);
     }
 
     @AfterAll

@@ -21,14 +21,26 @@ import org.junit.jupiter.api.io.TempDir;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Runs the generated tests at level 1.3: a retry gets its response, and a stranger gets no more than the level allows. */
-@Tag("slow")
 class OrdinaryRetriesTest {
     private static RetryNode shop(String level) throws Exception {
         return new RetryNode(level, Purchases.class, OrdinaryFilters.class);
     }
 
+    /** RESTEasy runs every case, and so needs no sample. */
+    @Test
+    @Tag("one-runtime")
+    void retry_getsTheFirstResponse() throws Exception {
+        try (RetryNode node = shop("1.3")) {
+            assertThat(OrdinaryCases.cases(29))
+                    .map(node.cases()::first)
+                    .flatMap(node.cases()::breaches)
+                    .isEmpty();
+        }
+    }
+
     @Test
     @Tag("smoke")
+    @Tag("slow")
     void retry_getsTheFirstResponse_alsoFromANodeThatHasNotRunTheMethod(@TempDir File directory) throws Exception {
         File records = new File(directory, "records.sql");
         List<Sent> firsts;
@@ -52,6 +64,7 @@ class OrdinaryRetriesTest {
 
     /** Under a key expression, a record of level 1.2 does not show whether its caller was anonymous, so it keeps its rule. */
     @Test
+    @Tag("slow")
     void recordOfLevel12_isNeverAltered_andIsReplayedAtLevel13(@TempDir File directory) throws Exception {
         File records = new File(directory, "records.sql");
         List<Sent> firsts;
@@ -93,6 +106,7 @@ class OrdinaryRetriesTest {
     }
 
     @Test
+    @Tag("slow")
     void hiddenField_isShownOnlyToAnAnonymousCallerWithTheHeaderKey() throws Exception {
         try (RetryNode node = new RetryNode("1.3", Hirings.class, Hiders.class, Disturbances.class)) {
             assertThat(HiddenFieldCases.cases(1))
