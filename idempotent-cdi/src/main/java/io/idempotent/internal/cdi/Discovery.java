@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.cdi;
 
-import java.lang.annotation.Retention;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -35,8 +34,6 @@ import io.idempotent.internal.deployment.BeanMethod;
 import io.idempotent.internal.deployment.Components;
 import io.idempotent.internal.deployment.EnabledInterceptor;
 import io.idempotent.internal.deployment.InterceptionCheck;
-import io.idempotent.internal.deployment.TransactionalResource;
-import io.idempotent.internal.deployment.TransactionalResources;
 import io.idempotent.internal.tx.ContainerTransactions;
 import org.jspecify.annotations.Nullable;
 
@@ -79,14 +76,6 @@ public class Discovery implements Extension {
             @Observes @WithAnnotations({NormalScope.class, Scope.class, Stereotype.class, InterceptorBinding.class})
                     ProcessAnnotatedType<?> found) {
         discovered.add(found.getAnnotatedType().getJavaClass());
-    }
-
-    /**
-     * Binds the {@link ResourceInterceptor}. The annotation filter cannot name those of JAX-RS, which may be absent. It
-     * matches every annotated class, because it also applies to meta-annotations.
-     */
-    void bindResource(@Observes @WithAnnotations(Retention.class) ProcessAnnotatedType<?> found) {
-        TransactionalResources.bind(found, ResourceInterceptor.class.getAnnotation(TransactionalResource.class));
     }
 
     void addLibrary(@Observes AfterTypeDiscovery types, BeanManager container) {

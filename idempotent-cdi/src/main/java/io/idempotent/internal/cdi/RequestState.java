@@ -44,7 +44,7 @@ public class RequestState {
      */
     private volatile Optional<Offer> offer = Optional.empty();
 
-    /** It is present only if the resource method is transactional, and the HTTP module checks its response. */
+    /** The check of the request's response, which exists only if the resource method is transactional. */
     private volatile Optional<RollbackCheck> rollbackCheck = Optional.empty();
 
     /** Returns the principal of the request's JAX-RS {@code SecurityContext}. */

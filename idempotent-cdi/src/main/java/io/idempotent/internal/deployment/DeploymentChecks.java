@@ -156,19 +156,6 @@ public class DeploymentChecks implements BuildCompatibleExtension {
         }
     }
 
-    /**
-     * Binds the interceptor of transactional resource methods on ArC. Other containers have a portable extension for
-     * that, which sees all modules of an EAR.
-     *
-     * @param type any discovered class
-     */
-    @Enhancement(types = Object.class, withSubtypes = true)
-    public void bindResource(ClassConfig type) {
-        if (Quarkus.isArc(type)) {
-            BeanClassCheck.load(type.info().name()).ifPresent(loaded -> TransactionalResources.bind(type, loaded));
-        }
-    }
-
     private static boolean isIdempotentListener(ClassInfo type) {
         return type.hasAnnotation(annotation -> annotation.name().equals(MESSAGE_DRIVEN))
                 && !BeanClassCheck.idempotentMethods(type.name()).isEmpty();

@@ -2,16 +2,24 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.deployment;
 
+import java.lang.annotation.Retention;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
+import jakarta.enterprise.event.Observes;
+import jakarta.enterprise.inject.build.compatible.spi.BuildCompatibleExtension;
 import jakarta.enterprise.inject.build.compatible.spi.ClassConfig;
+import jakarta.enterprise.inject.build.compatible.spi.Enhancement;
+import jakarta.enterprise.inject.build.compatible.spi.SkipIfPortableExtensionPresent;
 import jakarta.enterprise.inject.spi.AnnotatedType;
+import jakarta.enterprise.inject.spi.Extension;
 import jakarta.enterprise.inject.spi.ProcessAnnotatedType;
+import jakarta.enterprise.inject.spi.WithAnnotations;
 import jakarta.enterprise.lang.model.declarations.MethodInfo;
+import jakarta.enterprise.util.AnnotationLiteral;
 import jakarta.inject.Inject;
 
 import io.idempotent.Idempotent;
@@ -20,11 +28,17 @@ import io.idempotent.Idempotent;
  * Adds the binding {@link TransactionalResource} to the JAX-RS resource methods that run in a transaction. The
  * application has not asked for this binding, so it is never added where it could fail the deployment.
  */
-public final class TransactionalResources {
-    private TransactionalResources() {}
+public class TransactionalResources implements Extension {
+    /** Creates the extension. Only the container calls this constructor. */
+    public TransactionalResources() {
+        // The extension has no state.
+    }
 
-    /** Adds the binding on CDI Full, where each bean class has its own annotations for the methods that it inherits. */
-    public static void bind(ProcessAnnotatedType<?> found, TransactionalResource binding) {
+    /**
+     * Adds the binding on CDI Full, in all modules of an EAR. The annotation filter cannot name those of JAX-RS, which may
+     * be absent. It matches every annotated class, because it also applies to meta-annotations.
+     */
+    void bind(@Observes @WithAnnotations(Retention.class) ProcessAnnotatedType<?> found) {
         Class<?> type = found.getAnnotatedType().getJavaClass();
         List<Method> methods = methodsOf(type).stream()
                 .filter(method -> !Modifier.isFinal(method.getModifiers()))
@@ -32,8 +46,13 @@ public final class TransactionalResources {
         if (!methods.isEmpty() && allowsSubclass(found.getAnnotatedType())) {
             found.configureAnnotatedType()
                     .filterMethods(method -> methods.contains(method.getJavaMember()))
-                    .forEach(method -> method.add(binding));
+                    .forEach(method -> method.add(new Literal()));
         }
+    }
+
+    private static final class Literal extends AnnotationLiteral<TransactionalResource>
+            implements TransactionalResource {
+        private static final long serialVersionUID = 1L;
     }
 
     private static boolean allowsSubclass(AnnotatedType<?> type) {
@@ -50,10 +69,27 @@ public final class TransactionalResources {
     }
 
     /**
-     * Adds the binding on ArC, the CDI container of Quarkus. All subclasses share the annotations of an inherited method
-     * there. So the binding goes beside {@code @Transactional}, and reaches only classes that are intercepted anyway.
+     * Adds the binding on CDI Lite, as in Quarkus. CDI Full must skip this extension, because it would replace the metadata
+     * of every class in order to call it.
      */
-    static void bind(ClassConfig config, Class<?> type) {
+    @SkipIfPortableExtensionPresent(TransactionalResources.class)
+    public static class AtBuildTime implements BuildCompatibleExtension {
+        /**
+         * Adds the binding if the class is a transactional resource.
+         *
+         * @param config any discovered class
+         */
+        @Enhancement(types = Object.class, withSubtypes = true)
+        public void bind(ClassConfig config) {
+            BeanClassCheck.load(config.info().name()).ifPresent(type -> bindBesideTransactional(config, type));
+        }
+    }
+
+    /**
+     * On Quarkus, all subclasses share the annotations of an inherited method. So the binding goes beside
+     * {@code @Transactional}, where it reaches only classes that are intercepted anyway.
+     */
+    private static void bindBesideTransactional(ClassConfig config, Class<?> type) {
         List<Method> methods = methodsOf(type);
         if (methods.isEmpty()) {
             return;
