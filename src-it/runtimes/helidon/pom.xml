@@ -68,12 +68,12 @@
     <dependency>
       <groupId>io.agroal</groupId>
       <artifactId>agroal-pool</artifactId>
-      <version>2.8</version>
+      <version>3.2.1</version>
     </dependency>
     <dependency>
       <groupId>io.agroal</groupId>
       <artifactId>agroal-narayana</artifactId>
-      <version>2.8</version>
+      <version>3.2.1</version>
       <exclusions>
         <exclusion>
           <groupId>org.jboss.narayana.jta</groupId>

@@ -15,7 +15,7 @@
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
 
-    <agroal.version>2.8</agroal.version>
+    <agroal.version>3.2.1</agroal.version>
     <archunit.version>1.5.0</archunit.version>
     <assertj.version>3.27.7</assertj.version>
     <aws-jdbc-wrapper.version>4.3.0</aws-jdbc-wrapper.version>

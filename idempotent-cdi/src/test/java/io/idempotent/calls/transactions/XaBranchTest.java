@@ -233,6 +233,19 @@ class XaBranchTest {
         assertRows(0, 0);
     }
 
+    /** Agroal 2.8 and 3.0.1 let the statement end, and then often commit the write that follows it. */
+    @Test
+    void timeoutDuringAStatement_commitsNoLaterWrite() throws Exception {
+        assertThatThrownBy(() -> caller.fire(() -> book.key("a").run(() -> {
+                    JtaServer.timeOutSoon();
+                    application.number("SELECT SLEEP(10)");
+                    ledger.add(order + "a");
+                })))
+                .isInstanceOf(Exception.class);
+
+        assertRows(0, 0);
+    }
+
     @Test
     void routeWithoutXa_stillDetectsACaughtDeadlock() throws Exception {
         ROUTE.set(localPool);
