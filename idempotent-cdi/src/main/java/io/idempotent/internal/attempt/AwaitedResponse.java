@@ -15,6 +15,7 @@ import java.util.function.Supplier;
 
 import io.idempotent.internal.operation.Call;
 import io.idempotent.internal.outcome.OutcomeWithResponse;
+import io.idempotent.internal.settings.Message;
 import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Hold;
 import io.idempotent.spi.Transition;
@@ -39,11 +40,30 @@ final class AwaitedResponse {
     /** The final outcome, if it could not be written because the store was unavailable. */
     private final AtomicReference<@Nullable Bytes> unstored = new AtomicReference<>();
 
+    /** Whether {@link ResponseRenewals} calls {@link #renew}, which repeats a failed write. */
+    private final AtomicBoolean isRenewed = new AtomicBoolean();
+
     AwaitedResponse(Call call, Hold hold, LongSupplier ticker, long startedAt) {
         this.call = call;
         this.hold = hold;
         this.ticker = ticker;
         this.writtenAt = new AtomicLong(startedAt);
+    }
+
+    void renewalsBegan() {
+        isRenewed.set(true);
+    }
+
+    /** Warns that the response is not stored, unless its write will be repeated. */
+    void warnUnlessRetried() {
+        if (!isRenewed.get() || unstored.get() == null) {
+            call.operation()
+                    .warnings()
+                    .once(
+                            Message.RESPONSE_NOT_STORED,
+                            "a response could not be stored, and counts as never sent. Check that the store is available"
+                                    + " and implements amendApart, and that no transaction stays open around the response");
+        }
     }
 
     /** Reports that the attempt has finished, and runs the tasks that have waited for that. */
@@ -132,8 +152,11 @@ final class AwaitedResponse {
     void giveUp(Bytes awaited) {
         writing.lock();
         try {
+            isRenewed.set(false);
             if (!hasEnded.get()) {
                 store(call.amended(awaited, OutcomeWithResponse::unsent));
+            } else if (unstored.get() != null) {
+                warnUnlessRetried();
             }
         } finally {
             writing.unlock();

@@ -8,7 +8,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import io.idempotent.internal.outcome.OutcomeKind;
 import io.idempotent.internal.outcome.OutcomeWithResponse;
 import io.idempotent.internal.platform.CallersLoop;
-import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.state.AttemptState;
 import io.idempotent.internal.state.CallState;
 import io.idempotent.internal.state.Transaction;
@@ -55,11 +54,7 @@ public final class ResponseAfterAttempt implements PendingAnswer {
             if (isLost
                     && response.isPresent()
                     && stored().filter(OutcomeWithResponse::isStoredIn).isPresent()) {
-                attempt.warnings()
-                        .once(
-                                Message.RESPONSE_NOT_STORED,
-                                "a response could not be stored, and counts as never sent. Check that the store is available"
-                                        + " and implements amendApart, and that no transaction stays open around the response");
+                attempt.awaitedResponse().warnUnlessRetried();
             }
         });
     }

@@ -49,15 +49,18 @@ final class ResponseRenewals {
                 .flatMap(Completion::outcome)
                 .filter(outcome -> OutcomeWithResponse.isExact(outcome)
                         && !attempt.awaitedResponse().isOver())
-                .ifPresent(outcome -> awaited.putIfAbsent(
-                        attempt,
-                        new Awaited(
-                                outcome,
-                                ticker.getAsLong()
-                                        + attempt.call()
-                                                .definition()
-                                                .maximumHold()
-                                                .toNanos())));
+                .ifPresent(outcome -> {
+                    attempt.awaitedResponse().renewalsBegan();
+                    awaited.putIfAbsent(
+                            attempt,
+                            new Awaited(
+                                    outcome,
+                                    ticker.getAsLong()
+                                            + attempt.call()
+                                                    .definition()
+                                                    .maximumHold()
+                                                    .toNanos()));
+                });
     }
 
     /**
