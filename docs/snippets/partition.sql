@@ -5,12 +5,14 @@ ALTER TABLE idempotency_reservation RENAME TO unpartitioned_reservation;
 
 CREATE TABLE idempotency_reservation (LIKE unpartitioned_reservation INCLUDING DEFAULTS INCLUDING IDENTITY)
   PARTITION BY HASH (digest);
-DO $$ BEGIN
-  FOR n IN 0..7 LOOP
-    EXECUTE format('CREATE TABLE idempotency_reservation_%s PARTITION OF idempotency_reservation'
-      ' FOR VALUES WITH (MODULUS 8, REMAINDER %s) WITH (fillfactor = 90)', n, n);
-  END LOOP;
-END $$;
+CREATE TABLE idempotency_reservation_0 PARTITION OF idempotency_reservation FOR VALUES WITH (MODULUS 8, REMAINDER 0) WITH (fillfactor = 90);
+CREATE TABLE idempotency_reservation_1 PARTITION OF idempotency_reservation FOR VALUES WITH (MODULUS 8, REMAINDER 1) WITH (fillfactor = 90);
+CREATE TABLE idempotency_reservation_2 PARTITION OF idempotency_reservation FOR VALUES WITH (MODULUS 8, REMAINDER 2) WITH (fillfactor = 90);
+CREATE TABLE idempotency_reservation_3 PARTITION OF idempotency_reservation FOR VALUES WITH (MODULUS 8, REMAINDER 3) WITH (fillfactor = 90);
+CREATE TABLE idempotency_reservation_4 PARTITION OF idempotency_reservation FOR VALUES WITH (MODULUS 8, REMAINDER 4) WITH (fillfactor = 90);
+CREATE TABLE idempotency_reservation_5 PARTITION OF idempotency_reservation FOR VALUES WITH (MODULUS 8, REMAINDER 5) WITH (fillfactor = 90);
+CREATE TABLE idempotency_reservation_6 PARTITION OF idempotency_reservation FOR VALUES WITH (MODULUS 8, REMAINDER 6) WITH (fillfactor = 90);
+CREATE TABLE idempotency_reservation_7 PARTITION OF idempotency_reservation FOR VALUES WITH (MODULUS 8, REMAINDER 7) WITH (fillfactor = 90);
 
 INSERT INTO idempotency_reservation OVERRIDING SYSTEM VALUE SELECT * FROM unpartitioned_reservation;
 -- Fencing tokens are made of ids, so new ids must be greater than all earlier ones.

@@ -204,7 +204,9 @@ public final class RedisProbe {
             RedisSender.debug("Redis did not reply to INFO", forbidden);
             return List.of(
                     "The maxmemory-policy of Redis could not be read, so it may evict records before they expire."
-                            + " Grant +info to the Redis user, or check that the policy is noeviction");
+                            + " INFO failed with: " + reason(forbidden)
+                            + ". If that is a missing permission, grant +info to the Redis user."
+                            + " Otherwise check that the policy is noeviction, or use this Redis only in front of a database");
         }
     }
 

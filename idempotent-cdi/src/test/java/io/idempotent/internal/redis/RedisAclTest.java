@@ -88,7 +88,11 @@ class RedisAclTest {
                 RedisBackend backend = client("-@dangerous")) {
             backend.probe().ask();
 
-            assertThat(log.warnings()).singleElement().asString().contains("maxmemory-policy", "could not be read");
+            assertThat(log.warnings())
+                    .singleElement()
+                    .asString()
+                    .contains("maxmemory-policy", "could not be read")
+                    .containsPattern("INFO failed with: .*(ERR|NOPERM) .*user");
         }
     }
 }

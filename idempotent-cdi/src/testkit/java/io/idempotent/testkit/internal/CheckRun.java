@@ -9,7 +9,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.logging.Filter;
+import java.util.logging.Logger;
 
+import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.SchemaMode;
 import io.idempotent.internal.sql.Dialect;
 import io.idempotent.internal.sql.SqlDatabase;
@@ -112,8 +115,16 @@ final class CheckRun {
     }
 
     private String race(Duration time) throws Exception {
-        String summary = new Race(calls).run(time);
-        require(pool.deadlocks() == 0, "The database reported " + pool.deadlocks() + " deadlocks");
-        return summary;
+        // The race keeps keys locked beyond their leases on purpose, so the warning about that would mislead.
+        Logger logger = Logger.getLogger("io.idempotent");
+        Filter before = logger.getFilter();
+        logger.setFilter(entry -> !entry.getMessage().startsWith(Message.LOCKED_AFTER_LEASE.id()));
+        try {
+            String summary = new Race(calls).run(time);
+            require(pool.deadlocks() == 0, "The database reported " + pool.deadlocks() + " deadlocks");
+            return summary;
+        } finally {
+            logger.setFilter(before);
+        }
     }
 }

@@ -51,6 +51,18 @@ public final class Catalog {
         return column(tables, "TABLE_NAME").stream().anyMatch(table::equalsIgnoreCase);
     }
 
+    boolean hasNotNullColumn(@Nullable String catalog, @Nullable String schema, String table) throws SQLException {
+        try (ResultSet columns = metadata.getColumns(catalog, schema, stored(table), null)) {
+            while (columns.next()) {
+                if (table.equalsIgnoreCase(columns.getString("TABLE_NAME"))
+                        && "NO".equals(columns.getString("IS_NULLABLE"))) {
+                    return true;
+                }
+            }
+            return false;
+        }
+    }
+
     /** Returns whether a schema has a function with this name. */
     public boolean hasFunction(@Nullable String schema, String function) throws SQLException {
         ResultSet functions = metadata.getFunctions(connection.getCatalog(), schema, stored(function));

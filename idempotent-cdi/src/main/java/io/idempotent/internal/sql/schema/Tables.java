@@ -174,6 +174,13 @@ final class Tables {
 
     private List<String> differences(String table, List<Column> expected) throws SQLException {
         Map<String, Column> actual = columns(table);
+        if (actual.values().stream().allMatch(Column::nullable)
+                && !expected.stream().allMatch(Column::nullable)
+                && new Catalog(connection).hasNotNullColumn(catalog(), schema(), table)) {
+            return List.of(table
+                    + " is not read as a plain table: the catalog has its NOT NULL constraints, but a query does not."
+                    + " On Citus, leave it undistributed on the coordinator (docs/scaling.md#citus)");
+        }
         return expected.stream()
                 .flatMap(column ->
                         column.differenceIn(actual).map(text -> table + "." + column.name() + " " + text).stream())

@@ -37,6 +37,7 @@ import io.idempotent.internal.sql.statement.SqlStatement;
 import io.idempotent.internal.sql.statement.TextEncoding;
 import io.idempotent.testing.DatabaseSource;
 import io.idempotent.testing.Jars;
+import io.idempotent.testing.LogBook;
 import io.idempotent.testing.TestDatabase;
 import io.idempotent.testkit.CheckDatabase;
 import io.idempotent.testkit.internal.CheckCommand;
@@ -93,9 +94,12 @@ class CheckDatabaseTest {
     void supportedDatabase_passes_andIsLeftEmpty(TestDatabase database) throws SQLException {
         String url = database.newUrl();
 
-        assertThat(check(Dialects::of, url, SHORT_RACE))
-                .as(String.join("\n", lines))
-                .isZero();
+        try (LogBook log = LogBook.open()) {
+            assertThat(check(Dialects::of, url, SHORT_RACE))
+                    .as(String.join("\n", lines))
+                    .isZero();
+            assertThat(log.warnings()).noneMatch(warning -> warning.contains("IDEMPOTENT-650"));
+        }
 
         assertThat(lines).endsWith("17 passed, 0 failed");
         assertThat(tables(url)).isEmpty();

@@ -2,6 +2,10 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.sql.schema;
 
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.sql.Connection;
+import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -12,6 +16,7 @@ import io.idempotent.internal.settings.SchemaMode;
 import io.idempotent.internal.sql.SqlDatabase;
 import io.idempotent.internal.sql.SqlFixture;
 import io.idempotent.internal.sql.dialect.Dialects;
+import io.idempotent.internal.sql.statement.TableNames;
 import io.idempotent.testing.JtaServer;
 import io.idempotent.testing.OtherThread;
 import org.junit.jupiter.api.AfterEach;
@@ -93,6 +98,41 @@ class SchemaTest {
                         "idempotency_reservation.key_text must have a length of at least 255, not 10",
                         "idempotency_reservation.handled_at must allow NULL",
                         "idempotency_lease.owner must hold BINARY");
+    }
+
+    /** Citus's results do not name the table that a column comes from, and neither do those of a union. */
+    @Test
+    void validate_ofTablesThatQueriesDoNotReachDirectly_blamesNoColumn() throws Exception {
+        schema.apply(SchemaMode.CREATE);
+        try (Connection real = server.dataSource().getConnection();
+                Statement statement = real.createStatement()) {
+            Statement union = proxy(
+                    Statement.class,
+                    (self, method, arguments) -> method.getName().equals("close")
+                            ? null
+                            : statement.executeQuery(arguments[0] + " UNION ALL " + arguments[0]));
+            Connection indirect = proxy(
+                    Connection.class,
+                    (self, method, arguments) ->
+                            method.getName().equals("createStatement") ? union : method.invoke(real, arguments));
+
+            assertThat(new Tables(indirect, Dialects.of("H2"), TableNames.DEFAULT).differences(1000, 0, "create it"))
+                    .hasSize(3)
+                    .allMatch(problem -> problem.contains("On Citus, leave it undistributed"));
+        }
+    }
+
+    private static <T> T proxy(Class<T> type, InvocationHandler calls) {
+        return type.cast(Proxy.newProxyInstance(SchemaTest.class.getClassLoader(), new Class<?>[] {type}, calls));
+    }
+
+    @Test
+    void validate_ofACopyWithoutConstraints_namesItsColumns() {
+        schema.apply(SchemaMode.CREATE);
+        server.execute("ALTER TABLE idempotency_lease RENAME TO original");
+        server.execute("CREATE TABLE idempotency_lease AS SELECT * FROM original");
+
+        assertThat(schema.apply(SchemaMode.VALIDATE)).contains("idempotency_lease.owner must be NOT NULL");
     }
 
     @Test
