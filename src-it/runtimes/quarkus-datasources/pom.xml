@@ -97,6 +97,7 @@
         <version>3.15.0</version>
         <configuration>
           <includes>
+            <include>io/idempotent/it/matrix/lending/Archive.java</include>
             <include>io/idempotent/it/matrix/lending/Lending.java</include>
           </includes>
         </configuration>

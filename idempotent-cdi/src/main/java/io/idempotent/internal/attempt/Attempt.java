@@ -5,6 +5,7 @@ package io.idempotent.internal.attempt;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 
@@ -55,6 +56,8 @@ public final class Attempt {
     private final InnerCalls innerCalls = new InnerCalls();
     private final AwaitedResponse awaitedResponse;
 
+    private final AtomicReference<@Nullable CommitCheck> commitCheck = new AtomicReference<>();
+
     /** The current state, which is replaced only while this object's lock is held. */
     private volatile AttemptState state = AttemptState.RESERVED;
 
@@ -103,6 +106,15 @@ public final class Attempt {
 
     public InnerCalls innerCalls() {
         return innerCalls;
+    }
+
+    /** Sets the check that follows the commit of the method's transaction, in place of any earlier one. */
+    public void checkedBy(CommitCheck check) {
+        commitCheck.set(check);
+    }
+
+    Optional<CommitCheck> commitCheck() {
+        return Optional.ofNullable(commitCheck.get());
     }
 
     AwaitedResponse awaitedResponse() {

@@ -261,6 +261,7 @@ public final class CommitPoint {
                                     + " time if the runtime has one, mp.fault.tolerance.interceptor.priority=180");
         }
         write(attempt, OutcomeSerializer.result(attempt, result));
+        attempt.commitCheck().ifPresent(check -> check.resultWritten(attempt, transaction));
         if (attempt.outcomes().holdEntities()) {
             Object snapshot = snapshot(result);
             transaction.beforeCommit(() -> rewrite(attempt, snapshot));
@@ -317,7 +318,7 @@ public final class CommitPoint {
         }
     }
 
-    private static void requireApplied(Attempt attempt, Transition reply) {
+    static void requireApplied(Attempt attempt, Transition reply) {
         reply.cause()
                 .flatMap(cause -> MisconfiguredStoreException.rejection(attempt.operationName(), cause))
                 .ifPresent(rejection -> {

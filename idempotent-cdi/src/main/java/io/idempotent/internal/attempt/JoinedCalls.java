@@ -20,6 +20,7 @@ import io.idempotent.internal.state.Transaction;
  */
 public final class JoinedCalls {
     private final Queue<Attempt> attempts = new ConcurrentLinkedQueue<>();
+    private final Queue<CommitCheck> commits = new ConcurrentLinkedQueue<>();
     private final boolean rejectsUndoneSuccess;
     private final boolean isTransactionKnown;
 
@@ -45,7 +46,15 @@ public final class JoinedCalls {
         attempts.stream()
                 .filter(attempt -> transaction.filter(attempt.state()::isIn).isPresent())
                 .forEach(joined.attempts::add);
+        joined.commits.addAll(commits);
         return joined;
+    }
+
+    /** Makes {@link #beforeSuccess} check that the attempt's own transaction has really committed. */
+    public void checkCommit(Attempt attempt, OutcomeRecorder recorder) {
+        CommitCheck check = new CommitCheck(recorder, Optional.empty());
+        attempt.checkedBy(check);
+        commits.add(check);
     }
 
     /** Adds an attempt before its method runs. */
@@ -72,6 +81,7 @@ public final class JoinedCalls {
     public void beforeSuccess(boolean isRollbackReported) {
         List<Attempt> joined = List.copyOf(attempts);
         attempts.clear();
+        commits.forEach(CommitCheck::run);
         for (Attempt attempt : joined) {
             AttemptState state = attempt.state();
             if (attempt.policy().hasRolledBackCaller(state)) {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 import io.idempotent.IdempotencyEvent.Outcome;
@@ -136,6 +137,13 @@ public final class OutcomeRecorder {
      * If the attempt ends here, the idempotent call has already returned, so a failure can only be logged.
      */
     private void transactionEnded(Attempt attempt, Transaction transaction, End end) {
+        if (end == End.COMMITTED
+                && attempt.commitCheck()
+                        .filter(check -> check.holdsBack(attempt))
+                        .isPresent()) {
+            attempt.report(state -> state.transactionEnded(transaction, end));
+            return;
+        }
         CompletionDecision decision = attempt.decide(state -> state.transactionEnded(transaction, end));
         Runnable rest = () -> {
             try {
@@ -193,7 +201,7 @@ public final class OutcomeRecorder {
                 case SERIALIZE -> decision = serialize(attempt);
                 default -> {
                     renewals.remove(attempt);
-                    Transition sent = sendUninterrupted(attempt, action);
+                    Transition sent = uninterrupted(() -> send(attempt, action));
                     unreleased.replied(
                             attempt,
                             action,
@@ -228,14 +236,14 @@ public final class OutcomeRecorder {
     }
 
     /**
-     * Carries out the action on the store while the thread's interrupt flag is cleared, and restores the flag
+     * Runs a step on the store while the thread's interrupt flag is cleared, and restores the flag
      * afterwards. A server that stops interrupts its workers, and a connection pool would give such a thread no
      * connection.
      */
-    private static Transition sendUninterrupted(Attempt attempt, Action action) {
+    static Transition uninterrupted(Supplier<Transition> step) {
         boolean wasInterrupted = Thread.interrupted();
         try {
-            return send(attempt, action);
+            return step.get();
         } finally {
             if (wasInterrupted) {
                 Thread.currentThread().interrupt();

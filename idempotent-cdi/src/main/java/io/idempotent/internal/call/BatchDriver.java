@@ -28,6 +28,7 @@ import io.idempotent.StoreUnavailableException;
 import io.idempotent.TransactionLostException;
 import io.idempotent.WhenSucceeded;
 import io.idempotent.internal.attempt.Attempt;
+import io.idempotent.internal.attempt.CommitCheck;
 import io.idempotent.internal.attempt.EventPublisher;
 import io.idempotent.internal.attempt.OutcomeRecorder;
 import io.idempotent.internal.call.CallDriver.Caller;
@@ -52,6 +53,7 @@ public final class BatchDriver {
     private final OutcomeRecorder recorder;
     private final EventPublisher events;
     private final SyncDriver driver;
+    private final CommitCheck commitCheck;
     private final long begin;
 
     /**
@@ -70,6 +72,7 @@ public final class BatchDriver {
         this.recorder = context.recorder();
         this.events = context.events();
         this.driver = driver;
+        this.commitCheck = driver.newCommitCheck();
         this.begin = events.begin();
     }
 
@@ -112,7 +115,8 @@ public final class BatchDriver {
             return ran;
         }
         try {
-            driver.aroundOwnClaim(transaction, () -> attempts.stream().reduce((earlier, later) -> later));
+            driver.aroundOwnClaim(
+                    commitCheck, transaction, () -> attempts.stream().reduce((earlier, later) -> later));
         } catch (Exception failure) {
             // Wait until the claims are released, so that an immediate retry is not rejected because of them.
             batched.forEach(item -> recorder.awaitEnd(item.call()));
@@ -323,6 +327,7 @@ public final class BatchDriver {
     private @Nullable Object runItem(Attempt attempt, KeyedCall.Action work, Optional<BatchCompletion> completion)
             throws Exception {
         try {
+            attempt.checkedBy(commitCheck);
             completion.ifPresent(batch -> batch.starts(attempt));
             work.run();
         } catch (Throwable failure) {

@@ -207,8 +207,18 @@ public abstract sealed class CallDriver permits SyncDriver, AsyncDriver {
                     caller.mayOwnTransaction(attempt.call().operation()) ? transactions.get() : Optional.empty();
             attempt.report(state -> state.calledIn(callers));
             callers.flatMap(any -> joinedCalls.get()).ifPresent(calls -> calls.add(attempt));
+            if (callers.isEmpty() || attempt.outcomes().request().isPresent()) {
+                checkCommitOfEjb(attempt);
+            }
             return stack.during(attempt, () -> invocation.proceed(Optional.of(attempt)));
         };
+    }
+
+    /** An EJB's own transaction ends after the interceptors, so only an HTTP response can report a lost commit. */
+    private void checkCommitOfEjb(Attempt attempt) {
+        if (attempt.call().operation().rules().start() != TransactionRules.Start.BETWEEN_INTERCEPTORS) {
+            joinedCalls.get().ifPresent(calls -> calls.checkCommit(attempt, recorder));
+        }
     }
 
     private @Nullable Object replayed(Call call, Bytes outcome, long begin) throws Exception {

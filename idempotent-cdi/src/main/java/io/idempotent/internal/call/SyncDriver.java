@@ -9,6 +9,7 @@ import java.util.function.Supplier;
 import io.idempotent.Durability;
 import io.idempotent.Recovery;
 import io.idempotent.internal.attempt.Attempt;
+import io.idempotent.internal.attempt.CommitCheck;
 import io.idempotent.internal.attempt.CommitPoint;
 import io.idempotent.internal.attempt.JoinedCalls;
 import io.idempotent.internal.attempt.MethodRuns;
@@ -64,7 +65,9 @@ public final class SyncDriver extends CallDriver {
         Object result;
         try {
             commitPoint.guardPresumedSuccess(attempt);
-            result = invocation.call();
+            CommitCheck check = newCommitCheck();
+            attempt.checkedBy(check);
+            result = check.after(invocation);
             commitPoint.withdrawIfSkipped(attempt);
         } catch (Throwable failure) {
             CallerResult decided = threw(attempt, failure, () -> exit(attempt, failure));
@@ -76,6 +79,11 @@ public final class SyncDriver extends CallDriver {
         }
         returned(attempt, stack.innermost(), result);
         return result;
+    }
+
+    /** Returns a check for the commit of a transaction that the calling thread has yet to begin. */
+    public CommitCheck newCommitCheck() {
+        return new CommitCheck(recorder, transactions.get());
     }
 
     private CompletionDecision exit(Attempt attempt, Throwable failure) {
@@ -121,15 +129,17 @@ public final class SyncDriver extends CallDriver {
      * before the commit, when nobody knows yet whether the commit will succeed. So this method checks again after the
      * transaction has ended, and throws if the caller must not get the result.
      *
+     * @param check the check that each attempt of the transaction gets by {@link Attempt#checkedBy}
      * @param transaction begins the transaction, makes the call in it, and ends it
      * @param last returns the attempt that ran in the transaction, if any; the last attempt if an interceptor retried
      *     the transaction
      */
     public @Nullable Object aroundOwnClaim(
-            Callable<? extends @Nullable Object> transaction, Supplier<Optional<Attempt>> last) throws Exception {
+            CommitCheck check, Callable<? extends @Nullable Object> transaction, Supplier<Optional<Attempt>> last)
+            throws Exception {
         Object result;
         try {
-            result = transaction.call();
+            result = check.after(transaction);
         } catch (Exception failure) {
             ResultState state =
                     last.get().map(attempt -> attempt.state().result()).orElse(new ResultState.None());

@@ -17,6 +17,7 @@ import io.idempotent.IdempotentOperation;
 import io.idempotent.KeyedCall;
 import io.idempotent.TransactionBoundary;
 import io.idempotent.internal.attempt.Attempt;
+import io.idempotent.internal.attempt.CommitCheck;
 import io.idempotent.internal.call.CallDriver.Caller;
 import io.idempotent.internal.call.CallDriver.Invocation;
 import io.idempotent.internal.call.SyncDriver;
@@ -158,11 +159,14 @@ final class DefinedOperation<T> implements IdempotentOperation<T> {
             return driver.call(call, Caller.UNKNOWN, attempt -> within(boundary, () -> inside(attempt, work)), skipped);
         }
         AtomicReference<@Nullable Attempt> claimed = new AtomicReference<>();
+        CommitCheck check = driver.newCommitCheck();
         Invocation noted = attempt -> {
             attempt.ifPresent(claimed::set);
+            attempt.ifPresent(begun -> begun.checkedBy(check));
             return inside(attempt, work);
         };
         return driver.aroundOwnClaim(
+                check,
                 () -> within(boundary, () -> driver.call(call, Caller.WITHOUT_TRANSACTION, noted, skipped)),
                 () -> Optional.ofNullable(claimed.get()));
     }

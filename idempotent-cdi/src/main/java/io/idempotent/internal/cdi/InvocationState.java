@@ -10,6 +10,7 @@ import jakarta.interceptor.InvocationContext;
 import io.idempotent.IdempotencyException;
 import io.idempotent.Refusal;
 import io.idempotent.internal.attempt.Attempt;
+import io.idempotent.internal.attempt.CommitCheck;
 import io.idempotent.internal.attempt.ResponseAfterAttempt;
 import io.idempotent.internal.call.CallDriver;
 import io.idempotent.internal.call.CallDriver.Caller;
@@ -30,7 +31,7 @@ final class InvocationState {
     private static final String NAME = "io.idempotent.invocation";
 
     private final IdempotencyRuntime runtime;
-    private final Optional<Call> toClaim;
+    private final Optional<Claim> toClaim;
     private final Optional<KeylessRollback> keyless;
     private final boolean isAsync;
 
@@ -40,10 +41,13 @@ final class InvocationState {
     private volatile boolean hasReturned;
     private volatile Optional<Attempt> attempt;
 
+    /** A call that claims its key in its own transaction, and the check of that transaction's commit. */
+    private record Claim(Call call, CommitCheck check) {}
+
     private InvocationState(
             IdempotencyRuntime runtime,
             Optional<Attempt> attempt,
-            Optional<Call> toClaim,
+            Optional<Claim> toClaim,
             Optional<KeylessRollback> keyless,
             boolean isAsync) {
         this.runtime = runtime;
@@ -91,9 +95,12 @@ final class InvocationState {
      */
     static @Nullable Object proceedToClaim(IdempotencyRuntime runtime, InvocationContext invocation, Call call)
             throws Exception {
+        Claim claim = new Claim(call, runtime.drivers().sync().newCommitCheck());
         InvocationState state =
-                new InvocationState(runtime, Optional.empty(), Optional.of(call), Optional.empty(), false);
-        return runtime.drivers().sync().aroundOwnClaim(() -> state.proceed(invocation), () -> state.attempt);
+                new InvocationState(runtime, Optional.empty(), Optional.of(claim), Optional.empty(), false);
+        return runtime.drivers()
+                .sync()
+                .aroundOwnClaim(claim.check(), () -> state.proceed(invocation), () -> state.attempt);
     }
 
     /** Continues an invocation that has no key, and so no attempt. {@link #inside} only applies the rollback rules. */
@@ -128,10 +135,11 @@ final class InvocationState {
         }
     }
 
-    private @Nullable Object claimed(Call call, InvocationContext invocation) throws Exception {
+    private @Nullable Object claimed(Claim claim, InvocationContext invocation) throws Exception {
         attempt = Optional.empty();
-        return driver().call(call, Caller.WITHOUT_TRANSACTION, begun -> {
+        return driver().call(claim.call(), Caller.WITHOUT_TRANSACTION, begun -> {
             attempt = begun;
+            begun.ifPresent(found -> found.checkedBy(claim.check()));
             return commitPoint(invocation);
         });
     }

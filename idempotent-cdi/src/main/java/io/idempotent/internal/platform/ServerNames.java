@@ -75,6 +75,11 @@ public final class ServerNames {
                 .contains(name);
     }
 
+    /** Returns whether a transaction's key comes from Narayana, or from the layer that WildFly has around it. */
+    public static boolean isNarayana(Object transactionKey) {
+        return transactionKey.getClass().getName().matches("(com\\.arjuna|org\\.wildfly)\\..*");
+    }
+
     /** Returns whether the database at the JDBC URL is lost when the server's process ends. */
     public static boolean isTemporaryDatabase(String url) {
         return TEMPORARY_DATABASE.matcher(url).find();

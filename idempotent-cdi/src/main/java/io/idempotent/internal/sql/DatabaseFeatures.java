@@ -36,6 +36,8 @@ public record DatabaseFeatures(
          * that relies on a branch checks its own connection.
          */
         XA_BRANCHES,
+        /** The transaction manager can report a failed commit as a success, so {@link LostCommits} checks commits. */
+        LOST_COMMITS,
         /** The database user may read the id of a transaction. */
         TRANSACTION_IDS
     }

@@ -311,6 +311,14 @@ public interface Dialect {
     }
 
     /**
+     * Returns what to use instead of this pool, if the connection is in an XA branch, and its driver reports a broken
+     * connection by an {@code XAException} without an error code.
+     */
+    default Optional<String> remedyForMissingXaCodes(Connection connection) throws SQLException {
+        return Optional.empty();
+    }
+
+    /**
      * Returns an identifier for each aborted transaction in any session of this database user. Throws if the server
      * does not expose them.
      */

@@ -16,6 +16,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 import io.idempotent.Refusal;
+import io.idempotent.internal.sql.DatabaseFeatures.Feature;
 import io.idempotent.internal.sql.Dialect.Fault;
 import io.idempotent.internal.sql.Row.FencingToken;
 import io.idempotent.internal.sql.Row.State;
@@ -96,7 +97,7 @@ final class SqlAcquisition {
         for (int round = 0; round < ROUNDS; round++) {
             Optional<Row> known = readsFirst ? database.read(this::read) : Optional.empty();
             Optional<Acquisition> reply = known.isPresent() ? found(known.get()) : insertOrRead();
-            if (reply.isPresent()) {
+            if (reply.isPresent() && !isLost(reply.get())) {
                 return reply.get();
             }
         }
@@ -107,6 +108,16 @@ final class SqlAcquisition {
         }
         // Other calls have changed the key's row during each of the tries, so ask the caller to retry.
         return new Acquisition.InProgress(Duration.ZERO);
+    }
+
+    /** Returns whether the reservation's commit was lost, so that the method would run without holding its key. */
+    private boolean isLost(Acquisition reply) throws Exception {
+        return database.has(Feature.LOST_COMMITS)
+                && reply instanceof Acquisition.Acquired
+                && !new LostCommits(database)
+                        .finds(session -> read(session)
+                                .filter(row -> row.owner().equals(reservation.owner()))
+                                .isPresent());
     }
 
     /**

@@ -291,11 +291,12 @@ public final class SqlStore
 
     @Override
     public Transition completeApart(Hold hold, Completion completion) {
-        return orUnavailable(() -> database.inNewTransaction(session -> record(session, hold, completion)
-                ? Transition.APPLIED
-                : state(session, hold).filter(State::committed).isPresent()
+        return orUnavailable(() -> new LostCommits(database)
+                .inConfirmedTransaction(session -> record(session, hold, completion)
                         ? Transition.APPLIED
-                        : Transition.NOT_OWNER));
+                        : state(session, hold).filter(State::committed).isPresent()
+                                ? Transition.APPLIED
+                                : Transition.NOT_OWNER));
     }
 
     /**

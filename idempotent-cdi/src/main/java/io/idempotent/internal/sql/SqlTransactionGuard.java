@@ -256,13 +256,31 @@ record SqlTransactionGuard(SqlDatabase database) implements TransactionGuard {
         return changeRow(SqlStatement.INSERT_MARKER, markerRow(marker));
     }
 
-    private static Parameters markerRow(Hold marker) {
+    static Parameters markerRow(Hold marker) {
         return Row.parameters(marker).and("fingerprint", marker.fingerprint()).and("retention", MARKER_RETENTION);
     }
 
     @Override
     public Transition unmark(Hold marker) {
         return changeRow(SqlStatement.DELETE_MARKER, Row.parameters(marker));
+    }
+
+    @Override
+    public boolean mayLoseCommits() {
+        return database.has(Feature.LOST_COMMITS);
+    }
+
+    @Override
+    public Transition confirmRecord(Hold hold) {
+        LostCommits commits = new LostCommits(database);
+        return commits.confirm(
+                () -> commits.finds(session -> completed(session, hold).isPresent()));
+    }
+
+    @Override
+    public Transition confirmMarker(Hold marker) {
+        LostCommits commits = new LostCommits(database);
+        return commits.confirm(() -> commits.removes(marker));
     }
 
     private Transition changeRow(SqlStatement statement, Parameters values) {

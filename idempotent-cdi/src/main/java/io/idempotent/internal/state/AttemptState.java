@@ -188,6 +188,11 @@ public record AttemptState(
                 : this;
     }
 
+    /** Records that the database does not confirm the commit that the transaction manager has reported. */
+    public AttemptState commitUnconfirmed() {
+        return with(new TransactionState.Ended(End.UNKNOWN, transaction.scope()));
+    }
+
     // The following methods record the events of the result.
 
     public AttemptState written(ResultState.StoreEntry entry) {

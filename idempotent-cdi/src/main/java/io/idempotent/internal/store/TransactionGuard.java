@@ -177,6 +177,18 @@ public interface TransactionGuard {
      */
     Transition unmark(Hold marker);
 
+    /** Returns whether the transaction manager can report a commit that the database has not made. */
+    boolean mayLoseCommits();
+
+    /** Returns {@code APPLIED} only if the attempt's outcome is committed. Call it after the transaction has ended. */
+    Transition confirmRecord(Hold hold);
+
+    /**
+     * Returns {@code APPLIED} only if the temporary row of {@link #mark} is committed, and deletes that row. Call it
+     * after the transaction has ended.
+     */
+    Transition confirmMarker(Hold marker);
+
     /**
      * A store that has its records in the application's database, and provides the {@link TransactionGuard} for that
      * database.

@@ -20,10 +20,13 @@ import java.util.regex.Pattern;
 
 import io.idempotent.it.Covering;
 import io.idempotent.it.matrix.Histories.Mappers;
+import io.idempotent.it.matrix.module.WithoutServices;
 import io.idempotent.it.scenarios.callers.Rollback;
 import io.idempotent.it.scenarios.callers.Route;
 import io.idempotent.jaxrs.guarantee.GeneratedShop;
+import io.idempotent.testing.Jars;
 import io.idempotent.testing.RedisProcess;
+import io.idempotent.testing.TestDatabase;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -51,6 +54,7 @@ final class GuaranteeRun {
     private final Random random = new Random(SEED);
     private final Random randomOfRollbacks = new Random(SEED);
     private final Map<Deployment, Check> checks = new LinkedHashMap<>();
+    private final List<CommitBreaks> proxies = new ArrayList<>();
     private int cases;
     private boolean checksDefaults;
 
@@ -75,7 +79,9 @@ final class GuaranteeRun {
     void addRoutes(Pool pool, boolean inAutoCommit, int most, Mappers mappers) throws IOException {
         if (POOL.test(pool.name())) {
             Optional<XaBranches> branches = most == ALL ? XaBranches.on(pool) : Optional.empty();
-            GuaranteeWar builder = new GuaranteeWar(server, pool);
+            CommitBreaks breaks = new CommitBreaks(pool);
+            proxies.add(breaks);
+            GuaranteeWar builder = new GuaranteeWar(server, breaks.proxied());
             branches.ifPresent(found -> builder.withSecondPool(server, found.second()));
             Deployment war = builder.withCallers(mappers)
                     .with(Map.of("idempotent.sql.auto-commit-reservation", String.valueOf(inAutoCommit)))
@@ -85,7 +91,8 @@ final class GuaranteeRun {
             Check routes = both(
                     http -> routes(http, pool.isXa(), branches, most),
                     http -> rollbacks(http, pool.isXa(), mappers, rollbacks));
-            checks.put(war, pool.isXa() ? withSaferDefaults(routes) : routes);
+            checks.put(
+                    war, both(pool.isXa() ? withSaferDefaults(routes) : routes, http -> brokenCommits(http, breaks)));
         }
     }
 
@@ -113,6 +120,25 @@ final class GuaranteeRun {
         };
     }
 
+    /** Adds the only WAR in which the library cannot replace Jersey's mapper for failed commits, and must warn of that. */
+    void addWithoutServiceLoading() throws IOException {
+        Pool pool = Pool.of(TestDatabase.POSTGRESQL, false, true).named("no-services");
+        if (POOL.test(pool.name())) {
+            Deployment war = new GuaranteeWar(server, pool)
+                    .with(Jars.jarOf(WithoutServices.class), ".*/WithoutServices.*")
+                    .write(pool.name(), "api/ready");
+            checks.put(war, http -> breachesOfLog("IDEMPOTENT-601", 1));
+            cases++;
+        }
+    }
+
+    private List<String> breachesOfLog(String message, long expected) {
+        long found = server.log().lines().filter(line -> line.contains(message)).count();
+        return found == expected
+                ? List.of()
+                : List.of(message + " was logged " + found + " times instead of " + expected);
+    }
+
     void addCombinations(Pool pool, boolean usesRedis, RedisProcess redis) throws IOException {
         if (POOL.test(pool.name())) {
             GeneratedShop shop = new GeneratedShop(usesRedis);
@@ -132,6 +158,8 @@ final class GuaranteeRun {
                         .breaches(new Http(server.address(check.getKey())))
                         .forEach(breach -> breaches.add(check.getKey().name() + " " + breach));
             }
+        } finally {
+            proxies.forEach(CommitBreaks::close);
         }
         System.out.println(server.description().name() + ": " + cases + " cases in "
                 + Duration.ofNanos(System.nanoTime() - begin).toSeconds() + " seconds");
@@ -140,6 +168,21 @@ final class GuaranteeRun {
                 .withFailMessage(() -> breaches.size() + " of " + cases + " cases fail. " + server.likelyCause() + "\n"
                         + String.join("\n", breaches))
                 .isEmpty();
+    }
+
+    private List<String> brokenCommits(Http http, CommitBreaks breaks) {
+        List<CommitBreaks.Case> chosen =
+                CommitBreaks.cases().stream().filter(it -> ONLY.test(it.name())).toList();
+        cases += chosen.size();
+        List<String> breaches = breaks.breaches(http, chosen, losesCommits(breaks));
+        breaches.addAll(breachesOfLog(
+                "IDEMPOTENT-760", proxies.stream().filter(this::losesCommits).count()));
+        return breaches;
+    }
+
+    private boolean losesCommits(CommitBreaks breaks) {
+        return limits.contains(ServerLimit.LOSES_COMMITS)
+                && breaks.proxied().url().startsWith("jdbc:mariadb:");
     }
 
     private static <T> List<T> sample(List<T> shuffled, int most, Function<T, List<?>> pairs) {

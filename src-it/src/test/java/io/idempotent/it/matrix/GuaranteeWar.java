@@ -130,7 +130,7 @@ final class GuaranteeWar {
     }
 
     /** Adds the files of a directory whose paths match. */
-    private GuaranteeWar with(Path classes, String pattern) throws IOException {
+    GuaranteeWar with(Path classes, String pattern) throws IOException {
         try (Stream<Path> all = Files.walk(classes)) {
             for (Path file : all.filter(Files::isRegularFile).toList()) {
                 String name = classes.relativize(file).toString().replace(File.separatorChar, '/');

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 import static io.idempotent.it.matrix.ServerLimit.JDBC_BELOW_EJB;
+import static io.idempotent.it.matrix.ServerLimit.LOSES_COMMITS;
 import static io.idempotent.it.matrix.ServerLimit.NO_EJBS;
 import static io.idempotent.it.matrix.ServerLimit.NO_EJB_AFTER_XA;
 import static io.idempotent.it.matrix.ServerLimit.NO_JPA;
@@ -37,7 +38,9 @@ class ServerGuaranteeIT {
     @Test
     void payara6() throws Exception {
         ServerProcess server = new PayaraMicroServer("Payara Micro 6 guarantee", "payara-micro", Jdk.from(17));
-        everyRoute(onPayara(server));
+        GuaranteeRun run = onPayara(server);
+        run.addWithoutServiceLoading();
+        everyRoute(run);
         assertThat(server.log().contains("IDEMPOTENT-460"))
                 .as("the warning of an open connection")
                 .isTrue();
@@ -49,7 +52,9 @@ class ServerGuaranteeIT {
     @Test
     void wildFly() throws Exception {
         everyRoute(new GuaranteeRun(
-                new WildFlyServer("WildFly guarantee", "wildfly", Jdk.from(17)), OBSERVER_JOINS_ENDED_TRANSACTION));
+                new WildFlyServer("WildFly guarantee", "wildfly", Jdk.from(17)),
+                OBSERVER_JOINS_ENDED_TRANSACTION,
+                LOSES_COMMITS));
     }
 
     @Test
@@ -98,6 +103,9 @@ class ServerGuaranteeIT {
         run.addRoutes(Pool.of(POSTGRESQL, false, true).named("auto-commit"), true, SAMPLE, Mappers.GENERAL);
         run.addRoutes(
                 Pool.of(MARIADB, true, false).named("auto-commit"), true, SAMPLE, Mappers.GENERAL_AND_TRANSACTIONAL);
+        // With these two, a commit breaks on each database with and without XA.
+        run.addRoutes(Pool.of(POSTGRESQL, true, true).named("commits"), false, 0, Mappers.NONE);
+        run.addRoutes(Pool.of(MARIADB, false, true).named("commits"), false, 0, Mappers.NONE);
         try (RedisProcess redis = RedisProcess.started()) {
             run.addCombinations(Pool.of(POSTGRESQL, true, true).named("combinations"), true, redis);
             run.addCombinations(Pool.of(MARIADB, false, true).named("combinations"), false, redis);

@@ -11,6 +11,8 @@ import io.idempotent.it.scenarios.callers.Route.Writes;
 enum ServerLimit {
     NO_EJBS,
     NO_JPA,
+    /** With MariaDB's driver on an XA pool, a broken commit looks like a success. {@link CommitBreaks} shows it. */
+    LOSES_COMMITS,
 
     /** The EJB container fails before any interceptor if an observer calls it after an XA transaction. */
     NO_EJB_AFTER_XA,
@@ -30,7 +32,7 @@ enum ServerLimit {
             case NO_EJB_AFTER_XA -> isXa && isAfterEnd && route.needsEjbs();
             case OBSERVER_JOINS_ENDED_TRANSACTION ->
                 isAfterEnd && route.joins() && route.has(Caller.AFTER_FAILURE, Call.EJB_REQUIRED);
-            case JDBC_BELOW_EJB -> false;
+            case JDBC_BELOW_EJB, LOSES_COMMITS -> false;
         };
     }
 

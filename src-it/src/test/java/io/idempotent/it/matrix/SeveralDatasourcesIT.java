@@ -25,7 +25,9 @@ import io.idempotent.it.Patience;
 import io.idempotent.it.matrix.lending.Cashier;
 import io.idempotent.it.matrix.lending.Fines;
 import io.idempotent.it.matrix.lending.Lending;
+import io.idempotent.testing.BrokenCommits;
 import io.idempotent.testing.Crowd;
+import io.idempotent.testing.FaultProxy;
 import io.idempotent.testing.TestDatabase;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -42,6 +44,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Execution(ExecutionMode.CONCURRENT)
 class SeveralDatasourcesIT {
     private static final Duration LIMIT = Duration.ofMinutes(2);
+    private static final Deployment PROGRAM = new Deployment("", Path.of(""), "api/stores");
     private static final String WEB_XML = """
             <web-app xmlns="https://jakarta.ee/xml/ns/jakartaee" version="6.0">
               <resource-ref>
@@ -70,12 +73,34 @@ class SeveralDatasourcesIT {
 
     @Test
     void quarkus() throws Exception {
+        play(node -> quarkusWith(node, TestDatabase.MARIADB.newUrl()), PROGRAM, Map.of("books", books, "loans", loans));
+    }
+
+    @Test
+    void quarkus_reportsALostXaCommitAsASuccess_unlessTheMethodIsIdempotent() throws Exception {
+        BrokenCommits commits = new BrokenCommits();
+        Pool archive = pool("archive", TestDatabase.MARIADB);
+        try (FaultProxy proxy = FaultProxy.before(archive.url(), commits);
+                ServerProcess server = quarkusWith("XA", proxy.url(archive.url()))) {
+            Http http = start(server, PROGRAM);
+            commits.breakAfter("INSERT INTO entry", BrokenCommits.Loss.COMMIT);
+            assertThat(http.keyed("archive", "a", "a").statusCode()).isEqualTo(503);
+            assertThat(entries(archive, "a")).isZero();
+            assertThat(succeeded(http, "archive", "a")).isEqualTo(succeeded(http, "archive", "a"));
+            assertThat(entries(archive, "a")).isOne();
+
+            commits.breakAfter("INSERT INTO entry", BrokenCommits.Loss.COMMIT);
+            succeeded(http, "archive/plain", "b");
+            assertThat(entries(archive, "b")).isZero();
+            assertThat(server.log()).containsOnlyOnce("IDEMPOTENT-760").contains("IDEMPOTENT-760 datasource 'archive'");
+        }
+    }
+
+    private ServerProcess quarkusWith(String node, String archiveUrl) {
+        environment.put("QUARKUS_DATASOURCE_ARCHIVE_JDBC_URL", archiveUrl.replace("jdbc:mysql:", "jdbc:mariadb:"));
         environment.put("QUARKUS_DATASOURCE_BOOKS_JDBC_URL", books.url().replace("jdbc:mysql:", "jdbc:mariadb:"));
         environment.put("QUARKUS_DATASOURCE_LOANS_JDBC_URL", loans.url());
-        play(
-                node -> new QuarkusServer("Quarkus datasources " + node, Jdk.from(17), "quarkus-datasources"),
-                new Deployment("", Path.of(""), "api/stores"),
-                Map.of("books", books, "loans", loans));
+        return new QuarkusServer("Quarkus datasources " + node, Jdk.from(17), "quarkus-datasources");
     }
 
     @Test

@@ -91,7 +91,7 @@ record XaBranches(Pool pool, Pool second) {
         return breaches;
     }
 
-    private static void execute(Pool pool, String sql) {
+    static void execute(Pool pool, String sql) {
         try (Connection connection = DriverManager.getConnection(pool.url());
                 Statement statement = connection.createStatement()) {
             statement.execute(sql);
@@ -100,7 +100,7 @@ record XaBranches(Pool pool, Pool second) {
         }
     }
 
-    private static long number(Pool pool, String query) {
+    static long number(Pool pool, String query) {
         try (Connection connection = DriverManager.getConnection(pool.url());
                 Statement statement = connection.createStatement()) {
             return number(statement, query);

@@ -16,6 +16,7 @@ import io.idempotent.DocumentNumbersUnavailableException;
 import io.idempotent.internal.key.CanonicalValue;
 import io.idempotent.internal.key.DigestEncoder;
 import io.idempotent.internal.sql.Dialect.Fault;
+import io.idempotent.internal.sql.LostCommits;
 import io.idempotent.internal.sql.Row;
 import io.idempotent.internal.sql.Session;
 import io.idempotent.internal.sql.SqlDatabase;
@@ -109,12 +110,14 @@ public final class SqlDocumentNumbers implements DocumentNumbers {
     }
 
     private long last(Digest digest, Optional<String> tenantId, String series) throws Exception {
-        OptionalLong last = database.inNewTransaction(session -> advanced(session, digest));
+        LostCommits commits = new LostCommits(database);
+        OptionalLong last = commits.inConfirmedTransaction(session -> advanced(session, digest));
         if (last.isPresent()) {
             return last.getAsLong();
         }
         seed(database, digest, tenantId, series);
-        return database.inNewTransaction(session -> advanced(session, digest)).orElseThrow();
+        return commits.inConfirmedTransaction(session -> advanced(session, digest))
+                .orElseThrow();
     }
 
     private OptionalLong advanced(Session session, Digest digest) throws SQLException {

@@ -104,6 +104,7 @@ abstract class InnoDbDialect extends StandardDialect {
             SELECT CHARSET(MAX(key_text)) FROM {reservation} WHERE 1 = 0""");
 
     private static final int DUPLICATE_ENTRY = 1062;
+    private static final int UNKNOWN_XID = 1397;
     private static final int LOCK_WAIT_TIMEOUT = 1205;
     private static final int LOCKED_NOW = 3572;
     private static final int ROW_CHANGED_SINCE_SNAPSHOT = 1020;
@@ -442,6 +443,29 @@ abstract class InnoDbDialect extends StandardDialect {
         return Stream.of("TiDB", "Vitess")
                 .filter(name -> versions.contains("-" + name))
                 .findFirst();
+    }
+
+    @Override
+    public Optional<String> remedyForMissingXaCodes(Connection connection) throws SQLException {
+        return connection.getMetaData().getDriverName().startsWith("MariaDB") && hasXaBranch(connection)
+                ? Optional.of("Use a pool without XA, or MySQL's driver with com.mysql.cj.jdbc.MysqlXADataSource")
+                : Optional.empty();
+    }
+
+    /**
+     * Returns whether a connection of MariaDB's driver is in an XA branch. On MySQL and in Oracle mode,
+     * {@link #isInXaBranch} cannot tell, so this method provokes an error there, which the driver logs.
+     */
+    private boolean hasXaBranch(Connection connection) throws SQLException {
+        if (this instanceof MariaDbDialect
+                && !query(connection, "SELECT @@sql_mode").contains("ORACLE")) {
+            return isInXaBranch(connection);
+        }
+        try (Statement statement = connection.createStatement()) {
+            return statement.execute("XA END 'idempotent'");
+        } catch (SQLException expected) {
+            return expected.getErrorCode() == UNKNOWN_XID;
+        }
     }
 
     @Override

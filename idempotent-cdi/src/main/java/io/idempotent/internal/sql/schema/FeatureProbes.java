@@ -4,8 +4,10 @@ package io.idempotent.internal.sql.schema;
 
 import java.sql.Connection;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 import io.idempotent.internal.platform.PayaraPool;
+import io.idempotent.internal.platform.ServerNames;
 import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.settings.Warnings;
@@ -85,6 +87,27 @@ public final class FeatureProbes {
                                     != Connection.TRANSACTION_READ_UNCOMMITTED);
         } catch (Exception failure) {
             RedactedSqlError.log(System.Logger.Level.DEBUG, "The database does not show XA branches", failure);
+        }
+    }
+
+    /**
+     * Checks whether a failed commit can look like a success, and warns if it can. In a one-phase commit, Narayana
+     * ignores an {@code XAException} that has no error code.
+     */
+    void findLostCommits(Consumer<Problem> warnings) throws Exception {
+        Optional<String> remedy = inTransaction(
+                session -> ServerNames.isNarayana(database.registry().getTransactionKey())
+                        ? database.dialect().remedyForMissingXaCodes(session.connection())
+                        : Optional.empty());
+        if (remedy.isPresent()) {
+            database.updateFeatures(known -> known.with(Feature.LOST_COMMITS));
+            warnings.accept(new Problem(
+                    Message.COMMITS_CAN_BE_LOST,
+                    "idempotent.datasource",
+                    "with this XA driver, Narayana reports a success if the connection breaks at the commit. The library"
+                            + " checks a synchronous method's own transaction. But work can be lost in a caller's"
+                            + " transaction, an asynchronous method, or an EJB that is not a JAX-RS resource. "
+                            + remedy.get() + " (docs/transactions.md#lost-commits)"));
         }
     }
 

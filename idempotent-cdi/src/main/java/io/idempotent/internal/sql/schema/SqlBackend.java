@@ -200,6 +200,11 @@ public final class SqlBackend {
             probes.findAborts();
             probes.findXaBranches();
             probes.findTransactionIds();
+            try {
+                probes.findLostCommits(warnings);
+            } catch (Exception failure) {
+                return List.of("The datasource's transactions could not be checked: " + failure.getMessage());
+            }
             new OtherPrefixes(database).warnings().forEach(warnings);
         }
         return problems;

@@ -29,4 +29,12 @@ public class EjbResource {
     public Response request(@PathParam("ending") String ending, @PathParam("event") String event) throws Exception {
         return failures.writeAndFail(ending, event, EjbDesk.exception(ending));
     }
+
+    @POST
+    @Path("claimed/{ending}/{event}")
+    @Idempotent(name = "defaults-ejb-claimed", key = "#{event}")
+    public String claimed(@PathParam("ending") String ending, @PathParam("event") String event) throws Exception {
+        return String.valueOf(
+                failures.writeAndFail(ending, event, EjbDesk.exception(ending)).getStatus());
+    }
 }
