@@ -68,9 +68,10 @@ final class CommitBreaks implements AutoCloseable {
         return new Case("BROKEN_COMMIT/" + route, isChecked, (http, event) -> {
             String report = Http.text(http.call("callers", Map.of("X-Order", route + "/NONE/" + event + "/1")));
             // A caller without a transaction has its success once the call returns, even if its next write fails.
-            return report.contains(":before")
-                    && !report.contains("failed call:")
-                    && (route.has(Caller.RESOURCE) || !report.contains("failed caller:"));
+            boolean hasReturned = route.has(Caller.RESOURCE)
+                    ? report.contains(":before")
+                    : report.contains("further") && !report.contains("failed caller:");
+            return hasReturned && !report.contains("failed call:");
         });
     }
 
