@@ -142,8 +142,8 @@ public final class CircuitBreaker implements IdempotencyStore, JobStore, AutoClo
                         Message.REDIS_DOWN,
                         "idempotent.redis",
                         server + " does not respond: " + failure.getMessage()
-                                + ". Operations that need it are rejected until it does; durable ones continue without"
-                                + " it."));
+                                + ". Operations with a database continue without it. Those that store their records"
+                                + " only in Redis are rejected until it is back."));
             }
             probeAfter(interval);
             return;
