@@ -73,15 +73,13 @@ final class ContentFields {
 
     /**
      * Returns whether a field of a collection class that stores its elements itself is further data, such as a page
-     * number. The class's other fields are taken for that storage, which can differ between equal collections.
+     * number. Fields without an accessor are taken for that storage, which can differ between equal collections.
      */
     private static boolean isBesideElements(Field field, Class<?> owner) {
         return Properties.of(owner).names().contains(field.getName())
                 && !PayloadClasses.isInternal(field)
                 && !field.getName().equals("size")
-                && field.getType() != Object.class
-                && SupportedTypes.problem(field.getType(), true).isEmpty()
-                && !field.getType().isInterface();
+                && !DataFormats.isAvroSchema(field.getType());
     }
 
     /** A field that may be either data or a cache is an error, because each guess can give a wrong key. */

@@ -153,6 +153,10 @@ final class DataFormats {
         return bytes.length == 0 ? null : bytes;
     }
 
+    static boolean isAvroSchema(Class<?> type) {
+        return type.getName().equals("org.apache.avro.Schema");
+    }
+
     static boolean isAvroString(Class<?> type) {
         return type.getName().equals("org.apache.avro.util.Utf8");
     }

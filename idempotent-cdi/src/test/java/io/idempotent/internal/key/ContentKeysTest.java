@@ -107,9 +107,9 @@ class ContentKeysTest {
     }
 
     static class Paged extends AbstractList<String> {
-        public final int page;
+        public final Object page;
 
-        Paged(int page) {
+        Paged(Object page) {
             this.page = page;
         }
 
@@ -178,6 +178,10 @@ class ContentKeysTest {
                 new Tagged("a", "a"),
                 new Paged(1),
                 new Paged(2),
+                new Paged(List.of(1)),
+                new Paged(List.of(2)),
+                new Paged(new Bean("a")),
+                new Paged(new Bean("b")),
                 List.of(),
                 Set.of(),
                 Map.of(),
