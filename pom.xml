@@ -807,6 +807,7 @@ To install the library on any system, run: mvn -DjarsOnly install</regexMessage>
         <module>src-it/runtimes/quarkus</module>
         <module>src-it/runtimes/quarkus-jackson</module>
         <module>src-it/runtimes/quarkus-datasources</module>
+        <module>src-it/runtimes/quarkus-jobs</module>
         <module>src-it/runtimes/helidon</module>
         <module>src-it/support/kafka</module>
       </modules>

@@ -349,7 +349,7 @@ public @interface Idempotent {
      *
      * <p>With {@code "schedule"}, a run blocks the job until just before the next tick of its EJB timer or Quarkus
      * trigger. A call that comes from neither, or from a single-action timer, is rejected with
-     * {@link Refusal#INVALID_OPERATION}.
+     * {@link Refusal#INVALID_OPERATION}. Missed ticks are not made up for.
      *
      * <p>With a duration, a run blocks the job for that time. The next run may start early by a tenth of the duration,
      * but by at most 15 seconds.

@@ -71,7 +71,8 @@ public final class AsyncDriver extends CallDriver {
                 .isPresent();
     }
 
-    private static CompletionStage<@Nullable Object> fromEventLoop(CallersLoop loop, Admission admission) {
+    /** Runs the half of a call that may block on a worker, and then the half that returns a stage on the event loop. */
+    public static CompletionStage<@Nullable Object> fromEventLoop(CallersLoop loop, Admission admission) {
         CompletableFuture<@Nullable Object> callers = new CompletableFuture<>();
         loop.workers().execute(() -> {
             try {

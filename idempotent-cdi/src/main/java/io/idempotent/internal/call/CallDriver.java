@@ -106,7 +106,7 @@ public abstract sealed class CallDriver permits SyncDriver, AsyncDriver {
 
     /** The first half of a call, which asks the store whether the call may run, and so may block. */
     @FunctionalInterface
-    interface Admission {
+    public interface Admission {
         /**
          * Asks the store, and returns the second half of the call, which runs the invocation or returns the replayed
          * result. The caller must run that second half.
@@ -126,11 +126,11 @@ public abstract sealed class CallDriver permits SyncDriver, AsyncDriver {
     private Callable<@Nullable Object> admit(
             Call call, Caller caller, Invocation invocation, Consumer<Exception> skipped) throws Exception {
         long begin = events.begin();
-        Gate.Decision decision;
+        Optional<Gate.Decision> decision;
         try {
             decision = call.definition().hasPeriod()
                     ? jobGate.admit(call, caller, begin)
-                    : gate.admit(call, Gate.Entry.CALL, begin);
+                    : Optional.of(gate.admit(call, Gate.Entry.CALL, begin));
         } catch (OperationInProgressException inProgress) {
             if (call.definition().whenInProgress() == WhenInProgress.SKIP) {
                 skipped.accept(inProgress);
@@ -138,10 +138,13 @@ public abstract sealed class CallDriver permits SyncDriver, AsyncDriver {
             }
             throw inProgress;
         }
-        if (decision instanceof Gate.Decision.Run run) {
+        if (decision.isEmpty()) {
+            return () -> immediately(call.operation().outcomes()::skipped);
+        }
+        if (decision.get() instanceof Gate.Decision.Run run) {
             return () -> run(run.attempt(), caller, invocation);
         }
-        if (decision instanceof Gate.Decision.Replay replay) {
+        if (decision.get() instanceof Gate.Decision.Replay replay) {
             Object replayed = immediately(() -> replayed(call, replay.outcome(), begin));
             return () -> replayed;
         }

@@ -2,7 +2,10 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.call;
 
+import java.util.Optional;
+
 import io.idempotent.Durability;
+import io.idempotent.internal.job.FragileTimers;
 import io.idempotent.internal.job.Ticks;
 import io.idempotent.internal.operation.Call;
 
@@ -16,15 +19,22 @@ final class JobGate {
         this.ticks = ticks;
     }
 
-    /** Decides whether a job runs. A call for a tick that a run has already served is a duplicate of that run. */
-    Gate.Decision admit(Call call, CallDriver.Caller caller, long begin) {
+    /** Decides whether a job runs. Returns empty if the call misses its tick, and must return like a skipped call. */
+    Optional<Gate.Decision> admit(Call call, CallDriver.Caller caller, long begin) {
         Call planned = ticks.plan(call);
-        return gate.reported(
-                planned,
-                begin,
-                () -> ticks.finishedRun(planned)
-                        .map(outcome -> gate.replay(planned, outcome))
-                        .orElseGet(() -> gate.decide(planned, entryOf(planned, caller))));
+        return ticks.unlessMissed(
+                planned, () -> gate.reported(planned, begin, () -> decide(planned, entryOf(planned, caller))));
+    }
+
+    /** A call for a tick that a run has already served is a duplicate of that run. */
+    private Gate.Decision decide(Call call, Gate.Entry entry) {
+        Optional<Throwable> outage = entry == Gate.Entry.CALL ? FragileTimers.probe(call) : Optional.empty();
+        if (outage.isPresent()) {
+            throw CallRejections.unavailable(call, outage.get());
+        }
+        return ticks.finishedRun(call)
+                .map(outcome -> gate.replay(call, outcome))
+                .orElseGet(() -> gate.decide(call, entry));
     }
 
     /**

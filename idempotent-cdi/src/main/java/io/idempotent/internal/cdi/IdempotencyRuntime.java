@@ -300,6 +300,10 @@ public class IdempotencyRuntime {
         return known;
     }
 
+    boolean hasStarted() {
+        return started != null;
+    }
+
     Bootstrap started() {
         Bootstrap known = started;
         return known != null ? known : startOnce().orElseThrow(() -> Bootstrap.NO_STORE.refusal("startup"));

@@ -18,6 +18,7 @@ import jakarta.interceptor.InvocationContext;
 import io.idempotent.Durability;
 import io.idempotent.IdempotencyException;
 import io.idempotent.Idempotent;
+import io.idempotent.internal.call.AsyncDriver;
 import io.idempotent.internal.call.CallDriver.Caller;
 import io.idempotent.internal.call.CallDriver.Invocation;
 import io.idempotent.internal.call.Drivers;
@@ -29,6 +30,7 @@ import io.idempotent.internal.job.timer.Schedulers;
 import io.idempotent.internal.operation.Call;
 import io.idempotent.internal.operation.Operation;
 import io.idempotent.internal.outcome.ResponseResults;
+import io.idempotent.internal.platform.CallersLoop;
 import io.idempotent.internal.platform.EjbContainer;
 import io.idempotent.internal.platform.Mutiny;
 import io.idempotent.internal.platform.ReactiveTransactions;
@@ -88,6 +90,11 @@ public class OutsideInterceptor implements Serializable {
         Object target = invocation.getTarget();
         Method method = invocation.getMethod();
         Class<?> beanClass = target == null ? method.getDeclaringClass() : target.getClass();
+        if (!runtime.hasStarted()
+                && CallersLoop.current().isPresent()
+                && (Mutiny.returnsUni(method) || method.getReturnType() == CompletionStage.class)) {
+            return afterStart(invocation, beanClass);
+        }
         Bootstrap library = runtime.startedFor(method, beanClass);
         Operation operation = library.operations().of(method, beanClass);
         try {
@@ -103,6 +110,22 @@ public class OutsideInterceptor implements Serializable {
             }
             throw rejection;
         }
+    }
+
+    /**
+     * Continues an asynchronous call once the library has started, without blocking the event loop. Quarkus makes such
+     * calls, because it starts its scheduler before the library.
+     */
+    private @Nullable Object afterStart(InvocationContext invocation, Class<?> beanClass) throws Exception {
+        Schedulers.rememberCaller(invocation);
+        CallersLoop loop = CallersLoop.current().orElseThrow();
+        return forCaller(
+                invocation,
+                none -> intercept(invocation),
+                rest -> AsyncDriver.fromEventLoop(loop, () -> {
+                    runtime.startedFor(invocation.getMethod(), beanClass);
+                    return () -> rest.proceed(Optional.empty());
+                }));
     }
 
     private @Nullable Object call(Bootstrap library, Operation operation, InvocationContext invocation)

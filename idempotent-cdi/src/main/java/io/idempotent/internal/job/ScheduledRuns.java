@@ -30,7 +30,7 @@ import io.idempotent.spi.Hold;
  * expires just before the next tick that the scheduler reports. Thread-safe.
  */
 final class ScheduledRuns implements JobRuns {
-    private static final int MAX_KEYS = 1000;
+    static final int MAX_KEYS = 1000;
 
     /** Calls that are at most this far apart can belong to one tick, although their clocks or schedules differ. */
     private static final Duration SIMULTANEOUS = Duration.ofSeconds(15);
@@ -71,10 +71,19 @@ final class ScheduledRuns implements JobRuns {
                             "several timers call the method with the same key, so one timer's run can skip or repeat"
                                     + " another's. Give each timer a key, such as key = \"#{timer.info}\"");
         }
+        if (schedule.isCalendar()
+                && LateCalls.safeTime(schedule).isNegative()
+                && call.operation().outcomes().returnsNothing()
+                && JobStore.of(call.operation().store()).isPresent()) {
+            // Another node may be just as late, and must still find the record. A later tick ends it by its RunNote.
+            return call.retainedFor(SIMULTANEOUS);
+        }
+        Duration untilJustBefore = new FixedPeriod(untilNext).spacing();
         return call.retainedFor(interval(call)
                 .filter(interval -> interval.length().compareTo(untilNext) > 0)
                 .map(interval -> interval.spacing().minus(delay(call, interval, untilNext)))
-                .orElseGet(() -> new FixedPeriod(untilNext).spacing()));
+                .filter(retention -> retention.compareTo(untilJustBefore) > 0)
+                .orElse(untilJustBefore));
     }
 
     /** Returns the rejection of a call without a next tick, and logs it once, because some servers do not log it. */

@@ -6,9 +6,11 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 import io.idempotent.IdempotencyEvent.Outcome;
+import io.idempotent.WhenInProgress;
 import io.idempotent.internal.operation.Call;
 import io.idempotent.internal.outcome.RunNote;
 import io.idempotent.internal.settings.Durations;
@@ -32,10 +34,12 @@ import io.idempotent.spi.Transition;
 public final class Ticks {
     private final ScheduledRuns scheduled;
     private final FixedPeriodRuns fixed;
+    private final LateCalls late;
 
     public Ticks(LongSupplier ticker) {
         this.scheduled = new ScheduledRuns(ticker);
         this.fixed = new FixedPeriodRuns(ticker);
+        this.late = new LateCalls(ticker);
     }
 
     private JobRuns runsOf(Call call) {
@@ -53,6 +57,41 @@ public final class Ticks {
     }
 
     /**
+     * Returns the decision on a planned call, or empty if the call misses its tick, which is logged. That happens if the
+     * call is {@linkplain LateCalls too late}, or if the store is unavailable and an exception would endanger the timer.
+     *
+     * @param deciding asks the store whether the call runs
+     */
+    public <T> Optional<T> unlessMissed(Call call, Supplier<T> deciding) {
+        if (isTooLate(call, late::arrivesTooLate)) {
+            return Optional.empty();
+        }
+        return FragileTimers.needsProtection(call)
+                ? FragileTimers.protecting(call, deciding)
+                : Optional.of(deciding.get());
+    }
+
+    /** Returns whether the call can return without a result of its method, and its timer will fire again. */
+    static boolean mayMiss(Call call) {
+        return call.schedule().untilNext().isPresent()
+                && (call.operation().outcomes().returnsNothing()
+                        || call.definition().whenInProgress() == WhenInProgress.SKIP);
+    }
+
+    private static boolean isTooLate(Call call, Predicate<Call> check) {
+        boolean isTooLate = call.definition().followsSchedule() && mayMiss(call) && check.test(call);
+        if (isTooLate) {
+            call.operation()
+                    .warnings()
+                    .everyMinute(
+                            Message.TICK_TOO_LATE,
+                            "a call is skipped, because its timer's next tick is already due. That is expected after a pause or"
+                                    + " an outage. If it recurs, give the job a schedule that is longer than its runs");
+        }
+        return isTooLate;
+    }
+
+    /**
      * Returns the outcome of the run that has already served the tick of a very late call. The store would let such a call
      * run, because the record expires just before the next tick. This method may wait for the store.
      */
@@ -63,12 +102,26 @@ public final class Ticks {
     /**
      * Returns the store's reply to a call of a periodic job, unless it has found the record of a run whose period is
      * over. This method then makes that record expire, and asks the store again. Such a record remains after a change of
-     * the schedule or period, or if this node's clock is ahead.
+     * the schedule or period, or if this node's clock is ahead. A reservation that has taken until the next tick is
+     * released again, and the call is skipped.
      *
      * @param ask reserves or claims the key
      * @param claims whether {@code ask} works in the caller's transaction
      */
     public Acquisition recheck(Call call, Acquisition reply, Supplier<Acquisition> ask, boolean claims) {
+        Acquisition current = pastOutdatedRecord(call, reply, ask, claims);
+        if (current instanceof Acquisition.Acquired acquired
+                && !claims
+                && call.definition().whenInProgress() == WhenInProgress.SKIP
+                && isTooLate(call, late::reservedTooLate)) {
+            // If the release fails, the lease expires by itself.
+            call.operation().store().release(acquired.hold());
+            return new Acquisition.InProgress(call.definition().retryAfter());
+        }
+        return current;
+    }
+
+    private Acquisition pastOutdatedRecord(Call call, Acquisition reply, Supplier<Acquisition> ask, boolean claims) {
         if (!(reply instanceof Acquisition.Succeeded found)
                 || ProvisionalClaim.timeOf(found.outcome()).isPresent()
                 || !mayBeOver(call, found)) {

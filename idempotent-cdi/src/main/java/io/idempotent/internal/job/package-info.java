@@ -5,7 +5,7 @@
  *
  * <p>The record of a run blocks its job until the next run is due. {@link Ticks} decides how long that is, by the
  * {@link JobRuns} for the kind of period: {@link FixedPeriodRuns} for a duration, and {@link ScheduledRuns} for a job
- * that follows its timer's schedule.
+ * that follows its timer's schedule. {@link LateCalls} and {@link FragileTimers} decide when a call misses its tick.
  *
  * <p>Internal: may change any day.
  */

@@ -18,6 +18,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 import io.idempotent.IdempotencyKey;
+import io.idempotent.internal.job.timer.Schedulers;
 import io.idempotent.internal.key.KeyTemplate.Argument;
 import io.idempotent.internal.key.KeyTemplate.Part;
 import io.idempotent.internal.key.PartOptions.Declared;
@@ -129,7 +130,7 @@ public final class KeyCompiler {
                     Message.CONSTANT_KEY,
                     "the key is the same for every call, so that only the first one would ever run: "
                             + (parameters.isEmpty() ? "" : remedy("", true) + ", or ")
-                            + (isScheduled() ? "set the timer's interval, such as period = \"PT5M\", or " : "")
+                            + (isScheduled() ? periodRemedy() + ", or " : "")
                             + "set whenSucceeded = RUN_AGAIN to prevent only concurrent runs, or includePrincipal ="
                             + " true to let each caller run it once");
         }
@@ -169,6 +170,12 @@ public final class KeyCompiler {
      */
     private boolean hasDistinctCalls() {
         return !parameters.isEmpty() || isScheduled();
+    }
+
+    private String periodRemedy() {
+        return Schedulers.reportsTicksTo(method) && !Schedulers.declaresSeveralTimers(method)
+                ? "set period = \"schedule\" to run once per tick of a repeating timer"
+                : "set the timer's interval, such as period = \"PT5M\"";
     }
 
     private boolean isScheduled() {

@@ -410,8 +410,7 @@ class KeyCompilerTest {
                 .singleElement()
                 .asString()
                 .contains(
-                        "only the first one would ever run: set the timer's interval",
-                        "period = ",
+                        "only the first one would ever run: set period = \"schedule\"",
                         "set whenSucceeded = RUN_AGAIN");
         assertThat(problems("nightly", List.of("nightly"), List.of(), true)).isEmpty();
         KeyCompiler job = new KeyCompiler(Runnable.class.getMethod("run"), Runnable.class, "job");

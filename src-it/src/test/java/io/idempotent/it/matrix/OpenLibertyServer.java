@@ -33,17 +33,22 @@ final class OpenLibertyServer extends DroppingServer {
                 <jdbcDriver libraryRef="global" javax.sql.XADataSource="org.h2.jdbcx.JdbcDataSource"/>
                 <properties URL="jdbc:h2:mem:liberty;DB_CLOSE_DELAY=-1" user="sa"/>
               </dataSource>
+              %s
             </server>
             """;
 
-    OpenLibertyServer(String name, Optional<Jdk> jdk) {
+    private final String elements;
+
+    /** The elements are added to its {@code server.xml}. */
+    OpenLibertyServer(String name, Optional<Jdk> jdk, String... elements) {
         super(name, Installed.version("openliberty"), jdk);
+        this.elements = String.join("\n", elements);
     }
 
     @Override
     ProcessBuilder program(List<Deployment> deployments) throws IOException {
         Files.createDirectories(drop());
-        Files.writeString(server().resolve("server.xml"), SERVER_XML.formatted(port(), libraries()));
+        Files.writeString(server().resolve("server.xml"), SERVER_XML.formatted(port(), libraries(), elements));
         dropAll(deployments);
         ProcessBuilder program =
                 new ProcessBuilder(Installed.file("wlp/bin/server").toString(), "run", "matrix");

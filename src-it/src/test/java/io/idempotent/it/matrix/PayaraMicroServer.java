@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 import io.idempotent.it.ClassArchive;
 import io.idempotent.it.PayaraMicro;
@@ -15,10 +16,13 @@ import io.idempotent.it.PayaraMicro;
 /** Payara Micro, which is one jar. */
 final class PayaraMicroServer extends ServerProcess {
     private final Path jar;
+    private final List<String> setup;
 
-    PayaraMicroServer(String name, String part, Optional<Jdk> jdk) {
+    /** The {@code asadmin} commands in {@code setup} run before the applications are deployed. */
+    PayaraMicroServer(String name, String part, Optional<Jdk> jdk, String... setup) {
         super(name, Installed.version(part), jdk);
         this.jar = Installed.directory(part + ".jar");
+        this.setup = List.of(setup);
     }
 
     @Override
@@ -39,7 +43,8 @@ final class PayaraMicroServer extends ServerProcess {
         drivers().forEach(driver -> switches.addAll(List.of("--addlibs", driver.toString())));
         Path commands = Files.write(
                 directory().resolve("postboot.txt"),
-                ownPools().stream().map(this::definition).toList());
+                Stream.concat(setup.stream(), ownPools().stream().map(this::definition))
+                        .toList());
         switches.addAll(List.of("--postbootcommandfile", commands.toString()));
         deployments.forEach(one -> switches.addAll(List.of("--deploy", one.war().toString())));
         return new ProcessBuilder(PayaraMicro.command(jdk().home(), jar, directory(), port(), switches));

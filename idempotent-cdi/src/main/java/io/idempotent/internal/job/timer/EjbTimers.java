@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.job.timer;
 
+import java.lang.reflect.Field;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -14,13 +15,14 @@ import jakarta.ejb.ScheduleExpression;
 import jakarta.ejb.Timer;
 
 import io.idempotent.internal.job.timer.Schedule.Source;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the {@link Schedule} of an EJB timer. During a timeout callback, even a retried one, {@code getTimeRemaining()}
- * returns the time until the next firing. An interval timer does not expose its interval. This class is loaded only if
+ * returns the time until the next firing. The API does not expose a timer's interval. This class is loaded only if
  * the EJB API is present.
  *
- * <p>Products: Payara 6.2025, WildFly 39. Test: {@code IntervalJobsIT}.
+ * <p>Products: Payara 6.2025, WildFly 39, Open Liberty 26. Tests: {@code IntervalJobsIT}, {@code JobOutagesIT}.
  */
 final class EjbTimers {
     /** A tick that is at most this far away is awaited; see {@link #untilNext}. */
@@ -35,19 +37,25 @@ final class EjbTimers {
             return Optional.empty();
         }
         boolean isCalendar = timer.isCalendarTimer();
-        Optional<Duration> untilNext = untilNext(timer);
+        Optional<Duration> untilNext =
+                !isCalendar && isSingleActionOfLiberty(timer) ? Optional.empty() : untilNext(timer);
+        // The timers of Payara and GlassFish are recognized by their package.
+        boolean isFragile = timer.getClass().getName().startsWith("com.sun.ejb.");
         Instant now = Clock.systemUTC().instant();
         if (isCalendar) {
             ScheduleExpression times = timer.getSchedule();
             return Optional.of(new Schedule(
-                    untilNext, interval(times), true, Optional.of(new Source(id(timer), declaration(times), now))));
+                    untilNext,
+                    interval(times),
+                    true,
+                    Optional.of(new Source(id(timer), declaration(times), now, isFragile))));
         }
         // Instead of throwing, some servers report zero for as long as a single-action timer runs.
         return Optional.of(new Schedule(
                 untilNext,
                 Optional.empty(),
                 false,
-                untilNext.filter(left -> !left.isZero()).map(left -> new Source(id(timer), "", now))));
+                untilNext.filter(left -> !left.isZero()).map(left -> new Source(id(timer), "", now, isFragile))));
     }
 
     /**
@@ -58,7 +66,7 @@ final class EjbTimers {
      */
     private static Optional<Duration> untilNext(Timer timer) {
         try {
-            Duration left = Duration.ofMillis(timer.getTimeRemaining());
+            Duration left = remaining(timer);
             if (left.isNegative() || left.compareTo(IMMINENT) > 0) {
                 return Optional.of(left);
             }
@@ -66,10 +74,42 @@ final class EjbTimers {
             while (until - System.nanoTime() > 0) {
                 LockSupport.parkNanos(until - System.nanoTime());
             }
-            return Optional.of(Duration.ofMillis(timer.getTimeRemaining()));
+            return Optional.of(remaining(timer));
         } catch (NoMoreTimeoutsException last) {
             return Optional.empty();
         }
+    }
+
+    /** Returns the time remaining. Once WildFly has missed ticks of an interval timer, it can report an interval too much. */
+    private static Duration remaining(Timer timer) {
+        long millis = timer.getTimeRemaining();
+        return Duration.ofMillis(
+                field(timer, "intervalDuration") instanceof Long interval && interval > 0 && millis > interval
+                        ? (millis - 1) % interval + 1
+                        : millis);
+    }
+
+    /**
+     * Returns whether Open Liberty's timer, or the task of its persistent timer, has no interval. Through the API, such a
+     * timer reports a next tick in the past, just as a late interval timer does.
+     */
+    private static boolean isSingleActionOfLiberty(Timer timer) {
+        Object task = field(timer, "cachedTaskHandler");
+        Object interval = task == null ? field(timer, "ivInterval") : field(task, "interval");
+        return interval instanceof Long millis && millis <= 0;
+    }
+
+    /** Returns the value of a field of the server's object, or null if this server has no such field. */
+    private static @Nullable Object field(Object target, String name) {
+        for (Class<?> type = target.getClass(); type != null; type = type.getSuperclass()) {
+            try {
+                Field field = type.getDeclaredField(name);
+                return field.trySetAccessible() ? field.get(target) : null;
+            } catch (ReflectiveOperationException | SecurityException absent) {
+                // A superclass may declare the field.
+            }
+        }
+        return null;
     }
 
     /** Returns the timer's hash code, which the container keeps stable. A stub in a test may have none. */

@@ -3,6 +3,7 @@
 package io.idempotent.internal.job.timer;
 
 import java.lang.annotation.Annotation;
+import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.time.Clock;
 import java.time.Duration;
@@ -12,18 +13,20 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 import io.idempotent.internal.job.timer.Schedule.Source;
 import io.idempotent.internal.settings.ServerLookup;
 import io.idempotent.internal.settings.SettingsReader;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the {@link Schedule} of a Quarkus job from its trigger and its {@code @Scheduled} annotation. The public API of
  * Quarkus is called by reflection, because it is an optional dependency.
  *
- * <p>Products: Quarkus 3.33. Tests: {@code IntervalJobsIT}, {@code PeriodTest}.
+ * <p>Products: Quarkus 3.33. Tests: {@code IntervalJobsIT}, {@code JobOutagesIT}, {@code PeriodTest}.
  */
 final class QuarkusTriggers {
     static final String QUARKUS = "io.quarkus.scheduler.";
@@ -48,9 +51,10 @@ final class QuarkusTriggers {
         }
     }
 
-    static Schedule schedule(Method method, List<Object> arguments, ServerLookup server)
+    static Schedule schedule(
+            Method method, List<Object> arguments, BooleanSupplier isFromScheduler, ServerLookup server)
             throws ReflectiveOperationException {
-        Optional<Object> trigger = HAS_QUARKUS ? trigger(method, arguments, server) : Optional.empty();
+        Optional<Object> trigger = HAS_QUARKUS ? trigger(method, arguments, isFromScheduler, server) : Optional.empty();
         List<Declared> declared = declared(method);
         if (trigger.isEmpty()) {
             return schedule(declared, Optional.empty(), Optional.empty());
@@ -59,10 +63,10 @@ final class QuarkusTriggers {
             declared = declaredBy(trigger.get(), method.getDeclaringClass().getClassLoader());
         }
         Instant now = Clock.systemUTC().instant();
-        Optional<Duration> untilNext = get("Trigger", trigger.get(), "getNextFireTime") instanceof Instant next
+        Optional<Duration> untilNext = unlessDeleted(trigger.get(), "getNextFireTime") instanceof Instant next
                 ? Optional.of(Duration.between(now, next))
                 : Optional.empty();
-        String id = String.valueOf(get("Trigger", trigger.get(), "getId"));
+        String id = String.valueOf(unlessDeleted(trigger.get(), "getId"));
         // A trigger does not say which of several annotations has declared it, so its id becomes part of the text.
         String text = String.join(";", declared.stream().map(Declared::text).toList())
                 + (declared.size() > 1 ? ";" + id : "");
@@ -77,14 +81,15 @@ final class QuarkusTriggers {
                 source);
     }
 
-    private static Optional<Object> trigger(Method method, List<Object> arguments, ServerLookup server)
+    private static Optional<Object> trigger(
+            Method method, List<Object> arguments, BooleanSupplier isFromScheduler, ServerLookup server)
             throws ReflectiveOperationException {
         for (Object argument : arguments) {
             if (Class.forName(QUARKUS + "ScheduledExecution").isInstance(argument)) {
                 return Optional.of(get("ScheduledExecution", argument, "getTrigger"));
             }
         }
-        if (declared(method).size() == 1 && isCalledByScheduler()) {
+        if (declared(method).size() == 1 && isFromScheduler.getAsBoolean()) {
             Object scheduler = server.bean(Class.forName(QUARKUS + "Scheduler")).orElseThrow();
             String description = method.getDeclaringClass().getName() + "#" + method.getName();
             for (Object trigger : (List<?>) get("Scheduler", scheduler, "getScheduledJobs")) {
@@ -100,9 +105,21 @@ final class QuarkusTriggers {
      * Returns whether the Quarkus scheduler is on the call stack. If a test calls the job's method directly, the next
      * fire time is ignored, so that the test does not depend on the time of day.
      */
-    private static boolean isCalledByScheduler() {
+    static boolean isCalledByScheduler() {
         return StackWalker.getInstance()
                 .walk(frames -> frames.anyMatch(frame -> frame.getClassName().startsWith(QUARKUS)));
+    }
+
+    /** Returns a property of a trigger, or null after its last tick, when Quartz deletes it and its getters throw. */
+    private static @Nullable Object unlessDeleted(Object trigger, String getter) throws ReflectiveOperationException {
+        try {
+            return get("Trigger", trigger, getter);
+        } catch (InvocationTargetException thrown) {
+            if (thrown.getCause() instanceof NullPointerException) {
+                return null;
+            }
+            throw thrown;
+        }
     }
 
     private static Object get(String type, Object target, String getter) throws ReflectiveOperationException {

@@ -32,8 +32,13 @@ public record Schedule(
      * @param declaration the timer's schedule as text, which is equal on all nodes that have the same schedule. It is
      *     empty if the scheduler does not expose the schedule, as for an EJB interval timer
      * @param askedAt when the scheduler was asked for the next tick, by this node's clock
+     * @param isFragile whether the server deletes the timer if its calls fail
      */
-    public record Source(int id, String declaration, Instant askedAt) {}
+    public record Source(int id, String declaration, Instant askedAt, boolean isFragile) {
+        public Source(int id, String declaration, Instant askedAt) {
+            this(id, declaration, askedAt, false);
+        }
+    }
 
     /** Creates a schedule whose timer is not identified. */
     public Schedule(Optional<Duration> untilNext, Optional<Duration> interval, boolean isCalendar) {

@@ -24,8 +24,19 @@ import static io.idempotent.internal.job.timer.QuarkusTriggers.QUARKUS;
  */
 public final class Schedulers {
     private static final boolean HAS_EJBS = ServerLookup.hasClass("jakarta.ejb.Timer");
+    private static final String FROM_SCHEDULER = Schedulers.class.getName();
 
     private Schedulers() {}
+
+    /** Remembers whether the Quarkus scheduler has made a call, before that call continues on another call stack. */
+    public static void rememberCaller(InvocationContext invocation) {
+        invocation.getContextData().put(FROM_SCHEDULER, isFromScheduler(invocation));
+    }
+
+    private static boolean isFromScheduler(InvocationContext invocation) {
+        return Boolean.TRUE.equals(invocation.getContextData().get(FROM_SCHEDULER))
+                || QuarkusTriggers.isCalledByScheduler();
+    }
 
     /**
      * Returns the schedule of the job that is being invoked, or {@link Schedule#UNKNOWN} if it cannot be read. This
@@ -43,7 +54,10 @@ public final class Schedulers {
                             .flatMap(one -> EjbTimers.schedule(one).stream())
                             .findFirst()
                     : Optional.empty();
-            return ofEjb.isPresent() ? ofEjb.get() : QuarkusTriggers.schedule(invocation.getMethod(), given, server);
+            return ofEjb.isPresent()
+                    ? ofEjb.get()
+                    : QuarkusTriggers.schedule(
+                            invocation.getMethod(), given, () -> isFromScheduler(invocation), server);
         } catch (ReflectiveOperationException | RuntimeException untold) {
             System.getLogger("io.idempotent").log(System.Logger.Level.DEBUG, "A job's schedule is unknown", untold);
             return Schedule.UNKNOWN;

@@ -1,0 +1,131 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.internal.job;
+
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+import io.idempotent.StoreUnavailableException;
+import io.idempotent.internal.call.ManualTicker;
+import io.idempotent.internal.job.timer.Schedule;
+import io.idempotent.internal.memory.MemoryStore;
+import io.idempotent.internal.store.JobStore;
+import io.idempotent.spi.Acquisition;
+import io.idempotent.spi.IdempotencyStore;
+import io.idempotent.testing.LogBook;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+/**
+ * Two simulated nodes whose calls are very late, or find no store. Like Redis, the store shows no expired record. Times
+ * are seconds.
+ */
+class LateCallsTest {
+    private final ManualTicker ticker = new ManualTicker();
+    private final long origin = ticker.getAsLong();
+    private final MemoryStore memory = new MemoryStore(ticker);
+    private final List<Integer> runs = new ArrayList<>();
+    private int gap = 50;
+    private int reservationTime;
+    private int outages;
+    private boolean isFragile;
+
+    private final IdempotencyStore store = (IdempotencyStore) Proxy.newProxyInstance(
+            getClass().getClassLoader(),
+            new Class<?>[] {IdempotencyStore.class, JobStore.class},
+            (proxy, method, arguments) -> {
+                if (method.getName().equals("acquire")) {
+                    ticker.advance(Duration.ofSeconds(reservationTime));
+                    if (outages-- > 0) {
+                        return Acquisition.unavailable(new IllegalStateException("down"));
+                    }
+                }
+                return method.getName().equals("lastRun") ? Optional.empty() : method.invoke(memory, arguments);
+            });
+    private final JobNode one = JobNode.of("schedule", store, ticker);
+    private final JobNode two = JobNode.of("schedule", store, ticker);
+
+    /** At 198, even the record of the newest missed tick has expired. */
+    @ParameterizedTest
+    @ValueSource(ints = {160, 198})
+    void nodeThatMakesUpForMissedTicks_repeatsNone(int resumed) throws Exception {
+        for (int tick = 0; tick < 4; tick++) {
+            fire(one, tick, tick * gap);
+        }
+        for (int tick = 0; tick < 5; tick++) {
+            fire(two, tick, Math.max(resumed, tick * gap));
+        }
+
+        assertThat(runs).containsExactly(0, 1, 2, 3, 4);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {47, 70, 500})
+    void jobThatIsAlwaysLate_runsOncePerTickFromItsSecondLateCall(int delay) throws Exception {
+        for (int tick = 0; tick < 4; tick++) {
+            int at = tick == 0 ? 0 : tick * gap + delay;
+            fire(one, tick, at);
+            fire(two, tick, at + 2);
+        }
+
+        assertThat(runs).containsExactly(0, 2, 3);
+    }
+
+    @Test
+    void reservationThatTakesUntilTheNextTick_isSkipped_unlessThatRecurs() throws Exception {
+        fire(one, 0, 0);
+        reservationTime = 48;
+        for (int tick = 0; tick < 2; tick++) {
+            fire(two, tick, tick * gap);
+        }
+
+        assertThat(runs).containsExactly(0, 1);
+    }
+
+    @Test
+    void outage_failsTheCall_unlessThatEndangersTheTimer() throws Exception {
+        outages = 2;
+        assertThatThrownBy(() -> fire(one, 0, 0)).isInstanceOf(StoreUnavailableException.class);
+        isFragile = true;
+        try (LogBook log = LogBook.open()) {
+            fire(one, 1, gap);
+            assertThat(log.warnings()).anyMatch(warning -> warning.contains("IDEMPOTENT-771"));
+        }
+        fire(one, 2, 2 * gap);
+
+        assertThat(runs).containsExactly(2);
+    }
+
+    @Test
+    @Tag("slow")
+    void fragileTimerWithADistantNextTick_getsOneRetry() throws Exception {
+        gap = 3600;
+        outages = 1;
+        isFragile = true;
+        fire(one, 0, 0);
+
+        assertThat(runs).containsExactly(0);
+    }
+
+    private void fire(JobNode node, int tick, int at) throws Exception {
+        ticker.advanceNanos(origin + Duration.ofSeconds(at).toNanos() - ticker.getAsLong());
+        Schedule schedule = new Schedule(
+                Optional.of(Duration.ofSeconds((tick + 1L) * gap - at)),
+                Optional.of(Duration.ofSeconds(gap)),
+                true,
+                Optional.of(new Schedule.Source(0, "calendar", Instant.ofEpochSecond(at), isFragile)));
+        node.fire(schedule, () -> {
+            runs.add(tick);
+            return null;
+        });
+    }
+}
