@@ -292,12 +292,15 @@ public class ResourceTransactionTest {
     @Stateless
     @Dependent
     public static class PrivateConstructor {
+        private final Charging charging;
+
+        /** RESTEasy requires this constructor, and CDI uses the other one. */
+        public PrivateConstructor() {
+            this(new Charging());
+        }
+
         @Inject
-        Charging charging;
-
-        private PrivateConstructor() {}
-
-        public PrivateConstructor(Charging charging) {
+        private PrivateConstructor(Charging charging) {
             this.charging = charging;
         }
 
