@@ -127,6 +127,7 @@ public class EjbJobs {
     @Priority(Interceptor.Priority.PLATFORM_BEFORE)
     public static class Logging {
         private static final AtomicLong LAST_CALL = new AtomicLong(Long.MAX_VALUE);
+        private static volatile boolean hasPaused;
 
         @AroundTimeout
         Object log(InvocationContext timeout) throws Exception {
@@ -140,11 +141,14 @@ public class EjbJobs {
 
         /**
          * Stages a race in WildFly. If two missed ticks of a timer reach its thread pool, the second one moves the next
-         * timeout an interval too far. That error can last for many ticks.
+         * timeout an interval too far. That error can last for many ticks, and here it always does.
          */
         private static void overshootAfterPause(Timer timer) throws ReflectiveOperationException {
             long now = System.currentTimeMillis();
-            if (now - LAST_CALL.getAndSet(now) > 3 * TickLog.GAP && timer.getTimeRemaining() <= TickLog.GAP) {
+            if (now - LAST_CALL.getAndSet(now) > 3 * TickLog.GAP) {
+                hasPaused = true;
+            }
+            if (hasPaused && timer.getTimeRemaining() <= TickLog.GAP) {
                 Date tooLate = Date.from(timer.getNextTimeout().toInstant().plusMillis(TickLog.GAP));
                 timer.getClass().getMethod("setNextTimeout", Date.class).invoke(timer, tooLate);
             }
