@@ -63,8 +63,7 @@ public final class JoinedCalls {
             attempt.report(AttemptState::calledByResource);
         } else {
             // The transaction stays unknown if the resource cannot be intercepted, and a rollback must not pass
-            // unnoticed
-            // then. The last call of each operation is checked, because it may be the retry of an earlier one.
+            // unnoticed then. Only the last call of each operation is checked, because it may retry an earlier one.
             attempts.removeIf(earlier -> earlier.operationName().equals(attempt.operationName()));
         }
         attempts.add(attempt);

@@ -111,8 +111,7 @@ public class HttpBridge implements Bridge {
 
     @Override
     public Runnable watchTransaction(Method resourceMethod) {
-        // The runtime and the container may name different declarations of a generic method, so only names are
-        // compared.
+        // Only names are compared, because JAX-RS and CDI may see different declarations of a generic method.
         return watch(called -> called.getName().equals(resourceMethod.getName()));
     }
 

@@ -454,12 +454,16 @@ abstract class InnoDbDialect extends StandardDialect {
 
     /**
      * Returns whether a connection of MariaDB's driver is in an XA branch. On MySQL and in Oracle mode,
-     * {@link #isInXaBranch} cannot tell, so this method provokes an error there, which the driver logs.
+     * {@link #isInXaBranch} cannot tell, so this method provokes an error there, which the driver logs. It does the same
+     * if a proxy rejects the query of that method.
      */
-    private boolean hasXaBranch(Connection connection) throws SQLException {
-        if (this instanceof MariaDbDialect
-                && !query(connection, "SELECT @@sql_mode").contains("ORACLE")) {
-            return isInXaBranch(connection);
+    private boolean hasXaBranch(Connection connection) {
+        try {
+            if (this instanceof MariaDbDialect && !query(connection, "SELECT @@sql_mode").contains("ORACLE")) {
+                return isInXaBranch(connection);
+            }
+        } catch (SQLException rejected) {
+            // The plain statement below answers instead.
         }
         try (Statement statement = connection.createStatement()) {
             return statement.execute("XA END 'idempotent'");
