@@ -459,7 +459,8 @@ abstract class InnoDbDialect extends StandardDialect {
      */
     private boolean hasXaBranch(Connection connection) {
         try {
-            if (this instanceof MariaDbDialect && !query(connection, "SELECT @@sql_mode").contains("ORACLE")) {
+            if (this instanceof MariaDbDialect
+                    && !query(connection, "SELECT @@sql_mode").contains("ORACLE")) {
                 return isInXaBranch(connection);
             }
         } catch (SQLException rejected) {
