@@ -33,7 +33,15 @@ public final class FragileTimers {
      * retries once in the server's place, so that one broken connection does not cost a daily job its run.
      */
     static <T> Optional<T> protecting(Call call, Supplier<T> deciding) {
-        for (boolean retries = call.schedule().untilNext().orElseThrow().toMinutes() > 0; ; retries = false) {
+        // A job that runs every minute has a little less than a minute left.
+        for (boolean retries = call.schedule()
+                                .untilNext()
+                                .orElseThrow()
+                                .plus(RETRY_DELAY)
+                                .toMinutes()
+                        > 0;
+                ;
+                retries = false) {
             try {
                 return Optional.of(deciding.get());
             } catch (StoreUnavailableException outage) {

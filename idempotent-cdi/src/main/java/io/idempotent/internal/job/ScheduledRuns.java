@@ -160,6 +160,20 @@ final class ScheduledRuns implements JobRuns {
                 .map(LastRun::outcome);
     }
 
+    /**
+     * Returns whether {@link #finishedRun} can tell if the call's tick has run. A database still has the expired record
+     * of the last run, and no later run can have replaced it before the next tick.
+     */
+    boolean knowsLastTick(Call call) {
+        return call.schedule().isCalendar()
+                && !call.schedule().untilNext().orElseThrow().isNegative()
+                && JobStore.of(call.operation().store())
+                        .flatMap(store -> store.lastRun(call.digest()))
+                        .flatMap(run -> run.age().flatMap(known -> RunNote.in(run.outcome())))
+                        .flatMap(RunNote::tick)
+                        .isPresent();
+    }
+
     private static boolean covers(Tick recorded, Duration age, Tick mine) {
         if (recorded.declaration() != mine.declaration() || recorded.untilNext().isEmpty()) {
             return false;

@@ -63,7 +63,7 @@ public final class Ticks {
      * @param deciding asks the store whether the call runs
      */
     public <T> Optional<T> unlessMissed(Call call, Supplier<T> deciding) {
-        if (isTooLate(call, late::arrivesTooLate)) {
+        if (isTooLate(call, job -> late.arrivesTooLate(job) && !scheduled.knowsLastTick(job))) {
             return Optional.empty();
         }
         return FragileTimers.needsProtection(call)
@@ -85,7 +85,7 @@ public final class Ticks {
                     .warnings()
                     .everyMinute(
                             Message.TICK_TOO_LATE,
-                            "a call is skipped, because its timer's next tick is already due. That is expected after a pause or"
+                            "a call is skipped, because its timer's next tick is due or nearly due. That is expected after a pause or"
                                     + " an outage. If it recurs, give the job a schedule that is longer than its runs");
         }
         return isTooLate;
@@ -117,6 +117,18 @@ public final class Ticks {
             // If the release fails, the lease expires by itself.
             call.operation().store().release(acquired.hold());
             return new Acquisition.InProgress(call.definition().retryAfter());
+        }
+        if (current instanceof Acquisition.Acquired
+                && claims
+                && call.definition().followsSchedule()
+                && mayMiss(call)
+                && late.reservedTooLate(call)) {
+            call.operation()
+                    .warnings()
+                    .everyMinute(
+                            Message.TICK_MAY_REPEAT,
+                            "a run may repeat its tick, because claiming its key took until the next tick. Give the job its"
+                                    + " own transaction, and do not set durability = CLAIMED");
         }
         return current;
     }

@@ -51,6 +51,15 @@ interface JobNode {
     /** Calls the job as a timer does. The method runs unless the call is skipped. */
     void fire(Schedule schedule, Callable<Object> method) throws Exception;
 
+    static Call call(String period, IdempotencyStore store) {
+        return new Call(
+                TestOperations.of(
+                        "job", store, VOID, TransactionBoundary.CALLERS, Map.of("period", period, "lease", "1d")),
+                DIGEST,
+                Fingerprint.NONE,
+                ORIGIN);
+    }
+
     /** Starts a node with today's code. */
     static JobNode of(String period, IdempotencyStore store, ManualTicker ticker) {
         Drivers drivers = new Drivers(
@@ -60,12 +69,7 @@ interface JobNode {
                 Runnable::run,
                 ticker,
                 EventPublisher.NONE);
-        Call call = new Call(
-                TestOperations.of(
-                        "job", store, VOID, TransactionBoundary.CALLERS, Map.of("period", period, "lease", "1d")),
-                DIGEST,
-                Fingerprint.NONE,
-                ORIGIN);
+        Call call = call(period, store);
         return (schedule, method) -> drivers.sync()
                 .call(
                         call.on(schedule),

@@ -8,18 +8,22 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 import io.idempotent.StoreUnavailableException;
 import io.idempotent.internal.call.ManualTicker;
 import io.idempotent.internal.job.timer.Schedule;
 import io.idempotent.internal.memory.MemoryStore;
+import io.idempotent.internal.operation.Call;
 import io.idempotent.internal.store.JobStore;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.IdempotencyStore;
+import io.idempotent.spi.Owner;
 import io.idempotent.testing.LogBook;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -38,6 +42,7 @@ class LateCallsTest {
     private int reservationTime;
     private int outages;
     private boolean isFragile;
+    private boolean showsExpiredRecords;
 
     private final IdempotencyStore store = (IdempotencyStore) Proxy.newProxyInstance(
             getClass().getClassLoader(),
@@ -49,7 +54,9 @@ class LateCallsTest {
                         return Acquisition.unavailable(new IllegalStateException("down"));
                     }
                 }
-                return method.getName().equals("lastRun") ? Optional.empty() : method.invoke(memory, arguments);
+                return method.getName().equals("lastRun") && !showsExpiredRecords
+                        ? Optional.empty()
+                        : method.invoke(memory, arguments);
             });
     private final JobNode one = JobNode.of("schedule", store, ticker);
     private final JobNode two = JobNode.of("schedule", store, ticker);
@@ -80,6 +87,34 @@ class LateCallsTest {
         assertThat(runs).containsExactly(0, 2, 3);
     }
 
+    /** A job that loops over its tenants makes such calls for the last ones. */
+    @Test
+    void callJustBeforeTheNextTick_runsOnce_ifTheStoreShowsTheLastRun() throws Exception {
+        showsExpiredRecords = true;
+        int[] delays = {0, 47, 46, 0, 48};
+        for (int tick = 0; tick < delays.length; tick++) {
+            fire(one, tick, tick * gap + delays[tick]);
+            fire(two, tick, tick * gap + 49);
+        }
+
+        assertThat(runs).containsExactly(0, 1, 2, 3, 4);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, false", "48, true"})
+    void claimThatTakesUntilTheNextTick_isWarnedOf(int seconds, boolean warns) {
+        Ticks ticks = new Ticks(ticker);
+        Call call = JobNode.call("schedule", store).on(schedule(0, 0));
+        Supplier<Acquisition> claim = () -> store.acquire(call.reservation(Owner.fresh()));
+        reservationTime = seconds;
+
+        try (LogBook log = LogBook.open()) {
+            assertThat(ticks.unlessMissed(call, () -> ticks.recheck(call, claim.get(), claim, true)))
+                    .containsInstanceOf(Acquisition.Acquired.class);
+            assertThat(log.warnings().toString().contains("IDEMPOTENT-772")).isEqualTo(warns);
+        }
+    }
+
     @Test
     void reservationThatTakesUntilTheNextTick_isSkipped_unlessThatRecurs() throws Exception {
         fire(one, 0, 0);
@@ -108,22 +143,25 @@ class LateCallsTest {
     @Test
     @Tag("slow")
     void fragileTimerWithADistantNextTick_getsOneRetry() throws Exception {
-        gap = 3600;
+        gap = 60;
         outages = 1;
         isFragile = true;
-        fire(one, 0, 0);
+        fire(one, 0, 1);
 
         assertThat(runs).containsExactly(0);
     }
 
-    private void fire(JobNode node, int tick, int at) throws Exception {
-        ticker.advanceNanos(origin + Duration.ofSeconds(at).toNanos() - ticker.getAsLong());
-        Schedule schedule = new Schedule(
+    private Schedule schedule(int tick, int at) {
+        return new Schedule(
                 Optional.of(Duration.ofSeconds((tick + 1L) * gap - at)),
                 Optional.of(Duration.ofSeconds(gap)),
                 true,
                 Optional.of(new Schedule.Source(0, "calendar", Instant.ofEpochSecond(at), isFragile)));
-        node.fire(schedule, () -> {
+    }
+
+    private void fire(JobNode node, int tick, int at) throws Exception {
+        ticker.advanceNanos(origin + Duration.ofSeconds(at).toNanos() - ticker.getAsLong());
+        node.fire(schedule(tick, at), () -> {
             runs.add(tick);
             return null;
         });
