@@ -79,6 +79,7 @@ final class ContentFields {
         return Properties.of(owner).names().contains(field.getName())
                 && !PayloadClasses.isInternal(field)
                 && !field.getName().equals("size")
+                && !Weaving.isOfProvider(field)
                 && !DataFormats.isAvroSchema(field.getType());
     }
 

@@ -37,6 +37,11 @@ public final class Weaving {
         return TYPES.stream().anyMatch(method.getReturnType().getName()::startsWith);
     }
 
+    /** Returns whether a persistence provider declares the field, for example in the class of a lazy collection. */
+    public static boolean isOfProvider(Member field) {
+        return field.getDeclaringClass().getName().matches("org\\.(hibernate|eclipse\\.persistence)\\..*");
+    }
+
     /** Returns whether the class is a Hibernate proxy for a lazily loaded entity. The proxy's own fields stay empty. */
     public static boolean isLazyProxy(Class<?> type) {
         return DeclaredTypes.hierarchy(type).stream()

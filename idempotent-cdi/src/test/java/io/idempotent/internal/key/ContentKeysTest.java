@@ -28,6 +28,8 @@ import io.idempotent.Refusal;
 import org.apache.avro.Schema;
 import org.apache.avro.generic.GenericData;
 import org.apache.avro.util.Utf8;
+import org.eclipse.persistence.indirection.IndirectList;
+import org.hibernate.collection.spi.PersistentBag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -205,6 +207,9 @@ class ContentKeysTest {
         assertThat(key(new LinkedHashSet<>(List.of(1, 2)))).isEqualTo(key(new LinkedHashSet<>(List.of(2L, 1L))));
         assertThat(key(new GenericData.Array<>(
                         Schema.createArray(Schema.create(Schema.Type.STRING)), List.of(new Utf8("a")))))
+                .isEqualTo(key(List.of("a")));
+        assertThat(key(new PersistentBag<>(null, new ArrayList<>(List.of("a")))))
+                .isEqualTo(key(new IndirectList<>(List.of("a"))))
                 .isEqualTo(key(List.of("a")));
         try (var json = Json.createReader(new StringReader("{\"b\": [1.5], \"a\": \"\"}"))) {
             assertThat(key(json.read()))
