@@ -17,6 +17,7 @@ import jakarta.ws.rs.core.SecurityContext;
 public class TestLogin implements ContainerRequestFilter {
     public static final String HEADER = "X-Test-User";
     public static final String NAMELESS = "nameless";
+    public static final String UNREADABLE = "unreadable";
 
     @Override
     public void filter(ContainerRequestContext request) {
@@ -30,7 +31,11 @@ public class TestLogin implements ContainerRequestFilter {
     private record LoggedIn(String name, List<String> roles) implements SecurityContext {
         @Override
         public Principal getUserPrincipal() {
-            return () -> name.equals(NAMELESS) ? null : name;
+            return () -> switch (name) {
+                case NAMELESS -> null;
+                case UNREADABLE -> throw new IllegalStateException("The token lacks the claim with the name");
+                default -> name;
+            };
         }
 
         @Override

@@ -10,6 +10,7 @@ import java.util.UUID;
 
 import io.idempotent.it.hidden.Wire;
 import io.idempotent.it.ordinary.OrdinaryFilters;
+import io.idempotent.jaxrs.TestLogin;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -59,7 +60,7 @@ class GuessedKeysTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"ann, ''", "'', ann"})
+    @CsvSource({"ann, ''", "'', ann", TestLogin.UNREADABLE + ", ''"})
     void userAndAnonymousCaller_areNeverOneCaller(String user, String other) {
         String key = UUID.randomUUID().toString();
         send("view", key, node.login(user));

@@ -73,16 +73,16 @@ record Recipient(String principal, String client, String exact) {
      * who must not be taken for an anonymous caller.
      */
     private static Optional<String> name(ContainerRequestContext request, String operation, Bridge bridge) {
+        Optional<Principal> user = Optional.empty();
         try {
-            Optional<Principal> user =
-                    Optional.ofNullable(request.getSecurityContext().getUserPrincipal());
+            user = Optional.ofNullable(request.getSecurityContext().getUserPrincipal());
             String name = nameOrEmpty(user, operation, bridge);
             boolean isNameless = name.isEmpty() && user.isPresent() && bridge.isNameless(operation, user.get());
             return isNameless ? Optional.empty() : Optional.of(name);
         } catch (RuntimeException anonymous) {
             // The application's PrincipalResolver may throw for a request without authentication, such as a webhook.
-            // Treat that caller as anonymous.
-            return Optional.of("");
+            // Treat that caller as anonymous. But an authenticated user must not share a response with all guests.
+            return user.isPresent() && bridge.recognizesRetries() ? Optional.empty() : Optional.of("");
         }
     }
 
