@@ -45,7 +45,7 @@ public final class JoinedCalls {
         JoinedCalls joined = new JoinedCalls(rejectsUndoneSuccess, true);
         attempts.stream()
                 .filter(attempt -> transaction.filter(attempt.state()::isIn).isPresent())
-                .forEach(joined.attempts::add);
+                .forEach(joined::add);
         joined.commits.addAll(commits);
         return joined;
     }
