@@ -6,13 +6,13 @@ import java.io.StringReader;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 import jakarta.json.Json;
 
 import io.idempotent.it.Patience;
+import io.idempotent.it.matrix.module.Listener;
 import io.idempotent.it.matrix.module.OrderDesk;
 import io.idempotent.it.matrix.module.Payments;
 import io.idempotent.it.matrix.module.Refunds;
@@ -236,22 +236,14 @@ class WildFlyIT extends RedeploySuite {
     @Order(9)
     @DisplayName("EJB jar without the library refused")
     void ejbJarWithoutTheLibrary() throws Exception {
-        Map<String, byte[]> beans = Ee11Compiler.compile(List.of("-proc:none"), """
-                @jakarta.ejb.MessageDriven(activationConfig = @jakarta.ejb.ActivationConfigProperty(
-                        propertyName = "destinationLookup", propertyValue = "java:/jms/queue/DLQ"))
-                public class Listener implements jakarta.jms.MessageListener {
-                    @io.idempotent.Idempotent(key = "#{message.JMSCorrelationID}")
-                    public void onMessage(jakarta.jms.Message message) {}
-                }
-                """);
-        beans.putAll(Ear.classes("", Payments.class));
+        Map<String, byte[]> beans = Ear.classes("", Listener.class, Payments.class);
 
         server().assertRejects(
                         Ear.writeWithoutLib("blind", beans, OrderDesk.class, OrderDesk.Module.class),
                         "IDEMPOTENT-209 " + Payments.class.getName());
         assertThat(server().log())
                 .as("among the errors, which begin a line")
-                .contains("\nIDEMPOTENT-209 shop.Listener");
+                .contains("\nIDEMPOTENT-209 " + Listener.class.getName());
     }
 
     @Test
