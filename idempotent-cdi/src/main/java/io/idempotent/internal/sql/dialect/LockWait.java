@@ -111,7 +111,7 @@ sealed interface LockWait {
         private synchronized void cancel() {
             try {
                 if (isRunning) {
-                    statement.cancel();
+                    StatementTimer.cancel(statement);
                 }
             } catch (SQLException failure) {
                 warnings.accept(new Problem(

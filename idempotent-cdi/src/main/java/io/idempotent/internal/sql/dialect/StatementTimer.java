@@ -88,6 +88,16 @@ final class StatementTimer {
         }
     }
 
+    /** Cancels a statement that another thread is executing. */
+    static void cancel(Statement statement) throws SQLException {
+        try {
+            statement.cancel();
+        } catch (SQLException rejectedByPool) {
+            // Agroal 3.2 rejects the call of a thread that is not in the connection's transaction.
+            statement.unwrap(Statement.class).cancel();
+        }
+    }
+
     private final class Execution implements Undo {
         private final Statement statement;
         private final long deadline;
@@ -122,7 +132,7 @@ final class StatementTimer {
             try {
                 if (running.contains(this)) {
                     isCancelled = true;
-                    statement.cancel();
+                    cancel(statement);
                 }
             } catch (SQLException | RuntimeException failure) {
                 RedactedSqlError.log(System.Logger.Level.DEBUG, "A statement could not be cancelled", failure);
