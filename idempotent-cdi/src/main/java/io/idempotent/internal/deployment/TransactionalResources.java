@@ -83,37 +83,37 @@ public class TransactionalResources implements Extension {
         public void bind(ClassConfig config) {
             BeanClassCheck.load(config.info().name()).ifPresent(type -> bindBesideTransactional(config, type));
         }
-    }
 
-    /**
-     * On Quarkus, all subclasses share the annotations of an inherited method. So the binding goes beside
-     * {@code @Transactional}, where it reaches only classes that are intercepted anyway.
-     */
-    private static void bindBesideTransactional(ClassConfig config, Class<?> type) {
-        List<Method> methods = methodsOf(type);
-        if (methods.isEmpty()) {
-            return;
+        /**
+         * On Quarkus, all subclasses share the annotations of an inherited method. So the binding goes beside
+         * {@code @Transactional}, where it reaches only classes that are intercepted anyway.
+         */
+        private static void bindBesideTransactional(ClassConfig config, Class<?> type) {
+            List<Method> methods = methodsOf(type);
+            if (methods.isEmpty()) {
+                return;
+            }
+            if (BeanMethod.annotations(type).contains(BeanMethod.TRANSACTIONAL)) {
+                config.addAnnotation(TransactionalResource.class);
+            } else {
+                config.methods().stream()
+                        .filter(candidate -> methods.stream()
+                                .anyMatch(method -> matches(candidate.info(), method)
+                                        && BeanMethod.annotations(method).contains(BeanMethod.TRANSACTIONAL)))
+                        .filter(candidate -> !candidate.info().hasAnnotation(TransactionalResource.class))
+                        .forEach(candidate -> candidate.addAnnotation(TransactionalResource.class));
+            }
         }
-        if (BeanMethod.annotations(type).contains(BeanMethod.TRANSACTIONAL)) {
-            config.addAnnotation(TransactionalResource.class);
-        } else {
-            config.methods().stream()
-                    .filter(candidate -> methods.stream()
-                            .anyMatch(method -> matches(candidate.info(), method)
-                                    && BeanMethod.annotations(method).contains(BeanMethod.TRANSACTIONAL)))
-                    .filter(candidate -> !candidate.info().hasAnnotation(TransactionalResource.class))
-                    .forEach(candidate -> candidate.addAnnotation(TransactionalResource.class));
-        }
-    }
 
-    /** An overload with the same modifiers matches, too. That is harmless, because it can be intercepted as well. */
-    private static boolean matches(MethodInfo candidate, Method method) {
-        return candidate.name().equals(method.getName())
-                && candidate.modifiers() == method.getModifiers()
-                && candidate
-                        .declaringClass()
-                        .name()
-                        .equals(method.getDeclaringClass().getName());
+        /** An overload with the same modifiers matches, too. That is harmless, because it can be intercepted as well. */
+        private static boolean matches(MethodInfo candidate, Method method) {
+            return candidate.name().equals(method.getName())
+                    && candidate.modifiers() == method.getModifiers()
+                    && candidate
+                            .declaringClass()
+                            .name()
+                            .equals(method.getDeclaringClass().getName());
+        }
     }
 
     /** Returns the transactional resource methods of a concrete class, if its module uses this copy of the library. */
