@@ -30,6 +30,16 @@ final class GlassFishServer extends DroppingServer {
               <jms-host name="default_JMS_host" host="%s" port="${JMS_PROVIDER_PORT}"/>
             </jms-service>""".formatted(Loopback.HOST);
 
+    /** Without validation, GlassFish hands a broken connection out again and again. */
+    private static final String OWN_POOL = """
+            <jdbc-resource pool-name="%1$s" jndi-name="%2$s"/>
+            <jdbc-connection-pool name="%1$s" datasource-classname="%3$s" res-type="javax.sql.%4$sDataSource" steady-pool-size="0"
+                is-connection-validation-required="true" connection-validation-method="auto-commit">
+              <property name="url" value="%5$s"/>
+              <property name="user" value="%6$s"/>
+              <property name="password" value="test"/>
+            </jdbc-connection-pool>""";
+
     GlassFishServer(String name, Optional<Jdk> jdk) {
         super(name, Installed.version("glassfish"), jdk);
     }
@@ -63,7 +73,7 @@ final class GlassFishServer extends DroppingServer {
                 domain().resolve("config/derby.properties"),
                 "derby.locks.waitTimeout=5\nderby.locks.deadlockTimeout=1\nderby.language.sequence.preallocator=100000\n");
         Path configuration = domain().resolve("config/domain.xml");
-        Files.writeString(configuration, onLoopback(Files.readString(configuration)));
+        Files.writeString(configuration, withOwnPools(onLoopback(Files.readString(configuration))));
         dropAll(deployments);
         ProcessBuilder program = new ProcessBuilder(
                 home.resolve("bin/asadmin").toString(),
@@ -83,6 +93,22 @@ final class GlassFishServer extends DroppingServer {
 
     private Path domain() {
         return directory().resolve("domains/domain1");
+    }
+
+    private String withOwnPools(String configuration) {
+        String changed = configuration;
+        for (Pool pool : ownPools()) {
+            String definition = OWN_POOL.formatted(
+                    pool.name(),
+                    jndiName(pool),
+                    pool.dataSource().getName(),
+                    pool.isXa() ? "XA" : "",
+                    pool.urlInXml(),
+                    pool.user());
+            changed = changed.replace("</resources>", definition + "</resources>")
+                    .replace("</server>", "<resource-ref ref=\"" + jndiName(pool) + "\"/></server>");
+        }
+        return changed;
     }
 
     private String onLoopback(String configuration) {

@@ -62,9 +62,10 @@ class ServerGuaranteeIT {
         sample(onPayara(new PayaraMicroServer("Payara Micro 7 guarantee", "payara-micro-7", Jdk.from(21))));
     }
 
+    /** A pool without XA must validate its connections to survive a broken one, which only the server's pools can. */
     @Test
     void glassFish() throws Exception {
-        sample(onPayara(new GlassFishServer("GlassFish guarantee", Jdk.from(17))));
+        sample(onPayara(new GlassFishServer("GlassFish guarantee", Jdk.from(17))), Pool.of(POSTGRESQL, false, true));
     }
 
     @Test
@@ -121,7 +122,11 @@ class ServerGuaranteeIT {
     }
 
     private static void sample(GuaranteeRun run) throws Exception {
-        run.addRoutes(Pool.of(POSTGRESQL, false, false), false, SAMPLE, Mappers.GENERAL);
+        sample(run, Pool.of(POSTGRESQL, false, false));
+    }
+
+    private static void sample(GuaranteeRun run, Pool withoutXa) throws Exception {
+        run.addRoutes(withoutXa, false, SAMPLE, Mappers.GENERAL);
         run.addRoutes(Pool.of(MARIADB, true, false), false, SAMPLE, Mappers.NONE);
         run.assertNoBreach(Map.of());
     }
