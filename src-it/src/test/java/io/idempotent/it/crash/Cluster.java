@@ -144,6 +144,11 @@ final class Cluster implements AutoCloseable {
         redis = redis.again(directory);
     }
 
+    /** A node bypasses Redis until it notices that Redis is back, and meanwhile reaches no point in Redis's scripts. */
+    void awaitRedisInUse() {
+        nodes.forEach(Node::awaitRedisInUse);
+    }
+
     @Override
     public void close() {
         starting.shutdownNow();

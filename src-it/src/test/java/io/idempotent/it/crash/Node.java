@@ -5,6 +5,9 @@ package io.idempotent.it.crash;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -111,6 +114,21 @@ final class Node implements AutoCloseable {
         if (!Patience.of(DRAIN_LIMIT).until(() -> underWay.get() == requests)) {
             throw new IllegalStateException(
                     underWay.get() + " requests are under way at node " + name + " instead of " + requests);
+        }
+    }
+
+    void awaitRedisInUse() {
+        HttpClient client =
+                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+        HttpRequest health = HttpRequest.newBuilder(address().resolve("/health/ready"))
+                .timeout(DRAIN_LIMIT)
+                .build();
+        if (!Patience.of(DRAIN_LIMIT)
+                .until(() -> client.sendAsync(health, HttpResponse.BodyHandlers.ofString())
+                        .join()
+                        .body()
+                        .contains("\"redis\":\"up\""))) {
+            throw new IllegalStateException("Node " + name + " does not use Redis");
         }
     }
 

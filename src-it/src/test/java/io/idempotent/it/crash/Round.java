@@ -151,6 +151,7 @@ final class Round {
             cluster.startRedisAgain();
             trap.open();
         }
+        cluster.awaitRedisInUse();
     }
 
     /**
