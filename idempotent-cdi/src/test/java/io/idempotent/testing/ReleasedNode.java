@@ -5,11 +5,14 @@ package io.idempotent.testing;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.util.Collections;
+import java.util.Enumeration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 
 import io.agroal.api.AgroalDataSource;
+import io.idempotent.Idempotent;
 import io.smallrye.config.PropertiesConfigSource;
 import io.smallrye.config.SmallRyeConfig;
 import io.smallrye.config.SmallRyeConfigBuilder;
@@ -104,6 +107,15 @@ public final class ReleasedNode implements AutoCloseable {
         @Override
         public URL getResource(String name) {
             return name.startsWith("io/idempotent/") ? null : super.getResource(name);
+        }
+
+        /** The present version's service files name extensions that the release does not have. */
+        @Override
+        public Enumeration<URL> getResources(String name) throws IOException {
+            List<URL> found = Collections.list(super.getResources(name));
+            found.removeIf(url ->
+                    url.toString().startsWith(Jars.urlOf(Idempotent.class).toString()));
+            return Collections.enumeration(found);
         }
     }
 }

@@ -6,6 +6,7 @@ import java.math.BigDecimal;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.OffsetDateTime;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -70,7 +71,7 @@ public enum ResponseKind {
             case ORDERED_SET -> Response.ok(new Tagged(new LinkedHashSet<>(List.of("z", id, "a"))));
             case ARRAY -> Response.ok(new Order[] {order});
             case MAP_OF_STRINGS -> Response.ok(Map.of("id", id, "state", "paid"));
-            case MAP_OF_OBJECTS -> Response.ok(Map.of("order", order, "count", 1));
+            case MAP_OF_OBJECTS -> Response.ok(new HashMap<>(Map.of("order", order, "count", 1)));
             case CLIENT_ERROR -> Response.status(422).entity(new Api<>(7, new View(order)));
         };
         return response.build();

@@ -111,7 +111,7 @@ class DerbyTest extends OnDatabase {
             // Startup also prepares statements that it only parses.
             if (method.equals("prepareStatement")
                     && ((String) arguments[0]).startsWith("INSERT")
-                    && isIn(".Session")
+                    && isIn(".JdbcSession")
                     && inserts.incrementAndGet() == number) {
                 throw new SQLTransactionRollbackException("staged", state);
             }

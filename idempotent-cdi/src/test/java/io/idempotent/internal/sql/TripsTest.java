@@ -192,8 +192,8 @@ class TripsTest extends Samples {
                     .as("the claim")
                     .isEqualTo(overhead + (isMySql ? 2 : 1));
             assertThat(proxy.fewest(() -> book.runBatch(keys(50), book::key, item -> {})) - (plain - 1))
-                    .as("one chunk")
-                    .isEqualTo(overhead + (isMySql ? 5 : 2));
+                    .as("one chunk, and with MariaDB's driver the read that confirms the batch's own commit")
+                    .isEqualTo(overhead + (isMySql ? 5 : 2 + 1));
         }
     }
 
