@@ -6,7 +6,7 @@
 
   <groupId>io.idempotent</groupId>
   <artifactId>idempotent-parent</artifactId>
-  <version>1.2.0</version>
+  <version>1.3.0</version>
   <packaging>pom</packaging>
 
   <name>Idempotent for Jakarta EE</name>
@@ -39,7 +39,7 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.reporting.outputEncoding>UTF-8</project.reporting.outputEncoding>
     <maven.build.timestamp.format>yyyy-MM-dd'T'HH:mm:ss'Z'</maven.build.timestamp.format>
-    <project.build.outputTimestamp>2026-12-29T00:00:00Z</project.build.outputTimestamp>
+    <project.build.outputTimestamp>2026-12-30T00:00:00Z</project.build.outputTimestamp>
     <!-- The folder that holds .mvn: the same whether Maven starts here or in a module. -->
     <build.files>${maven.multiModuleProjectDirectory}/.build</build.files>
 

@@ -17,7 +17,7 @@
     <dependency>
       <groupId>io.idempotent</groupId>
       <artifactId>idempotent-jaxrs-filter</artifactId>
-      <version>1.2.0</version>
+      <version>1.3.0</version>
     </dependency>
     <dependency>
       <groupId>org.redisson</groupId>
@@ -46,7 +46,7 @@
     <dependency>
       <groupId>io.idempotent</groupId>
       <artifactId>idempotent-junit</artifactId>
-      <version>1.2.0</version>
+      <version>1.3.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -7,7 +7,7 @@
   <!-- No parent: what the parent says of versions would go before what Quarkus says. -->
   <groupId>io.idempotent</groupId>
   <artifactId>scenarios-quarkus-jackson</artifactId>
-  <version>1.2.0</version>
+  <version>1.3.0</version>
   <name>Idempotent for Jakarta EE: scenarios on Quarkus with Jackson</name>
   <description>The two jars and the scenarios, built into a Quarkus application. Never published.</description>
 

@@ -7,7 +7,7 @@
   <!-- No parent: what the parent says of versions would go before what Quarkus says. -->
   <groupId>io.idempotent</groupId>
   <artifactId>scenarios-quarkus-jobs</artifactId>
-  <version>1.2.0</version>
+  <version>1.3.0</version>
   <name>Idempotent for Jakarta EE: jobs on Quarkus</name>
   <description>The jobs of JobOutagesIT, built into a Quarkus application. Never published.</description>
 
