@@ -33,11 +33,11 @@ final class CorsPart implements Part {
     /** The settings of one deployment, and how often a request must update its record under them. */
     private enum Variant {
         BASELINE("defaults 1.1", 1, "idempotent.defaults=1.1"),
-        UNDECLARED("defaults 1.2", 2, "idempotent.defaults=1.2"),
+        UNDECLARED("defaults 1.3", 2, "idempotent.defaults=1.3"),
         DECLARED(
-                "defaults 1.2, filter declared repeatable",
+                "defaults 1.3, filter declared repeatable",
                 1,
-                "idempotent.defaults=1.2\nidempotent.http.repeatable-providers="
+                "idempotent.defaults=1.3\nidempotent.http.repeatable-providers="
                         + CorsApplication.CorsFilter.class.getCanonicalName());
 
         private final String label;

@@ -20,9 +20,11 @@ import org.jboss.weld.environment.se.Weld;
 
 /** An application in Weld without Redis. The library and its hand-written rivals share its pool and transaction manager. */
 final class DurableApplication implements AutoCloseable {
+    static final String LEVEL = "1.3";
+
     /** {@link ScalePart} runs the purge itself, to know when it begins and ends. */
     private static final Map<String, String> SETTINGS = Map.of(
-            "idempotent.datasource", "default", "idempotent.defaults", "1.2", "idempotent.sql.purge-interval", "PT24H");
+            "idempotent.datasource", "default", "idempotent.defaults", LEVEL, "idempotent.sql.purge-interval", "PT24H");
 
     private final AgroalDataSource pool;
     private final SeContainer container;
@@ -33,12 +35,11 @@ final class DurableApplication implements AutoCloseable {
 
     DurableApplication(DatabaseUnderTest server, int port, String database, Map<String, String> options)
             throws IOException, SQLException {
-        this(server, server.pool(port, database), options, Workload.ONE_INSERT);
+        this(server.inboxSql(), server.pool(port, database), options, Workload.ONE_INSERT);
     }
 
     /** Closing the application also closes the pool. */
-    DurableApplication(
-            DatabaseUnderTest server, AgroalDataSource pool, Map<String, String> options, Workload workload) {
+    DurableApplication(Inbox.Sql sql, AgroalDataSource pool, Map<String, String> options, Workload workload) {
         this.pool = pool;
         Map<String, String> settings = new HashMap<>(SETTINGS);
         settings.putAll(options);
@@ -52,7 +53,7 @@ final class DurableApplication implements AutoCloseable {
                             IdempotentLedger.class,
                             CompleteInbox.class,
                             ComparingLedger.class)
-                    .addExtension(new DatabaseBeans(pool, server.inboxSql(), workload))
+                    .addExtension(new DatabaseBeans(pool, sql, workload))
                     .addExtension(new WithoutScenarios())
                     .initialize();
         } finally {

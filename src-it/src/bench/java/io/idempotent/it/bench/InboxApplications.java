@@ -56,7 +56,7 @@ final class InboxApplications implements AutoCloseable {
                 ? innoDb.xaPool(port, database)
                 : server.pool(port, database);
         return new DurableApplication(
-                server,
+                server.inboxSql(),
                 pool,
                 kind == Kind.OTHER_SETTINGS ? OTHER_SETTINGS : Map.of(),
                 kind == Kind.ORDERS ? Workload.ORDER : Workload.ONE_INSERT);

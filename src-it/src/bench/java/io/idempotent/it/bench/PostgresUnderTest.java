@@ -13,6 +13,16 @@ import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 
 /** PostgreSQL with the durability and the memory of a small production server. */
 final class PostgresUnderTest extends DatabaseUnderTest {
+    static final Inbox.Sql INBOX_SQL = new Inbox.Sql(
+            List.of(
+                    "CREATE TABLE ledger (id BIGINT GENERATED ALWAYS AS IDENTITY PRIMARY KEY)",
+                    "CREATE TABLE inbox (id TEXT PRIMARY KEY, received TIMESTAMPTZ DEFAULT now(), result BYTEA)",
+                    "CREATE TABLE complete_inbox (id TEXT PRIMARY KEY, hash BYTEA NOT NULL,"
+                            + " received TIMESTAMPTZ NOT NULL DEFAULT now(), result BYTEA) WITH (fillfactor = 90)",
+                    "CREATE INDEX ON complete_inbox (received)"),
+            "INSERT INTO ledger DEFAULT VALUES",
+            "INSERT INTO %s ON CONFLICT DO NOTHING");
+
     private final EmbeddedPostgres server;
     private final ProcessHandle process;
 
@@ -54,15 +64,7 @@ final class PostgresUnderTest extends DatabaseUnderTest {
 
     @Override
     Inbox.Sql inboxSql() {
-        return new Inbox.Sql(
-                List.of(
-                        "CREATE TABLE ledger (id BIGINT GENERATED ALWAYS AS IDENTITY PRIMARY KEY)",
-                        "CREATE TABLE inbox (id TEXT PRIMARY KEY, received TIMESTAMPTZ DEFAULT now(), result BYTEA)",
-                        "CREATE TABLE complete_inbox (id TEXT PRIMARY KEY, hash BYTEA NOT NULL,"
-                                + " received TIMESTAMPTZ NOT NULL DEFAULT now(), result BYTEA) WITH (fillfactor = 90)",
-                        "CREATE INDEX ON complete_inbox (received)"),
-                "INSERT INTO ledger DEFAULT VALUES",
-                "INSERT INTO %s ON CONFLICT DO NOTHING");
+        return INBOX_SQL;
     }
 
     @Override
