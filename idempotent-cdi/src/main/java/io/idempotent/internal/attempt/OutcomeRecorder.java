@@ -261,7 +261,8 @@ public final class OutcomeRecorder {
                 Completion written = attempt.completion().orElseThrow();
                 // If the commit reported a failure but succeeded, the HTTP response shows the container's error. Do not
                 // store that response for duplicates.
-                Completion latest = attempt.state().commitSeemedToFail() ? written : withResponse(attempt, written);
+                Completion latest =
+                        attempt.state().transaction().seemsLost() ? written : withResponse(attempt, written);
                 yield warnUnlessStored(attempt, attempt.steps().confirm(attempt, written, latest));
             }
             case CONFIRM_CLAIM -> {

@@ -188,14 +188,6 @@ public record AttemptState(
                 : this;
     }
 
-    /**
-     * Returns whether the container has reported a failed commit, to the completion callback or by an exception after
-     * the method's result was written. Open Liberty can throw although it has told the callback of a commit.
-     */
-    public boolean commitSeemedToFail() {
-        return transaction.seemsLost() || (result instanceof ResultState.Accepted && call instanceof CallState.Threw);
-    }
-
     /** Records that the database does not confirm the commit that the transaction manager has reported. */
     public AttemptState commitUnconfirmed() {
         return with(new TransactionState.Ended(End.UNKNOWN, transaction.scope()));

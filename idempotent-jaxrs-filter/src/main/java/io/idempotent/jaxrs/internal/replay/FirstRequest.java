@@ -3,6 +3,7 @@
 package io.idempotent.jaxrs.internal.replay;
 
 import java.util.Optional;
+import java.util.Set;
 
 import jakarta.ws.rs.container.ContainerResponseContext;
 import jakarta.ws.rs.core.GenericEntity;
@@ -32,6 +33,7 @@ final class FirstRequest {
     private final ReplayPolicy policy;
     private final Runnable onEnd;
     private volatile @Nullable Ending ending;
+    private volatile boolean hasSucceeded;
     private volatile Optional<StoredResponse> draft = Optional.empty();
 
     /**
@@ -79,6 +81,7 @@ final class FirstRequest {
                 ? facts.renderer().digest(outcome).orElse("")
                 : "";
         ending = new Ending(traits, outcome instanceof Throwable, outcome == null ? BoundResponse.NULL_RESULT : digest);
+        hasSucceeded = outcome == null || facts.renderer().kind(outcome, Set.of()) == PendingAnswer.Kind.SUCCESS;
         return policy.storage(traits);
     }
 
@@ -197,6 +200,12 @@ final class FirstRequest {
             draft = facts.renderer().rendered(unfiltered);
             entityType = typeTag(known, unfiltered);
         }
+        // A container can throw after a commit that has taken effect, as Open Liberty does if the reply to an XA commit
+        // is lost.
+        // That error is not the method's response, so it must not replace the committed result.
+        boolean isContainersError = hasSucceeded
+                && response.getStatus() >= 500
+                && !facts.pipeline().resource().isAsynchronous();
         boolean isAwaited = amendment == Amendment.ALWAYS;
         ResponseCopier copier = new ResponseCopier(
                 new ResponseCopier.Expected(
@@ -212,7 +221,8 @@ final class FirstRequest {
                                 facts.path().isBodySeenByFilter(),
                                 () -> facts.recipient().isGuest())),
                 facts.direct(),
-                (status, sent) -> pending.answered(kind(status), content(known, amendment, sent)),
+                (status, sent) -> pending.answered(
+                        kind(status), content(known, amendment, isContainersError ? new Sent.Failed() : sent)),
                 onEnd);
         if (awaitsExactResponse() && facts.pipeline().resource().isAsynchronous()) {
             // If a filter throws, no further hook may run, and the request scope has ended long before.
