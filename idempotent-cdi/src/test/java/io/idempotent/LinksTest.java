@@ -16,6 +16,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -24,6 +26,7 @@ class LinksTest {
     private static final Path ROOT = Path.of(System.getProperty("basedir", "."), "..");
     private static final Pattern LINK = Pattern.compile("\\]\\((?!https?:)([^)#\\s]*)(?:#([^)\\s]+))?\\)");
     private static final Pattern TEST = Pattern.compile("`([A-Z]\\w*[a-z\\d](?:Test|IT|Contract))\\b");
+    private static final Pattern PLACE = Pattern.compile("docs/[\\w/-]+\\.md(?:#[\\w-]+)?");
     private static final Pattern CODE = Pattern.compile("^```.*?^```$", Pattern.MULTILINE | Pattern.DOTALL);
 
     @Test
@@ -42,6 +45,84 @@ class LinksTest {
         }
         assertThat(links).isGreaterThan(50);
         assertThat(broken).isEmpty();
+    }
+
+    /** Released jars name these places in their messages and Javadoc, so no entry may ever be removed. */
+    private static final List<String> RELEASED_PLACES = List.of(
+            "docs/annotation.md",
+            "docs/compatibility.md",
+            "docs/guide/failures.md#do-my-writes-commit",
+            "docs/guide/testing.md#jakarta-data",
+            "docs/guide/testing.md#quarkus",
+            "docs/guide/testing.md#what-idempotenttest-cannot-run",
+            "docs/how-to/several-datasources.md",
+            "docs/internals/digest.md",
+            "docs/messages.md",
+            "docs/multi-tenancy.md",
+            "docs/operations.md",
+            "docs/operations.md#a-frozen-or-disconnected-node",
+            "docs/quarkus.md",
+            "docs/scaling.md#citus",
+            "docs/scaling.md#partitions",
+            "docs/security.md",
+            "docs/security.md#token-signing-keys",
+            "docs/servers.md",
+            "docs/settings.md",
+            "docs/tables.md",
+            "docs/tables.md#changing-the-prefix",
+            "docs/tables.md#connection-pool-size",
+            "docs/tables.md#flyway-and-liquibase",
+            "docs/tables.md#privileges",
+            "docs/transactions.md",
+            "docs/transactions.md#lost-commits",
+            "docs/transactions.md#xa-recovery");
+
+    @Test
+    void everyPlaceThatAReleaseNames_exists() throws IOException {
+        for (String place : RELEASED_PLACES) {
+            String[] parts = place.split("#", -1);
+            Path page = ROOT.resolve(parts[0]);
+            assertThat(page).isRegularFile();
+            assertThat(parts.length == 1 || hasPlace(page, parts[1])).as(place).isTrue();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"idempotent-cdi", "idempotent-cdi/junit", "idempotent-jaxrs-filter"})
+    void everyPlaceThatTheCodeNames_isListedAsReleased(String module) throws IOException {
+        Set<String> named = new TreeSet<>();
+        try (Stream<Path> files = Files.walk(ROOT.resolve(module).resolve("src/main"))) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                PLACE.matcher(Files.readString(file)).results().forEach(place -> named.add(place.group()));
+            }
+        }
+        assertThat(named).isNotEmpty().isSubsetOf(RELEASED_PLACES);
+    }
+
+    @Test
+    void guide_isShort_andLinksItsPagesInTheOrderOfTheContents() throws IOException {
+        List<String> links = Files.readAllLines(ROOT.resolve("docs/README.md")).stream()
+                .filter(line -> line.contains("](guide/"))
+                .map(line -> line.substring(line.indexOf('[')).replace("guide/", ""))
+                .toList();
+        Path guide = ROOT.resolve("docs/guide");
+        assertThat(pages())
+                .filteredOn(page -> page.startsWith(guide))
+                .hasSize(9)
+                .hasSameSizeAs(links);
+
+        int words = 0;
+        for (int i = 0; i < links.size(); i++) {
+            String text = Files.readString(guide.resolve(links.get(i).replaceAll(".*\\((.*)\\)", "$1")));
+            words += text.strip().split("\\s+", -1).length;
+            if (i > 0) {
+                assertThat(text).contains("Previous: " + links.get(i - 1));
+            }
+            if (i < links.size() - 1) {
+                assertThat(text).contains("Next: " + links.get(i + 1));
+            }
+        }
+        assertThat(words).isLessThanOrEqualTo(6000);
     }
 
     @Test

@@ -20,7 +20,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** {@code docs/messages.md} has each message that the code of both jars has, in the same words, and no other. */
 class MessagesPageTest {
     private static final Path ROOT = Path.of(System.getProperty("basedir", ".")).resolve("..");
-    private static final Pattern ROW = Pattern.compile("(?m)^\\| (\\d{3}) \\| (.*?) \\|.*\\|$");
+    private static final Pattern ROW = Pattern.compile("(?m)^\\| <a id=\"(\\d{3})\"></a>\\1 \\| (.*?) \\|.*\\|$");
 
     private static final Pattern NUMBER = Pattern.compile("\"(?:IDEMPOTENT-|(?=\\d{3}\"))(\\d{3})");
 
@@ -72,6 +72,12 @@ class MessagesPageTest {
         assertThat(Arrays.stream(Message.values()).map(Message::number))
                 .doesNotHaveDuplicates()
                 .hasSameElementsAs(rows().stream().map(Row::number).toList());
+    }
+
+    @Test
+    void page_isSortedByNumber_andQuotesEachMessage() {
+        assertThat(rows().stream().map(Row::number).toList()).isSorted();
+        assertThat(rows()).noneMatch(row -> row.words().isEmpty());
     }
 
     @Test

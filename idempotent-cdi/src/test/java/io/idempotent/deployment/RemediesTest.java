@@ -33,8 +33,11 @@ class RemediesTest extends RemediesContract {
     private static final Path ROOT = Path.of(System.getProperty("basedir", ".")).resolve("..");
     private static final List<String> MODULES = List.of("idempotent-cdi", "idempotent-jaxrs-filter");
 
-    /** They report a failure at run time, and ask for no change of the program. */
-    private static final List<String> WITHOUT_REMEDY = List.of("185", "282");
+    /** These messages report an incident at run time, so the catalogs have no wrong program for them. */
+    private static final List<String> WITHOUT_REMEDY = List.of("""
+            172 185 282 345 346 349 360 361 362 364 365 366 367 368 370 372 373 374 375 384 385 386 387 388 389
+            411 412 430 431 432 450 460 470 481 482 483 485 486 540 541 542 580 581 590 591 592 600 601 602 610
+            650 651 652 661 662 693 710 730 731 732 733 734 740 750 760 761 770 771 772""".split("\\s", -1));
 
     private static Stream<Message> messages() {
         return MODULES.stream().flatMap(module -> Catalog.of(ROOT.resolve(module)).messages().stream());
@@ -43,8 +46,8 @@ class RemediesTest extends RemediesContract {
     /** {@code MessagesPageTest} checks that the page has the numbers of the code. */
     @Test
     void everyMessage_hasAWrongProgramAndARemedy() throws IOException {
-        List<String> documented = Pattern.compile("(?m)^\\| (\\d{3}) \\|")
-                .matcher(Files.readString(ROOT.resolve("docs/messages.md")).split("## Incidents at run time", -1)[0])
+        List<String> documented = Pattern.compile("(?m)^\\| <a id=\"(\\d{3})\">")
+                .matcher(Files.readString(ROOT.resolve("docs/messages.md")))
                 .results()
                 .map(row -> row.group(1))
                 .filter(number -> !WITHOUT_REMEDY.contains(number))

@@ -32,7 +32,7 @@ import org.postgresql.copy.CopyManager;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Follows the runbook of {@code docs/multi-tenancy.md}: the tenant "north" leaves the database that it shares with "south". */
+/** Follows the runbook of {@code docs/runbooks.md}: the tenant "north" leaves the database that it shares with "south". */
 @Tag("databases")
 @Tag("postgresql")
 @Tag("one-runtime")
@@ -117,9 +117,8 @@ class TenantMoveTest {
             throws Exception {
         Files.writeString(sources.resolve("Shop.java"), SHOP);
         GoldenServer.compile(List.of(sources), classes);
-        String page = Page.source("docs/multi-tenancy.md");
-        String runbook =
-                page.substring(page.indexOf("### Moving a tenant"), page.indexOf("### If a tenant's database"));
+        String page = Page.source("docs/runbooks.md");
+        String runbook = page.substring(page.indexOf("## Moving a tenant"), page.indexOf("## Changing the prefix"));
         Map<String, String> settings = new HashMap<>(Map.of(
                 "idempotent.store",
                 "auto",
@@ -141,7 +140,8 @@ class TenantMoveTest {
             order = post(server, "north", "orders", "order-1");
         }
 
-        String secret = runbook.substring(runbook.indexOf("SELECT '0:'"))
+        String security = Page.source("docs/security.md");
+        String secret = security.substring(security.indexOf("SELECT '0:'"))
                 .lines()
                 .findFirst()
                 .orElseThrow();

@@ -35,7 +35,7 @@ class RedisAclTest {
 
     /** A client whose user has the ACL of the manual, and then these rules. */
     private static RedisBackend client(String... rules) throws IOException {
-        String documented = Files.readAllLines(Path.of("../docs/security.md")).stream()
+        String documented = Files.readAllLines(Path.of("../docs/redis.md")).stream()
                 .filter(line -> line.startsWith("ACL SETUSER idempotent "))
                 .findFirst()
                 .orElseThrow();

@@ -45,7 +45,7 @@ class DeprecatedSettingsTest {
 
     @Test
     void allAreDocumented() throws IOException {
-        String page = Files.readString(Path.of("..", "docs", "settings.md"));
+        String page = Files.readString(Path.of("..", "docs", "compatibility.md"));
 
         assertThat(Pattern.compile("idempotent\\.[a-z.-]+")
                         .matcher(page.substring(page.indexOf("## Deprecated settings")))

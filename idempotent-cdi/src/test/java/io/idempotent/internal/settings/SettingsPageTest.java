@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** The page that documents the settings, held against the code that reads them. */
+/** The pages that document the settings, held against the code that reads them. */
 class SettingsPageTest {
     private static final Map<String, Row> SETTINGS = new LinkedHashMap<>();
     private static final Map<String, String> MEMBERS = new LinkedHashMap<>();
@@ -40,7 +40,9 @@ class SettingsPageTest {
 
     @BeforeAll
     static void read() throws IOException {
-        for (String line : Files.readAllLines(Path.of("..", "docs", "settings.md"))) {
+        List<String> lines = new ArrayList<>(Files.readAllLines(Path.of("..", "docs", "settings.md")));
+        lines.addAll(Files.readAllLines(Path.of("..", "docs", "compatibility.md")));
+        for (String line : lines) {
             if (line.equals("## Deprecated settings")) {
                 break;
             }

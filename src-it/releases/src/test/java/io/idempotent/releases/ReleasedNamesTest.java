@@ -102,7 +102,7 @@ record ReleasedNamesTest(Release release) {
     void messageNumbers_stay() throws IOException {
         String page = Files.readString(Release.project().resolve("docs/messages.md"));
 
-        assertThat(release.names("messages.txt")).allMatch(number -> page.contains("\n| " + number + " |"));
+        assertThat(release.names("messages.txt")).allMatch(number -> page.contains("</a>" + number + " |"));
     }
 
     private static Set<String> stringConstants(Path jar) throws IOException {

@@ -88,7 +88,7 @@ class EnterpriseIT {
         Path sample = Path.of(System.getProperty("sample.war")).toAbsolutePath();
         Path directory = Files.createDirectories(Files.createTempDirectory(jar.getParent(), "enterprise"));
         Path documented = Files.createDirectories(directory.resolve("documented"));
-        Page.compiled(documented, Page.of("operations.md", "CallMetrics"));
+        Page.compiled(documented, Page.snippet("CallMetrics"));
         Page.compiled(documented, FormRecipe.classes());
         redis = Redis.start(directory);
         server = PayaraMicro.start(

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Runs the statements that {@code docs/operations.md} gives to people. */
+/** Runs the statements that {@code docs/runbooks.md} gives to people. */
 @OnDatabases
 class ManualReconciliationTest extends OnDatabase {
     private static final String OPERATION = "by hand";
@@ -53,8 +53,8 @@ class ManualReconciliationTest extends OnDatabase {
 
     private static List<String> statements() {
         try {
-            String page = Files.readString(Path.of(System.getProperty("basedir", "."), "../docs/operations.md"));
-            String section = page.substring(page.indexOf("## Settling by hand"), page.indexOf("## Sizes"));
+            String page = Files.readString(Path.of(System.getProperty("basedir", "."), "../docs/runbooks.md"));
+            String section = page.substring(page.indexOf("## Settling by hand"), page.indexOf("## Run again"));
             return BLOCK.matcher(section)
                     .results()
                     .map(block -> COMMENT.matcher(block.group(1)).replaceAll(""))
