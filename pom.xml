@@ -577,7 +577,7 @@ To install the library on any system, run: mvn -DjarsOnly install</regexMessage>
         <module>.build/site</module>
       </modules>
     </profile>
-    <!-- A release as repositories want it, in target/release: mvn -Prelease -DskipTests deploy -->
+    <!-- .build/release/bundle deploys to target/release with this profile, and then signs the files. -->
     <profile>
       <id>release</id>
       <properties>
@@ -599,33 +599,6 @@ To install the library on any system, run: mvn -DjarsOnly install</regexMessage>
                 <phase>package</phase>
                 <goals>
                   <goal>makeBom</goal>
-                </goals>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <!-- Signs it, too: -Dgpg.keyname=... -->
-    <profile>
-      <id>signed</id>
-      <activation>
-        <property>
-          <name>gpg.keyname</name>
-        </property>
-      </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-gpg-plugin</artifactId>
-            <version>3.2.8</version>
-            <executions>
-              <execution>
-                <id>signatures</id>
-                <phase>verify</phase>
-                <goals>
-                  <goal>sign</goal>
                 </goals>
               </execution>
             </executions>

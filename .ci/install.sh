@@ -1,3 +1,4 @@
+# shellcheck shell=bash
 # What the stages of .ci/run need beside a JDK 17 and Maven. Each function finds or installs a program, or fails.
 tools=${XDG_CACHE_HOME:-$HOME/.cache}/idempotent-ci
 
@@ -47,4 +48,12 @@ need_mysql() {
   [[ -z ${MYSQLD:-} ]] || return 0
   MYSQLD=$tools/mysql-server/bin/mysqld
   [[ -x $MYSQLD ]] || from_conda_forge mysql-server 8.4 MYSQLD
+}
+
+need_release_tools() {
+  local program
+  for program in git gpg gpg-agent openssl perl unzip zip; do
+    command -v "$program" >/dev/null || from_debian "$program" || return
+  done
+  command -v xmllint >/dev/null || from_debian libxml2-utils
 }

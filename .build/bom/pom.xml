@@ -74,39 +74,12 @@
   </build>
 
   <profiles>
-    <!-- A release as repositories want it, in target/release: mvn -Prelease -DskipTests deploy -->
+    <!-- .build/release/bundle deploys to target/release with this profile, and then signs the files. -->
     <profile>
       <id>release</id>
       <properties>
         <altDeploymentRepository>release::file://${maven.multiModuleProjectDirectory}/target/release</altDeploymentRepository>
       </properties>
-    </profile>
-    <!-- Signs it, too: -Dgpg.keyname=... -->
-    <profile>
-      <id>signed</id>
-      <activation>
-        <property>
-          <name>gpg.keyname</name>
-        </property>
-      </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-gpg-plugin</artifactId>
-            <version>3.2.8</version>
-            <executions>
-              <execution>
-                <id>signatures</id>
-                <phase>verify</phase>
-                <goals>
-                  <goal>sign</goal>
-                </goals>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
     </profile>
   </profiles>
 </project>
