@@ -1,6 +1,7 @@
 "use strict";
 
 const BOOKS = ["guarded", "unguarded"];
+const LABELS = { guarded: "With @Idempotent", unguarded: "Without @Idempotent" };
 const SHOWN = 100;
 const REFRESH_MILLIS = 3000;
 
@@ -9,7 +10,7 @@ let chosen = "guarded";
 async function get(path) {
   const answer = await fetch(path, { headers: { Accept: "application/json" } });
   if (!answer.ok) {
-    throw new Error("The desk answered " + answer.status);
+    throw new Error("HTTP status " + answer.status);
   }
   return answer.json();
 }
@@ -37,12 +38,12 @@ function card(book, entries, outbox) {
   const list = document.createElement("dl");
   const line = (term, value, className) =>
     list.append(element("dt", term), element("dd", value, className));
-  line("notifications booked", rows.length);
+  line("events booked", rows.length);
   line("ledger rows", entries.length);
   line("double-booked", doubled, doubled > 0 ? "bad" : "good");
-  line("outbox waiting / delivered", outbox.waiting + " / " + outbox.delivered);
+  line("outbox pending / delivered", outbox.waiting + " / " + outbox.delivered);
   const created = element("article", "", "card");
-  created.append(element("h2", book), list);
+  created.append(element("h2", LABELS[book]), list);
   return created;
 }
 
@@ -86,7 +87,7 @@ async function refresh() {
   try {
     await show();
   } catch (problem) {
-    document.getElementById("note").textContent = "No answer from the desk: " + problem.message;
+    document.getElementById("note").textContent = "Cannot load the ledger: " + problem.message;
   }
 }
 

@@ -50,7 +50,7 @@ public final class Demo {
     }
 
     private static Installation start(Stage stage, PrintStream out) {
-        out.println("Watch it at " + stage.address());
+        out.println("Watch the demo at " + stage.address());
         out.println("Starting Redis and Payara Micro; this takes half a minute ...");
         Installation installation = Installation.start("demo");
         stage.open(installation);
@@ -59,7 +59,8 @@ public final class Demo {
 
     /** Whether the plain method booked twice and the idempotent one did not. */
     private boolean play() throws InterruptedException {
-        out.println("The desk is open at " + installation.server().address());
+        out.println("The sample application runs at " + installation.server().address());
+        out.println("A payment provider delivers 200 notifications, each five times, and retries after every failure:");
         Tally unguarded = play(Desk.Method.UNGUARDED, () -> {});
         Tally guarded = play(Desk.Method.GUARDED, switches.killRedis() ? this::killRedis : () -> {});
         installation.desk().endTrouble();
@@ -71,7 +72,7 @@ public final class Demo {
     }
 
     private boolean ordersAreProven() throws InterruptedException {
-        out.println("One order form, one token, a hundred clicks at once:");
+        out.println("A user submits one order form 100 times at once, with the same token:");
         Tally unguarded = orders(Desk.Method.UNGUARDED);
         Tally guarded = orders(Desk.Method.GUARDED);
         return unguarded.doubleBooked() > 0 && guarded.isEachBookedOnce();
@@ -85,7 +86,7 @@ public final class Demo {
     }
 
     private boolean transfersAreProven() throws InterruptedException {
-        out.println("A hundred transfers, each sent three times with its key:");
+        out.println("A client sends 100 transfers, each three times with the same Idempotency-Key:");
         Tally unguarded = transfers(Desk.Method.UNGUARDED);
         Tally guarded = transfers(Desk.Method.GUARDED);
         return unguarded.doubleBooked() > 0 && guarded.isEachBookedOnce();
@@ -111,13 +112,12 @@ public final class Demo {
 
     private void killRedis() {
         installation.redis().kill();
-        out.println("  Redis is killed.");
+        out.println("  Killed Redis. Calls now use only the database.");
     }
 
     private void stayUp() throws InterruptedException {
-        out.println("The books are shown at " + installation.server().address() + " until Ctrl-C, and the rest at "
-                + stage.address());
         stage.invite();
+        out.println("Open " + stage.address() + " to see the results and try it yourself. Ctrl-C stops the demo.");
         installation.awaitEnd();
     }
 

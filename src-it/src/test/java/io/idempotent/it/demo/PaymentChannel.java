@@ -70,7 +70,7 @@ public final class PaymentChannel {
     }
 
     private String line() {
-        return progress.line(method.book(), plan);
+        return progress.line(method == Desk.Method.GUARDED ? "with @Idempotent" : "without @Idempotent", plan);
     }
 
     private void deliver(int number, Runnable halfway) {

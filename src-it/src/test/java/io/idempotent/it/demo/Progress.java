@@ -28,8 +28,8 @@ final class Progress {
     }
 
     String line(String label, Plan plan) {
-        String line = "  %-9s %5d of %d deliveries answered, %d times sent again"
+        String line = "  %-19s %5d of %d deliveries completed, %d retries"
                 .formatted(label, answered.get(), plan.deliveries(), sentAgain.get());
-        return givenUp.get() == 0 ? line : line + ", " + givenUp.get() + " given up";
+        return givenUp.get() == 0 ? line : line + ", " + givenUp.get() + " abandoned";
     }
 }

@@ -62,6 +62,7 @@ class StageIT extends WithBrowser {
         browser.look(1040, 1040, "light");
         picture("demo");
         browser.assertClean(stage.address());
+        URI ledger = URI.create(browser.text("document.querySelector('#ledger:not([hidden])').href"));
 
         browser.open(
                 URI.create(browser.text("document.querySelector('#answer a').href")),
@@ -69,6 +70,10 @@ class StageIT extends WithBrowser {
         browser.await("document.querySelector('#age').textContent === 'live'");
         browser.look(1040, 720, "light");
         picture("console");
+
+        browser.open(ledger, "document.querySelector('#entries tr')");
+        assertThat(browser.text("document.querySelector('#entries').textContent"))
+                .contains("deliver-3");
     }
 
     /** It starts the server a second time. */

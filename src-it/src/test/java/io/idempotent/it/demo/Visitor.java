@@ -209,6 +209,7 @@ final class Visitor {
                 .add("isInvited", isInvited)
                 .add("redisIsOn", redisIsOn)
                 .add("console", console().toString())
+                .add("ledger", installation.server().address().toString())
                 .add("deeds", done);
     }
 

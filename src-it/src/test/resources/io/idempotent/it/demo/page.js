@@ -1,4 +1,5 @@
 const BOOKS = ["unguarded", "guarded"];
+const LABELS = { unguarded: "without @Idempotent", guarded: "with @Idempotent" };
 const REFRESH_MILLIS = 600;
 
 const money = new Intl.NumberFormat([], { style: "currency", currency: "CNY" });
@@ -49,10 +50,10 @@ function phase(state) {
     return "";
   }
   const at = BOOKS.filter((name) => state[name].answered > 0 && state[name].answered < state.deliveries);
-  return at.length > 0 ? "The channel delivers to the " + at[0] + " method." : "";
+  return at.length > 0 ? "The payment provider is calling the method " + LABELS[at[0]] + "." : "";
 }
 
-/** What the books say, and for a charge what the shop was told. */
+/** Shows the number of ledger rows of a scenario, and for a charge the client's last response. */
 function showDeed(row, deed, state) {
   BOOKS.forEach((name, index) => {
     const count = deed?.[name] ?? 0;
@@ -67,7 +68,7 @@ function showDeed(row, deed, state) {
   const answer = deed?.answer ?? "";
   if (told.dataset.answer !== answer) {
     told.dataset.answer = answer;
-    told.replaceChildren(...(answer === "" ? [] : [" The shop is told: " + answer + ". ", ...way(answer, state.console)]));
+    told.replaceChildren(...(answer === "" ? [] : [" The client received " + answer + ". ", ...way(answer, state.console)]));
   }
 }
 
@@ -89,19 +90,21 @@ function show(state) {
   }
   BOOKS.forEach((name) => showBook(name, state));
   write(find("#phase"), phase(state));
+  find("#ledger").href = state.ledger;
+  find("#ledger").hidden = false;
   find("#wait").hidden = state.isInvited;
   document.querySelectorAll("#try tbody tr").forEach((row) => showDeed(row, state.deeds[row.id], state));
   document.querySelectorAll("button").forEach((button) => {
     button.disabled = busy || !state.isIdle || !(state.isInvited || button.value === "redis");
   });
-  write(find("button[value=redis]"), state.redisIsOn ? "Kill Redis" : "Start Redis again, empty");
+  write(find("button[value=redis]"), state.redisIsOn ? "Kill Redis" : "Restart Redis without its data");
 }
 
 async function refresh() {
   try {
     show(await (await fetch("state")).json());
   } catch {
-    write(find("#phase"), "The demonstration has ended.");
+    write(find("#phase"), "The demo has stopped.");
   }
   setTimeout(refresh, document.hidden ? 5 * REFRESH_MILLIS : REFRESH_MILLIS);
 }
