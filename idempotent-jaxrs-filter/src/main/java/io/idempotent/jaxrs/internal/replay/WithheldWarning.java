@@ -19,7 +19,8 @@ record WithheldWarning(RequestFacts facts, Duplicate.Finding finding) {
             case COMPARABLE_OUTCOME, NO_OUTCOME ->
                 "the first response was for another caller, and " + obstacle() + anonymousRetries();
             case ALTERED_COPY ->
-                "a filter needs its entity, which has other values after it is deserialized. Return a record";
+                "a filter needs its entity, which has other values after it is deserialized. Return a record"
+                        + " whose values survive that, such as an Instant instead of an OffsetDateTime";
             default ->
                 "no response was sent to its caller, and an opaque provider could hide a part of the stored one."
                         + " Declare the providers that warning 480 names repeatable, if they do not depend on the method";
