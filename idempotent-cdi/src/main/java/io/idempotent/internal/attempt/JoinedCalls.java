@@ -39,13 +39,15 @@ public final class JoinedCalls {
 
     /**
      * Returns the collection for the resource method's transaction. It takes over the calls that have already joined
-     * that transaction, for example from an interceptor of an EJB.
+     * that transaction, for example from an interceptor of an EJB. It also keeps an earlier call that has rolled back
+     * another transaction without an exception.
      */
     public JoinedCalls in(Optional<Transaction> transaction) {
         JoinedCalls joined = new JoinedCalls(rejectsUndoneSuccess, true);
         attempts.stream()
-                .filter(attempt -> transaction.filter(attempt.state()::isIn).isPresent())
-                .forEach(joined::add);
+                .filter(attempt -> transaction.filter(attempt.state()::isIn).isPresent()
+                        || (!isTransactionKnown && hasRolledBackCaller(attempt)))
+                .forEach(joined.attempts::add);
         joined.commits.addAll(commits);
         return joined;
     }
@@ -57,16 +59,33 @@ public final class JoinedCalls {
         commits.add(check);
     }
 
-    /** Adds an attempt before its method runs. */
-    public void add(Attempt attempt) {
-        if (isTransactionKnown) {
-            attempt.report(AttemptState::calledByResource);
-        } else {
-            // The transaction stays unknown if the resource cannot be intercepted, and a rollback must not pass
-            // unnoticed then. Only the last call of each operation is checked, because it may retry an earlier one.
-            attempts.removeIf(earlier -> earlier.operationName().equals(attempt.operationName()));
+    /**
+     * Adds an attempt before its method runs. The transaction stays unknown if the resource has not got the library's
+     * interceptor, like a class without a scope on Payara. Any transaction may then be that of the resource method.
+     *
+     * @param isApartFromOuterCall whether an enclosing idempotent call runs in another transaction, and so could be
+     *     recorded as done despite a rollback
+     */
+    public void add(Attempt attempt, boolean isApartFromOuterCall) {
+        if (!isTransactionKnown) {
+            if (isApartFromOuterCall) {
+                return;
+            }
+            attempts.removeIf(earlier -> mayRetry(attempt, earlier));
         }
+        attempt.report(AttemptState::calledByResource);
         attempts.add(attempt);
+    }
+
+    /** A rollback for an error status threw no exception, so only a call with the same key makes up for it. */
+    private static boolean mayRetry(Attempt attempt, Attempt earlier) {
+        return hasRolledBackCaller(earlier)
+                ? earlier.call().digest().equals(attempt.call().digest())
+                : earlier.operationName().equals(attempt.operationName());
+    }
+
+    private static boolean hasRolledBackCaller(Attempt attempt) {
+        return attempt.policy().hasRolledBackCaller(attempt.state());
     }
 
     /**
@@ -82,15 +101,14 @@ public final class JoinedCalls {
         attempts.clear();
         commits.forEach(CommitCheck::run);
         for (Attempt attempt : joined) {
-            AttemptState state = attempt.state();
-            if (attempt.policy().hasRolledBackCaller(state)) {
+            if (hasRolledBackCaller(attempt)) {
                 throw new TransactionLostException(
                         attempt.operationName(),
                         "the method returned an error status, which rolled back its caller's transaction, but the resource"
                                 + " method responded with a success. Pass the status on, or give the method REQUIRES_NEW.",
                         null);
             }
-            if (!isRollbackReported && CompletionPolicy.isUndoneByCaller(state)) {
+            if (!isRollbackReported && CompletionPolicy.isUndoneByCaller(attempt.state())) {
                 reportUndoneSuccess(attempt);
             }
         }

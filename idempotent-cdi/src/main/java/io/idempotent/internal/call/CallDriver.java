@@ -209,12 +209,19 @@ public abstract sealed class CallDriver permits SyncDriver, AsyncDriver {
             Optional<Transaction> callers =
                     caller.mayOwnTransaction(attempt.call().operation()) ? transactions.get() : Optional.empty();
             attempt.report(state -> state.calledIn(callers));
-            callers.flatMap(any -> joinedCalls.get()).ifPresent(calls -> calls.add(attempt));
+            callers.ifPresent(
+                    joined -> joinedCalls.get().ifPresent(calls -> calls.add(attempt, isApartFromOuterCall(joined))));
             if (callers.isEmpty() || attempt.outcomes().request().isPresent()) {
                 checkCommitOfEjb(attempt);
             }
             return stack.during(attempt, () -> invocation.proceed(Optional.of(attempt)));
         };
+    }
+
+    private boolean isApartFromOuterCall(Transaction transaction) {
+        return stack.innermost()
+                .filter(outer -> !outer.state().isIn(transaction))
+                .isPresent();
     }
 
     /** An EJB's own transaction ends after the interceptors, so only an HTTP response can report a lost commit. */

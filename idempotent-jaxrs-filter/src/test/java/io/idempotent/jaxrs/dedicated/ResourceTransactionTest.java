@@ -155,6 +155,14 @@ public class ResourceTransactionTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"passes-on, 502, 0", "ignores, 503, 0", "retries, 200, 1", "goes-on, 503, 0"})
+    void resourceThatCannotBeIntercepted_getsAnErrorStatus_butCannotHideIt(String how, int status, long rows)
+            throws Exception {
+        assertThat(server.get("final-class/" + how + "/" + event).statusCode()).isEqualTo(status);
+        assertThat(rows()).isEqualTo(rows);
+    }
+
     private HttpResponse<byte[]> post(String path) throws Exception {
         return server.send(server.request("checkout/" + path + "/" + event)
                 .header("Idempotency-Key", event)
@@ -285,6 +293,25 @@ public class ResourceTransactionTest {
         @GET
         public String get() {
             return charging.swallowRollback("final-class");
+        }
+
+        @GET
+        @Path("{how}/{event}")
+        public Response serve(@PathParam("how") String how, @PathParam("event") String event) {
+            Response first = charge(event);
+            return switch (how) {
+                case "ignores" -> Response.ok().build();
+                case "retries" -> charge(event);
+                case "goes-on" -> {
+                    charge(event + "-2").close();
+                    yield charge(event + "-2");
+                }
+                default -> first;
+            };
+        }
+
+        private Response charge(String event) {
+            return charging.inNewTransaction(() -> charging.charge(event, false));
         }
     }
 
