@@ -71,7 +71,11 @@ public final class JoinedCalls {
             if (isApartFromOuterCall) {
                 return;
             }
-            attempts.removeIf(earlier -> mayRetry(attempt, earlier));
+            List<Attempt> retried = attempts.stream()
+                    .filter(earlier -> mayRetry(attempt, earlier))
+                    .toList();
+            retried.forEach(this::warnIfUnobserved);
+            attempts.removeAll(retried);
         }
         attempt.report(AttemptState::calledByResource);
         attempts.add(attempt);
@@ -82,6 +86,20 @@ public final class JoinedCalls {
         return hasRolledBackCaller(earlier)
                 ? earlier.call().digest().equals(attempt.call().digest())
                 : earlier.operationName().equals(attempt.operationName());
+    }
+
+    /** Warns if the attempt was rolled back in a transaction that may or may not be the resource method's. */
+    private void warnIfUnobserved(Attempt attempt) {
+        if (!isTransactionKnown
+                && !attempt.warnings().isSuppressed(Message.SUCCESS_AFTER_ROLLBACK)
+                && (hasRolledBackCaller(attempt) || CompletionPolicy.isUndoneByCaller(attempt.state()))) {
+            attempt.warnings()
+                    .each(
+                            Message.RESOURCE_NOT_OBSERVED,
+                            "a call was rolled back, and the library cannot see the resource method's transaction. So the"
+                                    + " response may not show what has committed. Give the resource class a scope such as"
+                                    + " @RequestScoped, and make neither the class nor the method final");
+        }
     }
 
     private static boolean hasRolledBackCaller(Attempt attempt) {
@@ -101,6 +119,7 @@ public final class JoinedCalls {
         attempts.clear();
         commits.forEach(CommitCheck::run);
         for (Attempt attempt : joined) {
+            warnIfUnobserved(attempt);
             if (hasRolledBackCaller(attempt)) {
                 throw new TransactionLostException(
                         attempt.operationName(),

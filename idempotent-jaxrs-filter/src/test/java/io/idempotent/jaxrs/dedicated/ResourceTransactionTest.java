@@ -125,7 +125,7 @@ public class ResourceTransactionTest {
         try (LogBook log = LogBook.open()) {
             assertThat(post("plain/passes-on").statusCode()).isEqualTo(502);
             assertThat(post("plain/passes-on").statusCode()).isEqualTo(200);
-            assertThat(log.warnings().toString()).doesNotContain("IDEMPOTENT-602");
+            assertThat(log.warnings().toString()).doesNotContain("IDEMPOTENT-602", "IDEMPOTENT-603");
 
             assertThat(post("plain/catches").statusCode()).isEqualTo(200);
             assertThat(log.warnings().toString()).contains("IDEMPOTENT-602");
@@ -136,7 +136,7 @@ public class ResourceTransactionTest {
     void failedCommit_getsTheResponseOfItsMapper() throws Exception {
         try (LogBook log = LogBook.open()) {
             assertThat(post("plain/fails-to-commit").statusCode()).isEqualTo(303);
-            assertThat(log.warnings().toString()).doesNotContain("IDEMPOTENT-602");
+            assertThat(log.warnings().toString()).doesNotContain("IDEMPOTENT-602", "IDEMPOTENT-603");
         }
     }
 
@@ -159,8 +159,12 @@ public class ResourceTransactionTest {
     @CsvSource({"passes-on, 502, 0", "ignores, 503, 0", "retries, 200, 1", "goes-on, 503, 0"})
     void resourceThatCannotBeIntercepted_getsAnErrorStatus_butCannotHideIt(String how, int status, long rows)
             throws Exception {
-        assertThat(server.get("final-class/" + how + "/" + event).statusCode()).isEqualTo(status);
-        assertThat(rows()).isEqualTo(rows);
+        try (LogBook log = LogBook.open()) {
+            assertThat(server.get("final-class/" + how + "/" + event).statusCode())
+                    .isEqualTo(status);
+            assertThat(rows()).isEqualTo(rows);
+            assertThat(log.warnings().toString().contains("IDEMPOTENT-603")).isEqualTo(!how.equals("passes-on"));
+        }
     }
 
     private HttpResponse<byte[]> post(String path) throws Exception {
