@@ -92,9 +92,14 @@ final class StatementTimer {
     static void cancel(Statement statement) throws SQLException {
         try {
             statement.cancel();
-        } catch (SQLException rejectedByPool) {
+        } catch (SQLException failure) {
             // Agroal 3.2 rejects the call of a thread that is not in the connection's transaction.
-            statement.unwrap(Statement.class).cancel();
+            try {
+                statement.unwrap(Statement.class).cancel();
+            } catch (SQLException | RuntimeException failedAgain) {
+                failure.addSuppressed(failedAgain);
+                throw failure;
+            }
         }
     }
 
