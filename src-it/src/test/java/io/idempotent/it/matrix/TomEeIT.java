@@ -59,8 +59,12 @@ class TomEeIT implements Reported {
     void application_isNotDeployed() {
         measured.note("Jakarta EE 9.1 has neither CDI 4.0 nor Jakarta REST 3.1: nothing else is tried");
 
+        // TomEE validates the interceptors in no fixed order, and names only the bean that the first one injects.
         assertThat(server.log())
-                .contains("Unable to deploy", "Api type [io.idempotent.internal.cdi.IdempotencyRuntime] is not found");
+                .contains("Unable to deploy")
+                .containsAnyOf(
+                        "Api type [io.idempotent.internal.cdi.IdempotencyRuntime] is not found",
+                        "Api type [io.idempotent.internal.cdi.HttpBridge] is not found");
         assertThat(new Http(server.address(scenarios)).call("effects/none").statusCode())
                 .isEqualTo(404);
     }
