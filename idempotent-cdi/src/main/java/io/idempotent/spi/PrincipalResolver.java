@@ -17,7 +17,7 @@ public interface PrincipalResolver {
     /**
      * Returns the name of the current caller.
      *
-     * @return a name that no other caller has; empty for an anonymous caller, who is rejected
+     * @return a name that no other caller has; empty for an anonymous caller
      */
     Optional<String> principal();
 }

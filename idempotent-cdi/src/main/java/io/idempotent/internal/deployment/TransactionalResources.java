@@ -70,7 +70,8 @@ public class TransactionalResources implements Extension {
 
     /**
      * Adds the binding on CDI Lite, as in Quarkus. CDI Full must skip this extension, because it would replace the metadata
-     * of every class in order to call it.
+     * of every class in order to call it. Methods that name CDI's language model belong here, because a server without
+     * those types cannot inspect a portable extension that has them.
      */
     @SkipIfPortableExtensionPresent(TransactionalResources.class)
     public static class AtBuildTime implements BuildCompatibleExtension {

@@ -201,8 +201,7 @@ final class FirstRequest {
             entityType = typeTag(known, unfiltered);
         }
         // A container can throw after a commit that has taken effect, as Open Liberty does if the reply to an XA commit
-        // is lost.
-        // That error is not the method's response, so it must not replace the committed result.
+        // is lost. That error is not the method's response, so it must not replace the committed result.
         boolean isContainersError = hasSucceeded
                 && response.getStatus() >= 500
                 && !facts.pipeline().resource().isAsynchronous();
