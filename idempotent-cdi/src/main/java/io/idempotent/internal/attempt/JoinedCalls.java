@@ -149,7 +149,8 @@ public final class JoinedCalls {
                                 + " afterwards, for example after a timeout or a caught exception. "
                                 + (rejectsUndoneSuccess
                                         ? "Its client gets 503 instead"
-                                        : "Its client will not retry. Set idempotent.defaults=1.2, so that it gets 503")
+                                        : "Its client will not retry. Set"
+                                                + " idempotent.http.reject-success-after-rollback=true, so that it gets 503")
                                 + ". Suppress this check if the rollback is intended");
         if (rejectsUndoneSuccess) {
             throw new TransactionLostException(
