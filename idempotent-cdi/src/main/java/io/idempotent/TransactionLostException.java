@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>{@link #refusal()} is {@link Refusal#UNAVAILABLE} if the method did not run, or if a database error has rolled it
  * back. It is {@link Refusal#OUTCOME_UNKNOWN} if the method returned and the application or a timeout prevented the
- * commit, or if the transaction may have committed. Both have the HTTP status 503.
+ * commit, or if the transaction may have committed. If it has, the retry is a duplicate. Both refusals have the HTTP
+ * status 503.
  */
 public final class TransactionLostException extends IdempotencyException {
     private static final long serialVersionUID = 1L;

@@ -37,7 +37,8 @@ public final class CommitCheck {
 
     private static final String UNCONFIRMED =
             "the transaction manager reported a commit that the database does not confirm, for example because the"
-                    + " connection broke. A retry with the same key is safe; see docs/transactions.md#lost-commits.";
+                    + " connection broke or the pool is exhausted. A retry with the same key is safe, unless the operation"
+                    + " has RUN_AGAIN; see docs/transactions.md#lost-commits.";
 
     private final OutcomeRecorder recorder;
     private final Optional<Transaction> callers;

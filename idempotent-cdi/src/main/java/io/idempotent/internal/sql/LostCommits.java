@@ -49,9 +49,15 @@ public record LostCommits(SqlDatabase database) {
                 == 1;
     }
 
+    /**
+     * Returns {@code APPLIED} only if the proof returns true. A proof that throws is retried, because the call has most
+     * likely committed, and should not fail only because other threads have taken the pool's connections since then.
+     */
     Transition confirm(Callable<Boolean> proof) {
         try {
-            return proof.call() ? Transition.APPLIED : Transition.unavailable(lost());
+            boolean isCommitted =
+                    database.retrying(any -> !Thread.currentThread().isInterrupted(), proof);
+            return isCommitted ? Transition.APPLIED : Transition.unavailable(lost());
         } catch (Exception failure) {
             return Transition.unavailable(lost().initCause(database.reported(failure)));
         }

@@ -2,6 +2,8 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.calls.transactions;
 
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -73,6 +75,9 @@ class LostCommitTest {
     private static final String BUSINESS_WRITE = "INSERT INTO ledger";
     private static final BrokenCommits COMMITS = new BrokenCommits();
     private static final Queue<IdempotencyEvent.Outcome> EVENTS = new ConcurrentLinkedQueue<>();
+
+    /** How many of the thread's next requests for a connection fail, as they do if the pool is exhausted. */
+    private static final ThreadLocal<Integer> POOL_TIMEOUTS = ThreadLocal.withInitial(() -> 0);
 
     private static String url;
     private static FaultProxy proxy;
@@ -146,7 +151,7 @@ class LostCommitTest {
         proxy = FaultProxy.before(url, COMMITS);
         redis = RedisProcess.started();
         String options = setup == Setup.READ_UNCOMMITTED ? "&transactionIsolation=READ-UNCOMMITTED" : "";
-        pool = JtaServer.xaPool(proxy.url(url) + options, 5, "org.mariadb.jdbc.MariaDbDataSource");
+        pool = withTimeouts(JtaServer.xaPool(proxy.url(url) + options, 5, "org.mariadb.jdbc.MariaDbDataSource"));
         execute(Ledger.table(DATABASE));
         try (LogBook log = LogBook.open()) {
             application = setup == Setup.TENANT_WITH_REDIS
@@ -170,8 +175,26 @@ class LostCommitTest {
         }
     }
 
+    private static AgroalDataSource withTimeouts(AgroalDataSource source) {
+        return (AgroalDataSource) Proxy.newProxyInstance(
+                LostCommitTest.class.getClassLoader(),
+                new Class<?>[] {AgroalDataSource.class},
+                (self, method, arguments) -> {
+                    if (method.getName().equals("getConnection") && POOL_TIMEOUTS.get() > 0) {
+                        POOL_TIMEOUTS.set(POOL_TIMEOUTS.get() - 1);
+                        throw new SQLException("Acquisition timeout");
+                    }
+                    try {
+                        return method.invoke(source, arguments);
+                    } catch (InvocationTargetException thrown) {
+                        throw thrown.getCause();
+                    }
+                });
+    }
+
     @AfterEach
     void restore() {
+        POOL_TIMEOUTS.remove();
         COMMITS.restore();
     }
 
@@ -287,22 +310,41 @@ class LostCommitTest {
     void recordThatIsGoneRightAfterTheCommit_isASuccess(Kind kind) {
         asTenant(() -> operation(kind).key("a").run(() -> {
             book("a");
-            application
-                    .bean(TransactionSynchronizationRegistry.class)
-                    .registerInterposedSynchronization(new Synchronization() {
-                        @Override
-                        public void beforeCompletion() {}
-
-                        @Override
-                        public void afterCompletion(int status) {
-                            execute("DELETE FROM idempotency_reservation WHERE operation = '" + order + "'");
-                        }
-                    });
+            afterTransaction(() -> execute("DELETE FROM idempotency_reservation WHERE operation = '" + order + "'"));
         }));
 
         assertRows(1);
         assertThat(count("idempotency_reservation WHERE operation = '" + order + "'"))
                 .isZero();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"RESERVED", "CLAIMED", "LOCK", "CLAIMED_LOCK", "JOB", "SHORT_RETENTION"})
+    void poolThatTimesOutAfterTheCommit_doesNotFailTheCall(Kind kind) {
+        try (LogBook log = LogBook.open()) {
+            asTenant(() -> operation(kind).key("a").run(() -> {
+                book("a");
+                afterTransaction(() -> POOL_TIMEOUTS.set(4));
+            }));
+            assertThat(log.warnings()).noneMatch(line -> line.startsWith("IDEMPOTENT-761"));
+        }
+
+        assertThat(POOL_TIMEOUTS.get()).isZero();
+        assertRows(1);
+    }
+
+    private static void afterTransaction(Runnable action) {
+        application
+                .bean(TransactionSynchronizationRegistry.class)
+                .registerInterposedSynchronization(new Synchronization() {
+                    @Override
+                    public void beforeCompletion() {}
+
+                    @Override
+                    public void afterCompletion(int status) {
+                        action.run();
+                    }
+                });
     }
 
     @Test
