@@ -2,9 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.testing;
 
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Method;
-import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Collection;
@@ -105,7 +102,7 @@ public final class RoutedTenants {
 
     /** Closing it closes all pools. */
     public AgroalDataSource dataSource() {
-        return proxy((method, arguments) -> {
+        return ForwardingPool.of((method, arguments) -> {
             if (method.getName().equals("close")) {
                 Set.copyOf(pools.values()).forEach(AgroalDataSource::close);
                 return null;
@@ -122,7 +119,7 @@ public final class RoutedTenants {
 
     /** A pool whose connections are switched to the schema of the thread's tenant, and stay there when they are returned. */
     public static AgroalDataSource switchingSchemas(AgroalDataSource pool, AtomicReference<String> leftIn) {
-        return proxy((method, arguments) -> {
+        return ForwardingPool.of((method, arguments) -> {
             Object result = method.invoke(pool, arguments);
             current().ifPresent(leftIn::set);
             String schema = current().orElse(leftIn.get());
@@ -131,22 +128,5 @@ public final class RoutedTenants {
             }
             return result;
         });
-    }
-
-    private interface Forwarding {
-        Object invoke(Method method, Object[] arguments) throws Exception;
-    }
-
-    private static AgroalDataSource proxy(Forwarding forwarding) {
-        return (AgroalDataSource) Proxy.newProxyInstance(
-                RoutedTenants.class.getClassLoader(),
-                new Class<?>[] {AgroalDataSource.class},
-                (self, method, arguments) -> {
-                    try {
-                        return forwarding.invoke(method, arguments);
-                    } catch (InvocationTargetException failure) {
-                        throw failure.getCause();
-                    }
-                });
     }
 }

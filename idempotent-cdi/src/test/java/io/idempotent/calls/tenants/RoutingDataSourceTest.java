@@ -2,8 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.calls.tenants;
 
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Proxy;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +16,7 @@ import io.idempotent.Idempotent;
 import io.idempotent.calls.Ledger;
 import io.idempotent.calls.jobs.CallsThatSkipTest;
 import io.idempotent.testing.Application;
+import io.idempotent.testing.ForwardingPool;
 import io.idempotent.testing.JtaServer;
 import io.idempotent.testing.RedisProcess;
 import io.idempotent.testing.TestDatabase;
@@ -57,14 +56,8 @@ class RoutingDataSourceTest {
         for (String tenant : List.of("main", "north", "south")) {
             pools.put(tenant, JtaServer.pool(TestDatabase.H2.newUrl(), 5));
         }
-        AgroalDataSource routing = (AgroalDataSource) Proxy.newProxyInstance(
-                getClass().getClassLoader(), new Class<?>[] {AgroalDataSource.class}, (self, method, arguments) -> {
-                    try {
-                        return method.invoke(pools.get(TENANT.get()), arguments);
-                    } catch (InvocationTargetException failure) {
-                        throw failure.getCause();
-                    }
-                });
+        AgroalDataSource routing =
+                ForwardingPool.of((method, arguments) -> method.invoke(pools.get(TENANT.get()), arguments));
         Application application = Application.start(
                 TestDatabase.H2,
                 routing,

@@ -2,8 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.calls.transactions;
 
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -36,6 +34,7 @@ import io.idempotent.calls.Ledger;
 import io.idempotent.calls.jobs.CallsThatSkipTest.Timer;
 import io.idempotent.testing.Application;
 import io.idempotent.testing.Eventually;
+import io.idempotent.testing.ForwardingPool;
 import io.idempotent.testing.JtaServer;
 import io.idempotent.testing.LogBook;
 import io.idempotent.testing.TestDatabase;
@@ -74,18 +73,8 @@ class CallersCommitTest {
     static void start() {
         pool = JtaServer.pool(URL, 5);
         CONNECTIONS.set(pool::getConnection);
-        AgroalDataSource source = (AgroalDataSource) Proxy.newProxyInstance(
-                CallersCommitTest.class.getClassLoader(),
-                new Class<?>[] {AgroalDataSource.class},
-                (self, method, arguments) -> {
-                    try {
-                        return method.getName().equals("getConnection")
-                                ? CONNECTIONS.get().call()
-                                : method.invoke(pool, arguments);
-                    } catch (InvocationTargetException failure) {
-                        throw failure.getCause();
-                    }
-                });
+        AgroalDataSource source = ForwardingPool.of((method, arguments) ->
+                method.getName().equals("getConnection") ? CONNECTIONS.get().call() : method.invoke(pool, arguments));
         application = Application.start(
                 TestDatabase.H2,
                 source,

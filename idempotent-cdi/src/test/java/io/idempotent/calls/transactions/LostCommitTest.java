@@ -2,8 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.calls.transactions;
 
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -46,6 +44,7 @@ import io.idempotent.testing.BrokenCommits;
 import io.idempotent.testing.BrokenCommits.Loss;
 import io.idempotent.testing.Eventually;
 import io.idempotent.testing.FaultProxy;
+import io.idempotent.testing.ForwardingPool;
 import io.idempotent.testing.JtaServer;
 import io.idempotent.testing.LogBook;
 import io.idempotent.testing.RedisProcess;
@@ -176,20 +175,13 @@ class LostCommitTest {
     }
 
     private static AgroalDataSource withTimeouts(AgroalDataSource source) {
-        return (AgroalDataSource) Proxy.newProxyInstance(
-                LostCommitTest.class.getClassLoader(),
-                new Class<?>[] {AgroalDataSource.class},
-                (self, method, arguments) -> {
-                    if (method.getName().equals("getConnection") && POOL_TIMEOUTS.get() > 0) {
-                        POOL_TIMEOUTS.set(POOL_TIMEOUTS.get() - 1);
-                        throw new SQLException("Acquisition timeout");
-                    }
-                    try {
-                        return method.invoke(source, arguments);
-                    } catch (InvocationTargetException thrown) {
-                        throw thrown.getCause();
-                    }
-                });
+        return ForwardingPool.of((method, arguments) -> {
+            if (method.getName().equals("getConnection") && POOL_TIMEOUTS.get() > 0) {
+                POOL_TIMEOUTS.set(POOL_TIMEOUTS.get() - 1);
+                throw new SQLException("Acquisition timeout");
+            }
+            return method.invoke(source, arguments);
+        });
     }
 
     @AfterEach

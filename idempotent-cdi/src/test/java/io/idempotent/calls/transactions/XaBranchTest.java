@@ -2,8 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.calls.transactions;
 
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -30,6 +28,7 @@ import io.idempotent.calls.Ledger;
 import io.idempotent.calls.jobs.CallsThatSkipTest.Timer;
 import io.idempotent.testing.Application;
 import io.idempotent.testing.Eventually;
+import io.idempotent.testing.ForwardingPool;
 import io.idempotent.testing.JtaServer;
 import io.idempotent.testing.OtherThread;
 import io.idempotent.testing.TestDatabase;
@@ -95,16 +94,7 @@ class XaBranchTest {
         xaPool = JtaServer.xaPool(url, 5, XA_DATA_SOURCES.get(driver));
         localPool = JtaServer.pool(url, 10);
         ROUTE.set(xaPool);
-        AgroalDataSource router = (AgroalDataSource) Proxy.newProxyInstance(
-                XaBranchTest.class.getClassLoader(),
-                new Class<?>[] {AgroalDataSource.class},
-                (self, method, arguments) -> {
-                    try {
-                        return method.invoke(ROUTE.get(), arguments);
-                    } catch (InvocationTargetException failure) {
-                        throw failure.getCause();
-                    }
-                });
+        AgroalDataSource router = ForwardingPool.of((method, arguments) -> method.invoke(ROUTE.get(), arguments));
         application = Application.start(
                 DATABASE, router, Map.of("idempotent.datasource", "default"), Timer.class, Ledger.class);
         application.execute(Ledger.table(DATABASE));
