@@ -33,7 +33,11 @@ class GoldenChecksumsTest {
             entry("application-1.2", "9ab4f7bff760fcdd20c255cbcef176f20d5d10f99d166f31f07cd1f6a8c6c234"),
             entry("49d120ac", "bf6ebff991c4139f18309d410a979711946ecdff37f00d48c4a613322688acfb"),
             entry("49d120ac-level-1.2", "272a4bfb78ae5a8ae7df3b336731fcacfbfe2bfcd76105b2109e41098eea7890"),
-            entry("49d120ac-encrypted", "fb3a927042b0ad6646310816d37f5c98c25ef3cfcc45defd6c143bb083ff5ee5"));
+            entry("49d120ac-encrypted", "fb3a927042b0ad6646310816d37f5c98c25ef3cfcc45defd6c143bb083ff5ee5"),
+            entry("application-1.3", "b603c7cd6abd9360fdd473ef3dac3d5caef9e3955c34af1325c44b835e649a9c"),
+            entry("7c5a13d8", "9272f4136ab9b3b9981e49a5251ef31254c74039c29497fe55b3b5097f5846e3"),
+            entry("7c5a13d8-level-1.3", "6178672941ae096512ac15162b7eb4cb948d9cd040ab4cb1da387ce1c5a3c61b"),
+            entry("7c5a13d8-encrypted", "43398118396717e20ee66ba9adeb47f8adcad7d62a3ddf71d3c76ce686c91534"));
 
     @Test
     void noFile_isChangedOrRemoved() throws Exception {

@@ -52,6 +52,25 @@ final class Scenario {
             filesConstantsAndChildKeys();
             scheduledJobs();
         }
+        if (additions.contains("application-1.3")) {
+            contentKeys();
+            guestsWithAnotherTraceId();
+        }
+    }
+
+    private void contentKeys() {
+        for (String kind : List.of("record", "bean", "null", "tree", "upload", "programmatic")) {
+            retried(post("forms/content/" + kind));
+            laterRequests.add(post("forms/content/" + kind + "?amount=50"));
+        }
+        laterRequests.add(post("forms/content/record").withHeader("X-User", "bob"));
+    }
+
+    private void guestsWithAnotherTraceId() {
+        for (Request request : List.of(post("forms/guest?key=traced"), keyed("tickets/header", "traced"))) {
+            firstRequests.add(from("guest", request).withHeader("X-Trace", "1"));
+            laterRequests.add(from("guest", request).withHeader("X-Trace", "2"));
+        }
     }
 
     private void boundResponses() {
