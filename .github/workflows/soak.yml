@@ -21,15 +21,15 @@ jobs:
           - name: chaos
             arguments: -Dsoak -Dtest=ChaosTest,HammerTest -pl idempotent-cdi -am test
           - name: load
-            arguments: -Dsoak -Plong -pl idempotent-jaxrs-filter -am test
+            arguments: -Dsoak -Pfull -Dgroups=long -pl idempotent-jaxrs-filter -am test
           - name: redeployments
-            arguments: -Dsoak -Pmatrix -Dit.test=WildFlyIT,OpenLibertyIT verify
+            arguments: -Dsoak -Pfull -Dtest=None -Dit.test=WildFlyIT,OpenLibertyIT verify
           - name: pools
-            arguments: -Dsoak -Pmatrix -Dit.test=ServerGuaranteeIT verify
+            arguments: -Dsoak -Pfull -Dtest=None -Dit.test=ServerGuaranteeIT verify
           - name: crashes
-            arguments: -Dsoak -Pcrash -pl src-it -am verify
+            arguments: -Dsoak -Pfull -Dtest=None -Dit.test=CrashIT,RollingUpgradeIT verify
           - name: fuzzing
-            arguments: -Pfuzz -Dfuzz.seconds=600 -pl idempotent-jaxrs-filter -am test
+            arguments: -Dtest='*FuzzTest' -Dfuzz.seconds=600 -pl idempotent-jaxrs-filter -am test
           - name: mutations
             arguments: -Pmutation -pl idempotent-cdi -am process-test-classes
     steps:

@@ -17,7 +17,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class DocumentedApiTest {
     @Test
     void everythingPublic_isDocumented(@TempDir Path output) throws IOException {
-        assertThat(Doclint.complaints(output, "io.idempotent", "io.idempotent.spi"))
+        assertThat(Doclint.complaints(output, "io.idempotent", "io.idempotent.spi", "io.idempotent.testkit"))
                 .isEmpty();
     }
 }

@@ -83,7 +83,7 @@ class HowToPagesTest {
     @Test
     void messageConsumer() throws Exception {
         Page page = Page.of("how-to/message-consumer.md", "TransferListener");
-        Page bean = Page.ofSources("src-it/runtimes/quarkus/src/main/java/shop", "TransferDesk");
+        Page bean = Page.ofSources("src-it/quarkus/jsonb/src/main/java/shop", "TransferDesk");
         play(List.of(page, bean), List.of("TransferListener"), (types, application) -> {
             Object desk = application.bean(types.type("TransferDesk"));
             List<String> sent = new ArrayList<>();

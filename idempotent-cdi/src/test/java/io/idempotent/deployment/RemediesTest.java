@@ -66,7 +66,7 @@ class RemediesTest extends RemediesContract {
     void testsThatTheCatalogsName_exist() throws IOException {
         List<Path> sources;
         try (Stream<Path> files = Stream.concat(
-                Files.walk(ROOT.resolve("src-it/src/test/java")),
+                Files.walk(ROOT.resolve("src-it/servers/src/test/java")),
                 Stream.concat(
                         Files.walk(ROOT.resolve(MODULES.get(0)).resolve("src/test/java")),
                         Files.walk(ROOT.resolve(MODULES.get(1)).resolve("src/test/java"))))) {

@@ -86,7 +86,8 @@ class StartupReportTest {
     }
 
     @Test
-    @Tag("databases")
+    @Tag("slow")
+    @Tag("mariadb")
     void serverBehindTheMySqlDriver_isLoggedWithItsOwnNameAndVersion() {
         String url = TestDatabase.MARIADB.newUrl().replace("jdbc:mariadb:", "jdbc:mysql:");
         try (LogBook log = LogBook.open();

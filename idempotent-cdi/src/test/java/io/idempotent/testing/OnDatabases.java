@@ -20,8 +20,8 @@ import org.junit.jupiter.params.support.AnnotationConsumer;
 import org.junit.jupiter.params.support.ParameterDeclarations;
 
 /**
- * Runs a test class once on each of these databases, which a field with {@code @Parameter} gets. The build divides the work
- * by the property {@code tests.tier}: {@code fast} is {@link #fast} for classes that are not slow, {@code other} is the rest. A run for
+ * Runs a test class once on each of these databases, which a field with {@code @Parameter} gets. If the property
+ * {@code tests.tier} is {@code fast}, as in {@code mvn verify}, the class runs only on those of {@link #fast}. A run for
  * {@link MySql} or {@code -Djdbc.url} leaves the other databases out.
  */
 @ParameterizedClass(name = "{0}", allowZeroInvocations = true)
@@ -37,7 +37,7 @@ public @interface OnDatabases {
 
     /** The databases that this run is for. */
     final class Wanted implements ArgumentsProvider, AnnotationConsumer<OnDatabases> {
-        private static final String TIER = System.getProperty("tests.tier", "");
+        private static final boolean IS_FAST = "fast".equals(System.getProperty("tests.tier"));
 
         private TestDatabase[] all = {};
         private List<TestDatabase> fast = List.of();
@@ -51,11 +51,9 @@ public @interface OnDatabases {
         @Override
         public Stream<? extends Arguments> provideArguments(
                 ParameterDeclarations parameters, ExtensionContext context) {
-            boolean isSlow =
-                    context.getTags().contains("slow") || context.getTags().contains("databases");
             return Arrays.stream(all)
                     .filter(TestDatabase::isWanted)
-                    .filter(database -> TIER.isEmpty() || TIER.equals("fast") == (fast.contains(database) && !isSlow))
+                    .filter(database -> !IS_FAST || fast.contains(database))
                     .map(Arguments::of);
         }
     }

@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.jaxrs;
 
+import io.idempotent.it.ordinary.Purchases;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.net.URI;
@@ -155,9 +156,11 @@ public final class GoldenServer implements AutoCloseable {
 
         @Override
         public Enumeration<URL> getResources(String name) throws IOException {
-            String hidden = Jars.urlOf(GoldenServer.class) + BEANS;
+            
             List<URL> found = Collections.list(super.getResources(name));
-            found.removeIf(url -> url.toString().equals(hidden));
+            for (Class<?> hidden : List.of(GoldenServer.class, Purchases.class)) {
+found.removeIf(url -> name.equals(BEANS) && url.toString().contains(Jars.urlOf(hidden).toString()));
+}
             return Collections.enumeration(found);
         }
     }

@@ -33,8 +33,7 @@ import org.postgresql.copy.CopyManager;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Follows the runbook of {@code docs/runbooks.md}: the tenant "north" leaves the database that it shares with "south". */
-@Tag("databases")
-@Tag("postgresql")
+@Tag("slow")
 @Tag("one-runtime")
 class TenantMoveTest {
     /** Matches a {@code psql} command, or the assignment of a variable. */

@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.jaxrs;
 
+import io.idempotent.it.ordinary.Purchases;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -47,6 +48,6 @@ public class UnlistedResources implements Extension {
     }
 
     private static boolean isOfTheTests(Class<?> type) {
-        return UnlistedResources.class.getProtectionDomain().equals(type.getProtectionDomain());
+        return Stream.of(UnlistedResources.class, Purchases.class).anyMatch(own -> own.getProtectionDomain().equals(type.getProtectionDomain()));
     }
 }

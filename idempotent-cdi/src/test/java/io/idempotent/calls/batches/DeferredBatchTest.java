@@ -37,7 +37,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 /** Batches that are completed after their last item. */
-@Tag("databases")
+@Tag("slow")
+@Tag("mariadb")
 @OnDatabases(TestDatabase.MARIADB)
 class DeferredBatchTest extends CallResultsContract {
     @Parameter

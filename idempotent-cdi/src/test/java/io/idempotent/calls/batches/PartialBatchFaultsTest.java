@@ -31,8 +31,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** What only the database knows of a partial batch: a constraint at the commit, a caught error, a lost reply and an outage. */
-@Tag("databases")
-@Tag("postgresql")
+@Tag("slow")
 class PartialBatchFaultsTest {
     private static Application application;
 

@@ -35,7 +35,8 @@ import static jakarta.transaction.Status.STATUS_ACTIVE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** What {@code runEach} does if its transaction runs out of time, or its keys are held elsewhere. */
-@Tag("databases")
+@Tag("slow")
+@Tag("mariadb")
 @OnDatabases(TestDatabase.MARIADB)
 class SlowPollTest {
     private static Application application;

@@ -21,8 +21,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** PostgreSQL can tell a claim from other locks. */
-@Tag("databases")
-@Tag("postgresql")
+@Tag("slow")
 class SkipOnPostgresTest {
     @Test
     void foreignLockOnAReleasedRecord_failsTheJob() throws Exception {

@@ -30,8 +30,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** PostgreSQL's optional migrations while nodes are running. */
-@Tag("databases")
-@Tag("postgresql")
+@Tag("slow")
 class IndexMigrationTest {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
     private static final String INDEXES = "SELECT string_agg(indexdef, '; ' ORDER BY indexname) FROM pg_indexes"

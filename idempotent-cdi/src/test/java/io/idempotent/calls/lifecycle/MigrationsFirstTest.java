@@ -166,7 +166,7 @@ class MigrationsFirstTest {
         }
     }
 
-    @Tag("databases")
+    @Tag("mariadb")
     @ParameterizedTest
     @DatabaseSource({"H2, none", "POSTGRESQL, validate", "MARIADB, validate"})
     void missingTables_areLoggedWithoutACall_andRejectCalls_untilTheyExist(TestDatabase database, String mode)

@@ -28,7 +28,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 /** The library starts beside transactions: its first caller's, and those of other nodes. */
-@Tag("databases")
+@Tag("slow")
+@Tag("mariadb")
 class StartTest {
     @ApplicationScoped
     public static class Seeds {

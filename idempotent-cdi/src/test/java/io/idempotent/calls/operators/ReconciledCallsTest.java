@@ -76,8 +76,6 @@ class ReconciledCallsTest {
     }
 
     @Nested
-    @Tag("databases")
-    @Tag("postgresql")
     class OnPostgresBehindRedis extends Contract {
         OnPostgresBehindRedis() {
             super(TestDatabase.POSTGRESQL, Map.of("idempotent.datasource", "default"), true);
@@ -85,7 +83,7 @@ class ReconciledCallsTest {
     }
 
     @Nested
-    @Tag("databases")
+    @Tag("mariadb")
     class OnMariaDb extends Contract {
         OnMariaDb() {
             super(TestDatabase.MARIADB, Map.of("idempotent.datasource", "default"), false);

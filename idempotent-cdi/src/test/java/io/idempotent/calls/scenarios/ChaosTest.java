@@ -19,7 +19,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Payment providers deliver events several times while everything around them fails; afterwards the ledger and the
  * results must agree that each event was booked once. Each broken guard shows that the run would find a second booking.
  */
-@Tag("databases")
+@Tag("slow")
+@Tag("mariadb")
 class ChaosTest {
     private static final Duration SHORT = Duration.ofSeconds(6);
     private static final Duration LENGTH = Soak.length(SHORT, Duration.ofMinutes(3));
@@ -40,7 +41,6 @@ class ChaosTest {
 
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "SOUND")
-    @Tag("postgresql")
     void brokenGuard_isNoticed(Guard guard) throws Exception {
         List<String> violations = List.of();
         for (int i = 0; i < MOST_TRIES && violations.isEmpty(); i++) {

@@ -49,7 +49,7 @@ class SharedRedisTest {
     }
 
     /** The row that tells databases apart is the same in both. */
-    @Tag("databases")
+    @Tag("mariadb")
     @ParameterizedTest
     @DatabaseSource({"H2", "POSTGRESQL", "MARIADB"})
     void databaseAndItsCopy_neverReplayForEachOther(TestDatabase database) throws Exception {

@@ -39,7 +39,7 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 /** A double click on a method that runs for longer than its retention. The stores' own clocks measure the time. */
 @Tag("slow")
-@Tag("databases")
+@Tag("mariadb")
 class ShortRetentionTest {
     private final ExecutorService threads = Executors.newCachedThreadPool();
 

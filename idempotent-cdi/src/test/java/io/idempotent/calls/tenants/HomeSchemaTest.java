@@ -33,7 +33,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** In which schema the library's tables are created and used. */
-@Tag("databases")
+@Tag("slow")
+@Tag("mariadb")
 class HomeSchemaTest {
     private static final String SETTING = "idempotent.sql.schema-name";
 
@@ -105,7 +106,6 @@ class HomeSchemaTest {
     }
 
     @Test
-    @Tag("postgresql")
     void settingWithoutSuchASchema_isReported_andRunsNoCall() throws Exception {
         create(TestDatabase.H2);
 
@@ -126,7 +126,6 @@ class HomeSchemaTest {
     }
 
     @Test
-    @Tag("postgresql")
     void settingThatHidesRecords_isReported() throws Exception {
         create(TestDatabase.H2, "other");
         start(null, Map.of()).close();
@@ -138,7 +137,6 @@ class HomeSchemaTest {
     }
 
     @Test
-    @Tag("postgresql")
     void onlySchemaWithTables_isUsed_whereverAConnectionWasLeftAtStartup() throws Exception {
         create(TestDatabase.POSTGRESQL, "\"Home-1\"", "north");
         try (Application application = start("Home-1", Map.of(), RoutedTenants.Resolver.class)) {
@@ -156,7 +154,6 @@ class HomeSchemaTest {
     }
 
     @Test
-    @Tag("postgresql")
     void severalSchemasWithTables_keepTheirRecords_andWarnUntilTheSettingDecides() throws Exception {
         create(TestDatabase.POSTGRESQL, "north", "south");
         for (String schema : List.of("north", "south")) {
@@ -182,7 +179,6 @@ class HomeSchemaTest {
     }
 
     @Test
-    @Tag("postgresql")
     void severalSchemasWithTables_keepTheirRecords_withTenantDatabases() throws Exception {
         create(TestDatabase.H2, "north", "south");
         List<String> schemas = List.of("NORTH", "SOUTH");
@@ -202,7 +198,6 @@ class HomeSchemaTest {
     }
 
     @Test
-    @Tag("postgresql")
     void schemaOfTheFirstDatabase_isNotNamedInASecondOne() {
         RoutedTenants tenants = new RoutedTenants();
         String north = TestDatabase.POSTGRESQL.newUrl();

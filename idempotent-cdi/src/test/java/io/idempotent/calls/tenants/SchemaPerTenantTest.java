@@ -35,8 +35,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** Each tenant has a schema, or a role, that the method chooses on the connection of its transaction. */
-@Tag("databases")
-@Tag("postgresql")
+@Tag("slow")
 class SchemaPerTenantTest {
     private final String north = "north" + UUID.randomUUID().toString().replace("-", "");
     private final String south = "south" + UUID.randomUUID().toString().replace("-", "");

@@ -41,7 +41,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** Whole applications that have a table prefix. */
-@Tag("databases")
+@Tag("slow")
+@Tag("mariadb")
 class TablePrefixTest {
     private static final Map<String, String> SUPPRESSED =
             Map.of("idempotent.suppress-checks", TablePrefix.SETTING + ":640");
@@ -115,7 +116,6 @@ class TablePrefixTest {
     }
 
     @Test
-    @Tag("postgresql")
     void applicationsInOneSchemaAndRedis_shareNoRecordsOrNumbers() {
         try (RedisProcess redis = RedisProcess.started()) {
             Map<String, String> settings = new HashMap<>(SUPPRESSED);
@@ -138,7 +138,6 @@ class TablePrefixTest {
     }
 
     @Test
-    @Tag("postgresql")
     void invalidPrefix_failsStartup_andCreatesNoTable() throws SQLException {
         assertThatThrownBy(() -> pay("a; DROP TABLE b", Map.of(), "never"))
                 .hasStackTraceContaining("IDEMPOTENT-201 setting " + TablePrefix.SETTING);
@@ -147,7 +146,6 @@ class TablePrefixTest {
     }
 
     @Test
-    @Tag("postgresql")
     void changedPrefix_warnsOfTheHiddenRecords() {
         pay("old_", Map.of(), "first");
 
@@ -158,7 +156,6 @@ class TablePrefixTest {
     }
 
     @Test
-    @Tag("postgresql")
     void secondApplication_getsNoWarning_orSuppressesIt() {
         start("first_", Map.of(), Shop.class).close();
         try (Application second = start("second_", Map.of(), Shop.class)) {
@@ -171,7 +168,6 @@ class TablePrefixTest {
     }
 
     @Test
-    @Tag("postgresql")
     void testKit_changesOnlyTheApplicationsOwnTables() {
         pay("", Map.of(), "other");
         try (Application application = start("shop_", SUPPRESSED, Shop.class)) {
@@ -185,7 +181,6 @@ class TablePrefixTest {
     }
 
     @Test
-    @Tag("postgresql")
     void renamedTablesOfTheFirstRelease_keepTheirRecords_andAreMigrated() throws SQLException {
         execute("RUNSCRIPT FROM 'classpath:/io/idempotent/internal/sql/h2/schema.sql'");
         pay("", Map.of("idempotent.schema", "validate", "idempotent.suppress-checks", "*:215"), "first");
@@ -224,7 +219,6 @@ class TablePrefixTest {
     }
 
     @Test
-    @Tag("postgresql")
     void underscoreInAPrefix_isNoWildcard() throws SQLException {
         execute("CREATE SCHEMA other");
         pay("ab", Map.of("idempotent.sql.schema-name", "other"), "other");
@@ -235,7 +229,6 @@ class TablePrefixTest {
     }
 
     @Test
-    @Tag("postgresql")
     void databasePerTenant_usesThePrefixInEachDatabase() throws Exception {
         Map<String, AgroalDataSource> pools =
                 Map.of("north", JtaServer.pool(url, 10), "south", JtaServer.pool(database.newUrl(), 10));

@@ -39,7 +39,8 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** Every guarantee, for two tenants that use the same keys, in each way to separate their data. */
-@Tag("databases")
+@Tag("slow")
+@Tag("mariadb")
 @ParameterizedClass
 @DatabaseSource({
     "POSTGRESQL, SHARED_TABLES",

@@ -46,8 +46,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.fail;
 
 /** Which commits wait for PostgreSQL's disk. A trigger notes the setting that each transaction commits with. */
-@Tag("databases")
-@Tag("postgresql")
+@Tag("slow")
 class AsyncCommitTest {
     private static final String WAITS = "reservation on, completion on";
     private static final String ASYNC = "reservation off, completion on";

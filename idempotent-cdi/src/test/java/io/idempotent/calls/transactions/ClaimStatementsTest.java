@@ -45,8 +45,7 @@ import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** How many statements claims send to PostgreSQL, and that those which they save were not needed. */
-@Tag("databases")
-@Tag("postgresql")
+@Tag("slow")
 class ClaimStatementsTest {
     private static final AtomicInteger SENT = new AtomicInteger();
     private static final ThreadLocal<Boolean> IS_COUNTED = ThreadLocal.withInitial(() -> false);

@@ -52,7 +52,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** Duplicates that meet the first call inside their caller's transaction, under {@code WAIT} and {@code SKIP}. */
-@Tag("databases")
+@Tag("slow")
+@Tag("mariadb")
 @ParameterizedClass
 @DatabaseSource({"H2,READ_COMMITTED", "POSTGRESQL,READ_COMMITTED", "MARIADB,READ_COMMITTED", "MARIADB,REPEATABLE_READ"})
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

@@ -163,7 +163,8 @@ class JoinedCallsTest {
         return UUID.randomUUID().toString();
     }
 
-    @Tag("databases")
+    @Tag("slow")
+    @Tag("mariadb")
     @ParameterizedTest
     @DatabaseSource({
         "H2,SERIALIZABLE,'',false",
@@ -192,7 +193,8 @@ class JoinedCallsTest {
         }
     }
 
-    @Tag("databases")
+    @Tag("slow")
+    @Tag("mariadb")
     @ParameterizedTest
     @DatabaseSource({"H2,false", "H2,true", "POSTGRESQL,false", "POSTGRESQL,true", "MARIADB,false", "MARIADB,true"})
     void keyIsHeldWhileTheTransactionLives_andReleasedAfterItsRollback(TestDatabase database, boolean withRedis)
@@ -229,7 +231,8 @@ class JoinedCallsTest {
     }
 
     /** A read by the library would fix the duplicate's snapshot, in which the first call never commits. */
-    @Tag("databases")
+    @Tag("slow")
+    @Tag("mariadb")
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void duplicateThatCameBeforeTheCommit_getsTheResultAfterIt_inTheSameTransaction(boolean withRedis)
@@ -258,7 +261,8 @@ class JoinedCallsTest {
     }
 
     /** No further try in this transaction could see the first call's result. */
-    @Tag("databases")
+    @Tag("slow")
+    @Tag("mariadb")
     @ParameterizedTest
     @DatabaseSource({"H2,SERIALIZABLE", "POSTGRESQL,REPEATABLE_READ", "MARIADB,REPEATABLE_READ"})
     void duplicateOfACallAfterItsSnapshot_mustRetryItsTransaction(TestDatabase database, TransactionIsolation isolation)
@@ -301,7 +305,8 @@ class JoinedCallsTest {
     }
 
     /** The duplicate has read the row of the first call, and InnoDB locks what a serializable transaction reads. */
-    @Tag("databases")
+    @Tag("slow")
+    @Tag("mariadb")
     @Test
     void duplicateThatBlocksTheFirstCall_doesNotWait() throws Exception {
         try (LogBook log = LogBook.open();
@@ -358,7 +363,8 @@ class JoinedCallsTest {
     }
 
     /** A key that a job releases when it has run: of two that come at once, one runs. */
-    @Tag("databases")
+    @Tag("slow")
+    @Tag("mariadb")
     @ParameterizedTest
     @DatabaseSource({
         "H2,READ_COMMITTED,false",
@@ -389,7 +395,8 @@ class JoinedCallsTest {
     }
 
     /** InnoDB locks the gap before a row that made an insert fail as a duplicate. */
-    @Tag("databases")
+    @Tag("slow")
+    @Tag("mariadb")
     @ParameterizedTest
     @DatabaseSource({"POSTGRESQL,REPEATABLE_READ", "MARIADB,READ_COMMITTED", "MARIADB,REPEATABLE_READ"})
     void firstCalls_runBesideATransactionWithADuplicate(TestDatabase database, TransactionIsolation isolation)
@@ -421,7 +428,8 @@ class JoinedCallsTest {
     }
 
     /** Each holds one connection; none asks for a second one, nor waits for anything else. */
-    @Tag("databases")
+    @Tag("slow")
+    @Tag("mariadb")
     @ParameterizedTest
     @DatabaseSource({"H2", "POSTGRESQL", "MARIADB"})
     void fortyCallersOnFourConnections_getOn(TestDatabase database) throws Exception {
@@ -475,10 +483,9 @@ class JoinedCallsTest {
         return guarded.sum() / inserts.sum();
     }
 
-    @Tag("databases")
+    @Tag("slow")
     @ParameterizedTest
     @EnumSource(names = {"POSTGRESQL", "H2"})
-    @Tag("postgresql")
     void serializableCallsWithDifferentKeys_doNotConflict(TestDatabase database) throws Exception {
         try (Application application = start(database, "", 20, TransactionIsolation.SERIALIZABLE)) {
             Facade facade = application.bean(Facade.class);
@@ -602,7 +609,8 @@ class JoinedCallsTest {
     }
 
     /** Beyond its share of the database's locks one transaction is rejected, and disturbs no other call. */
-    @Tag("databases")
+    @Tag("slow")
+    @Tag("mariadb")
     @Tag("long")
     @Test
     void twentyThousandCallsInOneTransaction_leaveRoomForOthers() throws Exception {

@@ -66,7 +66,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 /** Narayana reports a success if an XA connection of MariaDB's driver breaks at the commit. No caller may get that success. */
-@Tag("databases")
+@Tag("slow")
+@Tag("mariadb")
 @ParameterizedClass(name = "{0}")
 @EnumSource(LostCommitTest.Setup.class)
 class LostCommitTest {

@@ -39,8 +39,7 @@ import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 /** After a failed statement PostgreSQL replies to a COMMIT with a rollback, and its driver reports success. */
-@Tag("databases")
-@Tag("postgresql")
+@Tag("slow")
 class SilentRollbackTest {
     private static RedisProcess redis;
     private static Application application;

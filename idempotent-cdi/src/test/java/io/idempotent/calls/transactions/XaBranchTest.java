@@ -52,7 +52,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
  * omitted statements guard against. The datasource routes to an XA pool at startup, and some tests switch it to a pool
  * without XA.
  */
-@Tag("databases")
+@Tag("slow")
+@Tag("mariadb")
 @ParameterizedClass(name = "{0}")
 @MethodSource("drivers")
 class XaBranchTest {

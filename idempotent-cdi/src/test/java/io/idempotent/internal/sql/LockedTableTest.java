@@ -25,7 +25,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** A table that is locked, as by a migration, is no call in progress: a job that is skipped for one would be lost. */
-@Tag("databases")
+@Tag("slow")
+@Tag("mariadb")
 public class LockedTableTest extends Samples {
     private static final SqlOptions SHORT =
             new SqlOptions(Duration.ofMillis(200), Duration.ofSeconds(2), 2, Duration.ofMillis(200));
@@ -36,7 +37,6 @@ public class LockedTableTest extends Samples {
     /** With a lock timeout of the application's, which also ends the wait of a statement that brings its own. */
     @ParameterizedTest
     @ValueSource(strings = {"SHARE", "ACCESS EXCLUSIVE"})
-    @Tag("postgresql")
     void onPostgres_callsAreUnavailable(String mode) throws Exception {
         try (SqlFixture fixture = SqlFixture.start(TestDatabase.POSTGRESQL, 10);
                 AgroalDataSource pool = JtaServer.pool(fixture.server().url() + "&options=-c%20lock_timeout=200", 4)) {
@@ -67,7 +67,6 @@ public class LockedTableTest extends Samples {
 
     /** Only DDL locks a table there. */
     @Test
-    @Tag("postgresql")
     void onH2_callsAreUnavailable() throws Exception {
         try (SqlFixture fixture = SqlFixture.start(TestDatabase.H2, 10);
                 OtherThread migration = new OtherThread()) {

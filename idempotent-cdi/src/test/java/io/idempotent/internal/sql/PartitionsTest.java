@@ -43,8 +43,7 @@ import static io.idempotent.internal.sql.OnDatabase.reservation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** The reservation table on PostgreSQL, partitioned as the manual says and in other ways. {@link SqlStoreTest} runs the contract on it. */
-@Tag("databases")
-@Tag("postgresql")
+@Tag("slow")
 class PartitionsTest extends Samples {
     private final SqlFixture fixture = SqlFixture.start(TestDatabase.POSTGRESQL, 10);
     private final JtaServer server = fixture.server();

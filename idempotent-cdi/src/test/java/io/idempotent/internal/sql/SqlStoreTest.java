@@ -94,8 +94,7 @@ class SqlStoreTest {
 
     @Nested
     @OnDatabases(TestDatabase.POSTGRESQL)
-    @Tag("databases")
-    @Tag("postgresql")
+    @Tag("slow")
     class Partitioned extends SqlStoreContract {
         @Override
         void prepare(SqlFixture tables) {

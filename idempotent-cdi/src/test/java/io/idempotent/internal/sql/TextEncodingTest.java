@@ -74,10 +74,9 @@ class TextEncodingTest extends Samples {
         }
     }
 
-    @Tag("databases")
+    @Tag("slow")
     @ParameterizedTest
     @ValueSource(strings = {"LATIN1", "WIN1251", "SQL_ASCII"})
-    @Tag("postgresql")
     void postgresDatabase_takesAnyKey(String encoding) throws Exception {
         try (SqlFixture fixture = SqlFixture.start(TestDatabase.POSTGRESQL);
                 AgroalDataSource pool =
@@ -86,7 +85,8 @@ class TextEncodingTest extends Samples {
         }
     }
 
-    @Tag("databases")
+    @Tag("slow")
+    @Tag("mariadb")
     @ParameterizedTest
     @ValueSource(strings = {"latin1", "utf8mb3"})
     void mariaDbTable_takesAnyKey(String charset) throws Exception {
@@ -98,7 +98,8 @@ class TextEncodingTest extends Samples {
     }
 
     /** Only MySQL's driver can be given another character set. With MariaDB's, one column has it. */
-    @Tag("databases")
+    @Tag("slow")
+    @Tag("mariadb")
     @Test
     void keyThatComesBackChanged_isEscaped() throws Exception {
         boolean isMySql = TestDatabase.MARIADB.isMySql();

@@ -39,7 +39,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** How often each step waits for the database, counted on the wire, with what begins and ends its transaction. */
-@Tag("databases")
+@Tag("slow")
+@Tag("mariadb")
 class TripsTest extends Samples {
     /** More than it takes until a driver has prepared its statements. */
     private static final int WARM = 8;

@@ -42,7 +42,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** Each step returns while the database still does not reply. */
-@Tag("databases")
+@Tag("slow")
+@Tag("mariadb")
 class UnresponsiveDatabaseTest extends Samples {
     /** Two seconds for a statement, four for the network. */
     private static final SqlOptions SHORT =

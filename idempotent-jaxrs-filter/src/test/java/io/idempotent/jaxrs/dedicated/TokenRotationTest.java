@@ -34,8 +34,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Rotates the signing keys as {@code docs/security.md} prescribes. One node places an order, and a node with other keys
  * gets its retry. The nodes share only their database, and take turns because a process has one CDI container.
  */
-@Tag("databases")
-@Tag("postgresql")
+@Tag("slow")
 @Tag("one-runtime")
 class TokenRotationTest {
     private static final String OLD_KEY = "k1:" + "A".repeat(44);

@@ -11,10 +11,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * The fuzz test of a parser. Every build checks seeded mutations of valid inputs; the Maven profile {@code fuzz} also runs
+ * The fuzz test of a parser. Every build checks seeded mutations of valid inputs; {@code -Dfuzz.seconds} also runs
  * Jazzer. A subclass is named {@code ...FuzzTest} and has a constructor without parameters.
  */
-@Tag("fuzz")
 public abstract class FuzzTarget {
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 
@@ -69,8 +68,9 @@ public abstract class FuzzTarget {
                         "Mutation " + i + " failed: " + HexFormat.of().formatHex(input), failure);
             }
         }
-        if ("fuzz".equals(System.getProperty("tests.tier"))) {
-            JazzerRun.run(getClass(), seeds, Integer.getInteger("fuzz.seconds", 30));
+        Integer seconds = Integer.getInteger("fuzz.seconds");
+        if (seconds != null) {
+            JazzerRun.run(getClass(), seeds, seconds);
         }
     }
 

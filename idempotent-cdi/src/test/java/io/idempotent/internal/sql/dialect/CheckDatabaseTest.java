@@ -88,7 +88,8 @@ class CheckDatabaseTest {
         return names.stream().filter(name -> name.startsWith("idempotency")).toList();
     }
 
-    @Tag("databases")
+    @Tag("slow")
+    @Tag("mariadb")
     @ParameterizedTest
     @DatabaseSource({"POSTGRESQL", "MARIADB"})
     void supportedDatabase_passes_andIsLeftEmpty(TestDatabase database) throws SQLException {
@@ -105,9 +106,8 @@ class CheckDatabaseTest {
         assertThat(tables(url)).isEmpty();
     }
 
-    @Tag("databases")
+    @Tag("slow")
     @Test
-    @Tag("postgresql")
     void tablePrefix_isChecked_besideTablesThatStayAsTheyAre() throws SQLException {
         String url = TestDatabase.POSTGRESQL.newUrl();
         execute(url, "CREATE TABLE idempotency_reservation (id INT)", "CREATE TABLE abidempotency_lease (id INT)");
@@ -127,18 +127,16 @@ class CheckDatabaseTest {
         assertThat(lines).singleElement().asString().contains("--table-prefix must begin with a letter");
     }
 
-    @Tag("databases")
+    @Tag("slow")
     @Test
-    @Tag("postgresql")
     void postgresInSimpleQueryMode_passes() {
         check(Dialects::of, TestDatabase.POSTGRESQL.newUrl() + "&preferQueryMode=simple", SHORT_RACE);
 
         assertThat(lines).endsWith("17 passed, 0 failed").noneMatch(line -> line.startsWith("WARN"));
     }
 
-    @Tag("databases")
+    @Tag("slow")
     @Test
-    @Tag("postgresql")
     void brokenBatchesAndHiddenAborts_areCaught() throws SQLException {
         Dialect real = Dialects.of("PostgreSQL");
         Dialect limited = (Dialect) Proxy.newProxyInstance(
@@ -276,9 +274,8 @@ class CheckDatabaseTest {
         assertThat(lines).anySatisfy(line -> assertThat(line).contains("FAIL  race", "had its effect"));
     }
 
-    @Tag("databases")
+    @Tag("slow")
     @Test
-    @Tag("postgresql")
     void portableDialectOnPostgres_isRejectedAtStartup_becauseADuplicateAbortsTheTransaction() throws SQLException {
         Dialect forced = new PortableDialect(new Vendor(
                 "postgresql",
@@ -374,9 +371,8 @@ class CheckDatabaseTest {
         assertThat(tables(url)).containsExactly(table);
     }
 
-    @Tag("databases")
+    @Tag("slow")
     @Test
-    @Tag("postgresql")
     void tableFurtherDownTheSearchPath_stopsIt() throws SQLException {
         String scratch = TestDatabase.POSTGRESQL.newUrl();
         execute(scratch, "CREATE TABLE public.idempotency_reservation (id INT)");

@@ -19,8 +19,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-@Tag("databases")
-@Tag("postgresql")
+@Tag("slow")
 class StatementTimerTest {
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 

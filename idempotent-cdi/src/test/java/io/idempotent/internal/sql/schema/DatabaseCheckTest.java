@@ -89,7 +89,8 @@ class DatabaseCheckTest extends Samples {
         }
     }
 
-    @Tag("databases")
+    @Tag("slow")
+    @Tag("mariadb")
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "H2_ORACLE")
     void statementThatOnlyThePurgeSends_isCheckedAtStartup(TestDatabase database) {
@@ -134,7 +135,8 @@ class DatabaseCheckTest extends Samples {
         }
     }
 
-    @Tag("databases")
+    @Tag("slow")
+    @Tag("mariadb")
     @ParameterizedTest
     @ValueSource(strings = {"lease_until", "expires_at"})
     void columnThatSilentlyTruncatesTimes_isNamed(String column) {
@@ -175,7 +177,8 @@ class DatabaseCheckTest extends Samples {
     }
 
     /** The server is a new one whose connection sends other statements: an old one cannot be installed with the build. */
-    @Tag("databases")
+    @Tag("slow")
+    @Tag("mariadb")
     @Test
     void mySql57_isNamedWithTheVersionThatIsNeeded() throws Exception {
         UnaryOperator<String> reportsOldVersion = sql -> sql.replace("VERSION()", "'5.7.44-log'");
@@ -189,7 +192,8 @@ class DatabaseCheckTest extends Samples {
     }
 
     /** The setting can only be given when the server starts. */
-    @Tag("databases")
+    @Tag("slow")
+    @Tag("mariadb")
     @Test
     void databaseThatRollsBackAtALockTimeout_isRejected() throws Exception {
         assertThat(mySqlProblems(sql -> sql.replace("@@GLOBAL.innodb_rollback_on_timeout", "1")))
@@ -199,7 +203,8 @@ class DatabaseCheckTest extends Samples {
     }
 
     /** The servers are the products that these imitate, and report the version strings of the imitations. */
-    @Tag("databases")
+    @Tag("slow")
+    @Tag("mariadb")
     @ParameterizedTest
     @DatabaseSource({
         "POSTGRESQL, CockroachDB CCL v24.3.0 (x86_64-pc-linux-gnu), CockroachDB",
@@ -324,7 +329,8 @@ class DatabaseCheckTest extends Samples {
     }
 
     /** The limit is lowered so that the largest result is small: writing megabytes can exceed the statement timeout. */
-    @Tag("databases")
+    @Tag("slow")
+    @Tag("mariadb")
     @Test
     void maxResultAboveMaxAllowedPacket_isNamed_withASizeThatWorks() {
         try (SqlFixture fixture = SqlFixture.start(TestDatabase.MARIADB)) {
@@ -353,9 +359,8 @@ class DatabaseCheckTest extends Samples {
         }
     }
 
-    @Tag("databases")
+    @Tag("slow")
     @Test
-    @Tag("postgresql")
     void userWithoutPgControlSystem_getsAnIdentity() throws Exception {
         String user = "u" + UUID.randomUUID().toString().replace("-", "");
         try (SqlFixture fixture = SqlFixture.start(TestDatabase.POSTGRESQL)) {

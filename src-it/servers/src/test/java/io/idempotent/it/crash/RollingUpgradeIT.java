@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.it.crash;
 
+import org.junit.jupiter.api.Tag;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -38,6 +39,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** A node of each earlier release and a current node serve the same keys, on one PostgreSQL and one Redis. */
+@Tag("long")
 class RollingUpgradeIT {
     private static final String OLDEST = "d084b77d";
     private static final Set<String> WITHOUT_FILTERED_OUTCOMES = Set.of(OLDEST, "a220f44c", "1.0.0");

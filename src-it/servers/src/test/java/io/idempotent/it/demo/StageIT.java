@@ -23,7 +23,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** The page of the demonstration, as a visitor uses it. */
 @ExtendWith(SharedInstallation.class)
 @ResourceLock(SharedInstallation.NAME)
-@Tag("matrix")
+@Tag("slow")
 class StageIT extends WithBrowser {
     private static final Plan PLAN = new Plan("page", ARE_PICTURES_WANTED ? 200 : 20, 5);
 

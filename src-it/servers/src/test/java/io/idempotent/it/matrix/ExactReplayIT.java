@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Runs the generated test of hidden fields in real servers, with {@code idempotent.defaults=1.2}. */
-@Tag("matrix")
+@Tag("slow")
 class ExactReplayIT {
     /** This list adds the providers that the scenarios register for every method, which hide nothing. */
     static final String REPEATABLE_PROVIDERS = String.join(
@@ -46,7 +46,7 @@ class ExactReplayIT {
     @Test
     void quarkus() {
         assertNoBreach(
-                new QuarkusServer("Quarkus exact", Jdk.from(17), "quarkus-jackson"),
+                new QuarkusServer("Quarkus exact", Jdk.from(17), "jackson"),
                 Applications.program().scenarios());
     }
 

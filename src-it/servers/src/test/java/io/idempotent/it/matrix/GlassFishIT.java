@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("matrix")
+@Tag("slow")
 class GlassFishIT extends ServerSuite {
     GlassFishIT() {
         super(new GlassFishServer("GlassFish", Jdk.from(17)), Applications.wars());

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-@Tag("matrix")
+@Tag("slow")
 class HelidonIT extends ServerSuite {
     private static final int JDK = 21;
 

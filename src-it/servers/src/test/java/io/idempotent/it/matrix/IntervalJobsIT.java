@@ -40,7 +40,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Two server processes share a database, and start one after the other. Their timers fire every two seconds. Times
  * have only a lower bound, so a slow machine changes nothing.
  */
-@Tag("matrix")
+@Tag("slow")
 @Order(2)
 class IntervalJobsIT {
 

@@ -90,7 +90,7 @@ final class JmsRecipe {
         Page.compiled(
                 folder,
                 Page.of("how-to/message-consumer.md", "TransferListener"),
-                Page.ofSources("src-it/runtimes/quarkus/src/main/java/shop", "TransferDesk"),
+                Page.ofSources("src-it/quarkus/jsonb/src/main/java/shop", "TransferDesk"),
                 Page.ofJava(LEDGER));
         ShopWar war = new ShopWar("transfers", "")
                 .with(MigratingSingleton.class, Transfers.class)

@@ -40,7 +40,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * one of two WARs on a server. Each call is judged by its own times in the {@link TickLog}, so a busy machine only makes
  * fewer calls punctual.
  */
-@Tag("matrix")
+@Tag("slow")
 class JobOutagesIT {
     private static final Duration LIMIT = Duration.ofMinutes(3);
     private static final String RESCHEDULE =
@@ -144,7 +144,7 @@ class JobOutagesIT {
     @Test
     void quarkus() throws Exception {
         for (String node : List.of("one", "two")) {
-            ServerProcess server = new QuarkusServer("Quarkus job outages " + node, Jdk.from(17), "quarkus-jobs");
+            ServerProcess server = new QuarkusServer("Quarkus job outages " + node, Jdk.from(17), "jobs");
             servers.add(server);
             server.start(
                     Map.of("QUARKUS_DATASOURCE_JDBC_URL", proxy.url(url)),

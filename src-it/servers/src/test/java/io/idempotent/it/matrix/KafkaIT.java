@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** The Kafka consumer of the documentation, on Quarkus nodes that share a database, against a real broker. */
-@Tag("matrix")
+@Tag("slow")
 class KafkaIT {
     private static final String PAGE = "how-to/message-consumer.md";
     private static final String CHANNEL = "mp.messaging.incoming.transfers.";

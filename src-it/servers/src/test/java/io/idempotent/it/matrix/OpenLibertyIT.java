@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("matrix")
+@Tag("slow")
 @Order(4)
 class OpenLibertyIT extends RedeploySuite {
     OpenLibertyIT() {

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Runs the generated tests of ordinary retries and of hidden fields in real servers, with {@code idempotent.defaults=1.3}. */
-@Tag("matrix")
+@Tag("slow")
 class OrdinaryRetriesIT {
     /** A soak test runs every case, and other runs take every fifth. */
     private static final int STEP = Soak.length(5, 1);
@@ -68,11 +68,11 @@ class OrdinaryRetriesIT {
                             + Installed.newDirectory("retries")
                                     .resolve(UUID.randomUUID().toString()) + ";WRITE_DELAY=0");
             List<Sent> firsts;
-            try (ServerUnderTest server = new QuarkusServer("Quarkus retries", Jdk.from(17), "quarkus-jackson")) {
+            try (ServerUnderTest server = new QuarkusServer("Quarkus retries", Jdk.from(17), "jackson")) {
                 server.start(environment, List.of(application));
                 firsts = assertNoBreach(server, application);
             }
-            try (ServerUnderTest server = new QuarkusServer("Quarkus retries other", Jdk.from(17), "quarkus-jackson")) {
+            try (ServerUnderTest server = new QuarkusServer("Quarkus retries other", Jdk.from(17), "jackson")) {
                 server.start(environment, List.of(application));
 
                 assertThat(firsts)

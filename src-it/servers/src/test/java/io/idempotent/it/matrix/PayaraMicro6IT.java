@@ -4,7 +4,7 @@ package io.idempotent.it.matrix;
 
 import org.junit.jupiter.api.Tag;
 
-@Tag("matrix")
+@Tag("slow")
 class PayaraMicro6IT extends ServerSuite {
     PayaraMicro6IT() {
         super(new PayaraMicroServer("Payara Micro 6", "payara-micro", Jdk.from(17)), Applications.wars());

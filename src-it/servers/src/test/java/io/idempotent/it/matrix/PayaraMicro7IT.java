@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-@Tag("matrix")
+@Tag("slow")
 class PayaraMicro7IT extends ServerSuite {
     private static final Deployment WRONG = JakartaData.BY_THE_SERVER.annotatedRepository();
     private static final Deployment RIGHT = JakartaData.BY_THE_SERVER.annotatedCaller();

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /** Timers of EJBs on Payara, apart from its suite, which counts what is in Redis. */
-@Tag("matrix")
+@Tag("slow")
 class PayaraTimersIT {
 
     @Test

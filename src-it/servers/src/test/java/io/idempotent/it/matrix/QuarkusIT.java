@@ -28,7 +28,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertAll;
 
 /** The suite, and what only a runtime with event loops does, which labels answers as it writes them. */
-@Tag("matrix")
+@Tag("slow")
 @Tag("smoke")
 class QuarkusIT extends ServerSuite {
     private static final Duration PATIENCE = Duration.ofMinutes(1);
@@ -52,7 +52,7 @@ class QuarkusIT extends ServerSuite {
     @DisplayName("same responses with Jackson")
     void sameResponsesWithJackson() {
         String[] methods = {"secured", "list", "response", "rest", "mapper"};
-        try (QuarkusServer jackson = new QuarkusServer("Quarkus Jackson", Jdk.from(17), "quarkus-jackson")) {
+        try (QuarkusServer jackson = new QuarkusServer("Quarkus Jackson", Jdk.from(17), "jackson")) {
             jackson.start(
                     Map.of("IDEMPOTENT_REDIS_ADDRESS", redis().address(), "IDEMPOTENT_REDIS_TIMEOUT", "PT5S"),
                     Applications.program().all());

@@ -29,7 +29,7 @@ import static io.idempotent.testing.TestDatabase.POSTGRESQL;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** The generated test of the guarantee inside real servers: every value on Payara 6 and WildFly, and a random sample on the others. */
-@Tag("matrix")
+@Tag("slow")
 @Order(3)
 @Execution(ExecutionMode.CONCURRENT)
 class ServerGuaranteeIT {

@@ -40,7 +40,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * {@link Lending} on two pools without XA: {@code books} on MariaDB, and {@code loans} on PostgreSQL. The first node
  * gets concurrent duplicates, and is killed during a call in each database. The second node gets the retries.
  */
-@Tag("matrix")
+@Tag("slow")
 @Execution(ExecutionMode.CONCURRENT)
 class SeveralDatasourcesIT {
     private static final Duration LIMIT = Duration.ofMinutes(2);
@@ -100,7 +100,7 @@ class SeveralDatasourcesIT {
         environment.put("QUARKUS_DATASOURCE_ARCHIVE_JDBC_URL", archiveUrl.replace("jdbc:mysql:", "jdbc:mariadb:"));
         environment.put("QUARKUS_DATASOURCE_BOOKS_JDBC_URL", books.url().replace("jdbc:mysql:", "jdbc:mariadb:"));
         environment.put("QUARKUS_DATASOURCE_LOANS_JDBC_URL", loans.url());
-        return new QuarkusServer("Quarkus datasources " + node, Jdk.from(17), "quarkus-datasources");
+        return new QuarkusServer("Quarkus datasources " + node, Jdk.from(17), "datasources");
     }
 
     @Test

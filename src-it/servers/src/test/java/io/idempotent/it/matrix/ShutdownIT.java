@@ -25,7 +25,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * A node gets SIGTERM during {@link HeldRequests}, and the next node replays them. {@link IntervalJobsIT} does the same with its nodes
  * of Payara, WildFly and Quarkus.
  */
-@Tag("matrix")
+@Tag("slow")
 class ShutdownIT {
     private H2Server h2;
     private Connection database;

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** A server of Jakarta EE 9.1, which is too old for the library: an application must not run there without idempotency. */
-@Tag("matrix")
+@Tag("slow")
 @ExtendWith(MatrixReport.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class TomEeIT implements Reported {

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** The suite, and what needs a full profile: messages, and timers on two nodes. */
-@Tag("matrix")
+@Tag("slow")
 @Tag("smoke")
 @Order(1)
 class WildFlyIT extends RedeploySuite {

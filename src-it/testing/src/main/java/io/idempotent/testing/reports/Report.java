@@ -17,7 +17,7 @@ import org.w3c.dom.NodeList;
 import org.xml.sax.SAXException;
 
 /** The report of one test class. Its cases are counted, because Surefire's own sums leave out runs of parameterized classes. */
-record Report(Path file, String type, double seconds, List<Case> cases) {
+record Report(String type, List<Case> cases) {
     private static final int MAX_DEPTH = 6;
 
     /** One run of a test method. Its result is {@code passed}, {@code failure}, {@code error} or {@code skipped}. */
@@ -27,13 +27,13 @@ record Report(Path file, String type, double seconds, List<Case> cases) {
         }
     }
 
-    /** The reports below a directory that were written since a time. */
-    static List<Report> below(Path directory, Instant since) throws IOException {
+    /** The reports below a directory. */
+    static List<Report> below(Path directory) throws IOException {
         try (Stream<Path> files = Files.find(
                 directory,
                 MAX_DEPTH,
                 (file, attributes) -> file.getFileName().toString().matches("TEST-.*\\.xml")
-                        && !attributes.lastModifiedTime().toInstant().isBefore(since))) {
+                        )) {
             return files.map(Report::read).toList();
         }
     }
@@ -45,9 +45,8 @@ record Report(Path file, String type, double seconds, List<Case> cases) {
                     .parse(file.toFile())
                     .getDocumentElement();
             return new Report(
-                    file,
                     suite.getAttribute("name"),
-                    Double.parseDouble(suite.getAttribute("time")),
+                    
                     elements(suite, "testcase")
                             .map(test -> testCase(suite, test))
                             .toList());

@@ -28,26 +28,25 @@ import org.junit.platform.launcher.core.LauncherFactory;
  * Maven, so that a mistake in a POM cannot hide one. It runs with the class path of the tests.
  */
 public final class ReportCheck {
-    private static final String ALL = "all";
-    private static final TestTag EACH_DATABASE = TestTag.create("each-database");
-
     private ReportCheck() {}
 
     /**
      * Prints the problems, and exits with 1 if there are any.
      *
-     * @param arguments the list of skips, the directory of the reports, that of the test classes, a pattern for their names, and a
-     *     tag expression or {@code all}
+     * @param arguments the list of skips, the directory of the reports, and optionally a directory of test classes, all of
+     *     whose tests must have run
      */
     public static void main(String... arguments) throws IOException {
-        List<Report> reports = Report.below(Path.of(arguments[1]), Instant.MIN);
-        Set<String> problems = new TreeSet<>(unreported(reports, Path.of(arguments[2]), arguments[3], arguments[4]));
-        problems.addAll(unlistedSkips(reports, Files.readAllLines(Path.of(arguments[0]))));
+        List<Report> reports = Report.below(Path.of(arguments[1]));
+        Set<String> problems = new TreeSet<>(unlistedSkips(reports, Files.readAllLines(Path.of(arguments[0]))));
+        if (arguments.length > 2) {
+            problems.addAll(unreported(reports, Path.of(arguments[2])));
+        }
         problems.forEach(System.out::println);
         System.exit(problems.isEmpty() ? 0 : 1);
     }
 
-    static Set<String> unreported(List<Report> reports, Path classes, String names, String tags) {
+    static Set<String> unreported(List<Report> reports, Path classes) {
         Set<String> types =
                 reports.stream().map(report -> topLevel(report.type())).collect(Collectors.toCollection(TreeSet::new));
         Set<String> methods = new TreeSet<>();
@@ -56,13 +55,11 @@ public final class ReportCheck {
             methods.add(topLevel(test.type()) + "#" + test.method());
         });
         Set<String> missing = new TreeSet<>();
-        for (TestIdentifier test : discover(classes, names, tags)) {
+        for (TestIdentifier test : discover(classes)) {
             Object source = test.getSource().orElse(null);
-            // A single stage may have none of the databases of a class.
-            boolean mustRun = tags.equals(ALL) || !test.getTags().contains(EACH_DATABASE);
             if (source instanceof ClassSource type && !types.contains(topLevel(type.getClassName()))) {
                 missing.add("No report: " + topLevel(type.getClassName()));
-            } else if (mustRun && source instanceof MethodSource method) {
+            } else if (source instanceof MethodSource method) {
                 String name = topLevel(method.getClassName()) + "#" + method.getMethodName();
                 if (!methods.contains(name)) {
                     missing.add("No report: " + name);
@@ -72,7 +69,7 @@ public final class ReportCheck {
         return missing;
     }
 
-    private static List<TestIdentifier> discover(Path classes, String names, String tags) {
+    private static List<TestIdentifier> discover(Path classes) {
         // The listeners of Quarkus would build the application, which listing its tests does not need.
         LauncherConfig withoutListeners = LauncherConfig.builder()
                 .enableLauncherSessionListenerAutoRegistration(false)
@@ -81,12 +78,9 @@ public final class ReportCheck {
         TestPlan plan = LauncherFactory.create(withoutListeners)
                 .discover(LauncherDiscoveryRequestBuilder.request()
                         .selectors(DiscoverySelectors.selectClasspathRoots(Set.of(classes)))
-                        .filters(
-                                ClassNameFilter.includeClassNamePatterns(names),
-                                TagFilter.includeTags(tags.equals(ALL) ? "any() | none()" : tags))
                         .build());
         if (!plan.containsTests()) {
-            throw new IllegalStateException(classes + " has no tests named " + names + " with the tags " + tags);
+            throw new IllegalStateException(classes + " has no tests");
         }
         return plan.getRoots().stream()
                 .flatMap(engine -> plan.getDescendants(engine).stream())

@@ -43,11 +43,11 @@ class ReportCheckTest {
                 <testsuite name="%s" time="1">
                   <testcase classname="%<s[1]" name="skip_needsItsClassAndReasonListed(int)[2]">%s</testcase>
                 </testsuite>""".formatted(TYPE, result));
-        return Report.below(directory, Instant.MIN);
+        return Report.below(directory);
     }
 
-    private static Set<String> unreported(List<Report> reports) throws Exception {
+    private static List<String> unreported(List<Report> reports) throws Exception {
         Path classes = Jars.jarOf(ReportCheckTest.class);
-        return ReportCheck.unreported(reports, classes, TYPE, "all");
+        return ReportCheck.unreported(reports, classes).stream().filter(problem -> problem.contains(TYPE)).toList();
     }
 }
