@@ -27,6 +27,7 @@ import io.idempotent.Recovery;
 import io.idempotent.internal.cdi.Beans;
 import io.idempotent.spi.ResultCodec;
 import io.idempotent.testing.Application;
+import io.idempotent.testing.Jdk;
 import io.idempotent.testing.TestDatabase;
 import org.h2.jdbcx.JdbcDataSource;
 import org.jboss.weld.environment.se.Weld;
@@ -132,12 +133,7 @@ class WithoutLibrariesTest {
     private static String run(Class<?> main, List<String> classPath, String... arguments) throws Exception {
         String path = String.join(File.pathSeparator, classPath);
         ProcessBuilder program = new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-XX:+UseSerialGC",
-                "-cp",
-                path,
-                main.getName());
+                Jdk.own().program("java"), "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", path, main.getName());
         program.command().addAll(Arrays.asList(arguments));
         Process started = program.redirectErrorStream(true).start();
         return new String(started.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

@@ -4,6 +4,7 @@ package io.idempotent.jaxrs;
 
 import java.net.http.HttpResponse;
 
+import io.idempotent.testing.LogBook;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -65,7 +66,7 @@ class AsynchronousTest extends OnServer {
     /** RESTEasy makes a bean of it, Jersey does not; unguarded it is nowhere. */
     @Test
     void durableResourceWithoutScope_isInterceptedOrRejected() throws Exception {
-        try (LogOf log = new LogOf()) {
+        try (LogBook log = LogBook.open()) {
             HttpResponse<byte[]> first = send(post(ann("alone/durable", "a-3"), "text/plain", "x"));
             HttpResponse<byte[]> second = send(post(ann("alone/durable", "a-3"), "text/plain", "x"));
 

@@ -10,6 +10,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
+import io.idempotent.testing.Jdk;
+
 /** An {@link UploadServer} with a small heap. Its temporary files are in a directory of its own. */
 final class ChildServer implements AutoCloseable {
     private final Process process;
@@ -24,7 +26,7 @@ final class ChildServer implements AutoCloseable {
         Path log = directory.resolve("server.log");
         Path temporary = Files.createDirectory(directory.resolve("tmp"));
         Process process = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        Jdk.own().program("java"),
                         "-Xmx" + heapMegabytes + "m",
                         "-XX:+UseSerialGC",
                         "-Djava.io.tmpdir=" + temporary,

@@ -17,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 
 import io.idempotent.testing.Eventually;
+import io.idempotent.testing.LogBook;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -103,7 +104,7 @@ class CutOffTest extends OnServer {
     @ParameterizedTest
     @ValueSource(strings = {"text/plain", "multipart/form-data;boundary=border"})
     void uploadThatBreaksOff_leavesNoLongLog(String type) throws Exception {
-        try (LogOf log = new LogOf("")) {
+        try (LogBook log = LogBook.ofAllLoggers()) {
             leave(begun("cuts/text", "brokenOff", type, "x", 100_000));
             assertThat(next("cuts/text", "brokenOff").statusCode()).isEqualTo(200);
 

@@ -13,6 +13,7 @@ import jakarta.ws.rs.core.Response;
 import io.idempotent.IdempotencyException;
 import io.idempotent.Refusal;
 import io.idempotent.ResultNotStorableException;
+import io.idempotent.testing.LogBook;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -151,7 +152,7 @@ class DeliveriesTest extends OnServer {
     /** RESTEasy makes a bean of it. */
     @Test
     void resourceWithoutScope_isInterceptedOrRejected() throws Exception {
-        try (LogOf log = new LogOf()) {
+        try (LogBook log = LogBook.open()) {
             send(post(server.request("alone/by-argument"), "text/plain", id));
             HttpResponse<byte[]> second =
                     afterwards(() -> send(post(server.request("alone/by-argument"), "text/plain", id)));

@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.jaxrs;
 
-import io.idempotent.it.ordinary.Purchases;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.net.URI;
@@ -35,6 +34,7 @@ import jakarta.ws.rs.SeBootstrap;
 import jakarta.ws.rs.core.Application;
 import jakarta.ws.rs.ext.Provider;
 
+import io.idempotent.it.ordinary.Purchases;
 import io.idempotent.testing.Jars;
 
 /**
@@ -156,11 +156,12 @@ public final class GoldenServer implements AutoCloseable {
 
         @Override
         public Enumeration<URL> getResources(String name) throws IOException {
-            
+
             List<URL> found = Collections.list(super.getResources(name));
             for (Class<?> hidden : List.of(GoldenServer.class, Purchases.class)) {
-found.removeIf(url -> name.equals(BEANS) && url.toString().contains(Jars.urlOf(hidden).toString()));
-}
+                found.removeIf(url -> name.equals(BEANS)
+                        && url.toString().contains(Jars.urlOf(hidden).toString()));
+            }
             return Collections.enumeration(found);
         }
     }

@@ -18,6 +18,7 @@ import jakarta.ws.rs.client.Entity;
 import jakarta.ws.rs.client.Invocation;
 import jakarta.ws.rs.core.Response;
 
+import io.idempotent.testing.LogBook;
 import io.smallrye.mutiny.Uni;
 import org.eclipse.microprofile.context.spi.ThreadContextController;
 import org.eclipse.microprofile.context.spi.ThreadContextProvider;
@@ -39,7 +40,7 @@ class LostKeyTest {
     private final String header = "X-" + UUID.randomUUID();
 
     private final List<String> sent = new CopyOnWriteArrayList<>();
-    private final LogOf log = new LogOf();
+    private final LogBook log = LogBook.open();
     private final Client client =
             ClientBuilder.newClient().register(new OutgoingKeyFilter(header), 1).register(new Recording(), 2);
 

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 
 import io.idempotent.jaxrs.internal.openapi.DocumentedMethod;
+import io.idempotent.testing.LogBook;
 import io.smallrye.openapi.api.util.FilterUtil;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.eclipse.microprofile.openapi.OASFactory;
@@ -133,7 +134,7 @@ class OpenApiFilterTest extends OnServer {
                 getClass().getClassLoader(), new Class<?>[] {OpenAPI.class}, (proxy, method, arguments) -> {
                     throw new NoSuchMethodError(method.getName());
                 });
-        try (LogOf log = new LogOf()) {
+        try (LogBook log = LogBook.open()) {
             new OpenApiFilter().filterOpenAPI(document);
 
             assertThat(log.messages()).anyMatch(line -> line.contains("IDEMPOTENT-178") && line.contains("getPaths"));
@@ -142,7 +143,7 @@ class OpenApiFilterTest extends OnServer {
 
     @Test
     void documentWithoutPathItems_logsNothing() {
-        try (LogOf log = new LogOf()) {
+        try (LogBook log = LogBook.open()) {
             filter(OASFactory.createOpenAPI().paths(OASFactory.createPaths()));
 
             assertThat(log.messages()).noneMatch(line -> line.contains("IDEMPOTENT-178"));

@@ -7,6 +7,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.util.zip.GZIPOutputStream;
 
+import io.idempotent.testing.LogBook;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -62,7 +63,7 @@ class RejectionRendererTest extends OnServer {
     @ParameterizedTest
     @CsvSource({"renderer-succeeds, status below 400", "renderer-throws, broken"})
     void faultyRenderer_isLogged_andTheClientStillRetries(String operation, String cause) throws Exception {
-        try (LogOf log = new LogOf()) {
+        try (LogBook log = LogBook.open()) {
             HttpResponse<byte[]> response = rejected(operation);
 
             assertThat(response.statusCode()).isEqualTo(503);

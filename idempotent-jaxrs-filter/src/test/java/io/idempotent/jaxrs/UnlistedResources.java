@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.jaxrs;
 
-import io.idempotent.it.ordinary.Purchases;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -13,6 +12,8 @@ import jakarta.enterprise.inject.spi.Extension;
 import jakarta.enterprise.inject.spi.ProcessAnnotatedType;
 import jakarta.enterprise.inject.spi.WithAnnotations;
 import jakarta.ws.rs.Path;
+
+import io.idempotent.it.ordinary.Purchases;
 
 /**
  * Keeps the resources of other tests out of the container of a {@link RunningServer}. Deploying and checking all of them would take
@@ -48,6 +49,7 @@ public class UnlistedResources implements Extension {
     }
 
     private static boolean isOfTheTests(Class<?> type) {
-        return Stream.of(UnlistedResources.class, Purchases.class).anyMatch(own -> own.getProtectionDomain().equals(type.getProtectionDomain()));
+        return Stream.of(UnlistedResources.class, Purchases.class)
+                .anyMatch(own -> own.getProtectionDomain().equals(type.getProtectionDomain()));
     }
 }

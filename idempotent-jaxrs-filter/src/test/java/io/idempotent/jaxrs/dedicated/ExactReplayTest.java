@@ -21,13 +21,13 @@ import io.idempotent.it.hidden.HiddenFieldCases;
 import io.idempotent.it.hidden.Hiders;
 import io.idempotent.it.hidden.Hirings;
 import io.idempotent.jaxrs.Cuts;
-import io.idempotent.jaxrs.LogOf;
 import io.idempotent.jaxrs.OnServer;
 import io.idempotent.jaxrs.Receipts;
 import io.idempotent.jaxrs.RunningServer;
 import io.idempotent.jaxrs.TestLogin;
 import io.idempotent.jaxrs.testing.Database;
 import io.idempotent.testing.Eventually;
+import io.idempotent.testing.LogBook;
 import io.idempotent.testing.RedisProcess;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -51,7 +51,7 @@ class ExactReplayTest implements HiddenFieldCases.Client {
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final HiddenFieldCases cases = new HiddenFieldCases(this);
-    private final LogOf log = new LogOf();
+    private final LogBook log = LogBook.open();
     private RedisProcess redis;
     private RunningServer server;
     private Database database;

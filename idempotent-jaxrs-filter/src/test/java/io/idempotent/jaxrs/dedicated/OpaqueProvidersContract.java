@@ -12,12 +12,12 @@ import java.util.stream.Stream;
 
 import com.shop.Payroll;
 import io.idempotent.jaxrs.Bodies;
-import io.idempotent.jaxrs.LogOf;
 import io.idempotent.jaxrs.OnServer;
 import io.idempotent.jaxrs.RightsDesk;
 import io.idempotent.jaxrs.RunningServer;
 import io.idempotent.jaxrs.TestLogin;
 import io.idempotent.testing.Eventually;
+import io.idempotent.testing.LogBook;
 import net.gateway.Filters;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -34,7 +34,7 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 abstract class OpaqueProvidersContract {
     static final List<String> KEY_TYPES = List.of("header", "argument");
 
-    final LogOf log = new LogOf();
+    final LogBook log = LogBook.open();
     private final String defaults;
     RunningServer server;
     private List<String> atStartup;

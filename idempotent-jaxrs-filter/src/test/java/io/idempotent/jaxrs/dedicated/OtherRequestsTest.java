@@ -21,12 +21,12 @@ import jakarta.ws.rs.Produces;
 
 import io.idempotent.Idempotent;
 import io.idempotent.KeyType;
-import io.idempotent.jaxrs.LogOf;
 import io.idempotent.jaxrs.OnServer;
 import io.idempotent.jaxrs.RequestComparison;
 import io.idempotent.jaxrs.RunningServer;
 import io.idempotent.jaxrs.TestLogin;
 import io.idempotent.jaxrs.TestTenant;
+import io.idempotent.testing.LogBook;
 import io.idempotent.testing.RedisProcess;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -116,7 +116,7 @@ class OtherRequestsTest {
     @BeforeAll
     static void start() throws Exception {
         redis = RedisProcess.started();
-        try (LogOf log = new LogOf()) {
+        try (LogBook log = LogBook.open()) {
             server = RunningServer.with(
                     RunningServer.tieredSettings(
                             redis, Map.of("idempotent.suppress-checks", Suppressed.class.getName() + ":175")),

@@ -11,10 +11,10 @@ import jakarta.json.JsonObject;
 
 import io.idempotent.Refusal;
 import io.idempotent.jaxrs.IdempotencyExceptionMapper;
-import io.idempotent.jaxrs.LogOf;
 import io.idempotent.jaxrs.Refusing;
 import io.idempotent.jaxrs.RunningServer;
 import io.idempotent.jaxrs.Samples;
+import io.idempotent.testing.LogBook;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -96,7 +96,7 @@ class ProblemOverHttpTest {
     @ParameterizedTest
     @ValueSource(strings = {"ResultNotStorableException", "INVALID_OPERATION"})
     void faultOfTheProgram_isInTheLog_asItsClientReads(String exception) throws Exception {
-        try (LogOf log = new LogOf()) {
+        try (LogBook log = LogBook.open()) {
             HttpResponse<String> answer = server.get("refuse/" + exception);
 
             assertThat(json(answer.body()).getString("detail")).endsWith("Its log names the cause.");
@@ -106,7 +106,7 @@ class ProblemOverHttpTest {
 
     @Test
     void resultThatNoSerialiserWrites_isLoggedWithTheTypeOfItsFailure() throws Exception {
-        try (LogOf log = new LogOf()) {
+        try (LogBook log = LogBook.open()) {
             server.get("refuse/ResultNotStorableException");
 
             assertThat(log.messages()).singleElement().asString().contains(Samples.SERIALISER);

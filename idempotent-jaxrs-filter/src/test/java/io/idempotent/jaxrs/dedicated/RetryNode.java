@@ -19,18 +19,18 @@ import io.idempotent.it.hidden.HiddenFieldCases;
 import io.idempotent.it.hidden.Hirings;
 import io.idempotent.it.ordinary.OrdinaryCases;
 import io.idempotent.it.ordinary.OrdinaryFilters;
-import io.idempotent.jaxrs.LogOf;
 import io.idempotent.jaxrs.RunningServer;
 import io.idempotent.jaxrs.TestLogin;
 import io.idempotent.jaxrs.TokenResource;
 import io.idempotent.jaxrs.testing.Database;
+import io.idempotent.testing.LogBook;
 import io.idempotent.testing.RedisProcess;
 
 /** Runs an application on H2 at one level of defaults. Its records can move to a node that has not run any method. */
 final class RetryNode implements HiddenFieldCases.Client, AutoCloseable {
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-    private final LogOf log = new LogOf();
+    private final LogBook log = LogBook.open();
     private final RedisProcess redis = RedisProcess.started();
     private final RunningServer server;
 

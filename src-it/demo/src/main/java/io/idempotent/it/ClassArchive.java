@@ -14,6 +14,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 
+import io.idempotent.testing.Eventually;
+
 /**
  * A class data sharing archive, which saves about a fifth of a server's start. One process records its classes, and writes
  * them when it exits. Later processes of the same test run map these classes, which are already parsed and verified.
@@ -68,7 +70,7 @@ public final class ClassArchive {
         /** Stops the process and publishes its archive. If a test has killed the process, the next one records. */
         public void finish(ProcessHandle process) {
             process.destroy();
-            if (!Patience.of(WRITING_LIMIT).until(() -> !process.isAlive())) {
+            if (!Eventually.becomesTrue(WRITING_LIMIT, () -> !process.isAlive())) {
                 return;
             }
             if (!Files.exists(draft)) {

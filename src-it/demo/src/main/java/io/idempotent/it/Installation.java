@@ -9,14 +9,16 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Map;
 
+import io.idempotent.testing.RedisProcess;
+
 /** The sample on Payara Micro beside Redis, each a process of its own. */
 public final class Installation implements AutoCloseable {
-    private final Path directory;
-    private volatile Redis redis;
+
+    private final RedisProcess redis;
     private volatile PayaraMicro server;
 
-    private Installation(Path directory, Redis redis, PayaraMicro server) {
-        this.directory = directory;
+    private Installation(RedisProcess redis, PayaraMicro server) {
+
         this.redis = redis;
         this.server = server;
     }
@@ -31,26 +33,24 @@ public final class Installation implements AutoCloseable {
         Path jar = Path.of(System.getProperty("payara.jar")).toAbsolutePath();
         Path war = Path.of(System.getProperty("sample.war")).toAbsolutePath();
         Path directory = EmptyDirectory.at(jar.resolveSibling(name));
-        Redis redis = Redis.start(directory);
+        RedisProcess redis = RedisProcess.started();
         try {
             Map<String, String> environment =
                     Map.of("IDEMPOTENT_REDIS_ADDRESS", redis.address(), "IDEMPOTENT_REDIS_TIMEOUT", "PT5S");
-            return new Installation(
-                    directory, redis, PayaraMicro.start(jar, war, directory, "api/ledger", environment));
+            return new Installation(redis, PayaraMicro.start(jar, war, directory, "api/ledger", environment));
         } catch (RuntimeException failed) {
             redis.close();
             throw failed;
         }
     }
 
-    public Redis redis() {
+    public RedisProcess redis() {
         return redis;
     }
 
     /** Starts an empty Redis in the place of the one that was killed. */
     public void restartRedis() {
-        redis.close();
-        redis = redis.again(directory);
+        redis.restart();
     }
 
     public PayaraMicro server() {

@@ -15,9 +15,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
+import io.idempotent.testing.Eventually;
+import io.idempotent.testing.Jdk;
 import io.idempotent.testing.Loopback;
 
-/** Payara Micro on loopback with one WAR at its root, and with its own database, which begins empty. */
+/** Payara Micro on loopback, with its own database, which begins empty. */
 public final class PayaraMicro implements AutoCloseable {
     private static final Duration START_LIMIT = Duration.ofMinutes(6);
     private static final Duration LOOK_LIMIT = Duration.ofSeconds(5);
@@ -39,7 +41,7 @@ public final class PayaraMicro implements AutoCloseable {
         this.process = ChildProcess.start(program, directory().resolve("payara.log"));
         this.address = address;
         this.readyPath = readyPath;
-        awaitAnswer();
+        await(readyPath);
     }
 
     /**
@@ -64,9 +66,24 @@ public final class PayaraMicro implements AutoCloseable {
             String readyPath,
             Map<String, String> environment,
             List<String> arguments) {
+        List<String> switches = new ArrayList<>(List.of("--deploy", war.toString(), "--contextroot", "/"));
+        switches.addAll(arguments);
         int port = Loopback.freePort();
-        ProcessBuilder program = new ProcessBuilder(command(jar, war, directory, port)).directory(directory.toFile());
-        program.command().addAll(arguments);
+        return launch(command(Jdk.own(), jar, directory, port, switches), directory, port, readyPath, environment);
+    }
+
+    /** Starts the server with both JIT compilers, as in production. The switches name its applications. */
+    public static PayaraMicro startForBenchmark(
+            Path directory, List<String> switches, String readyPath, Map<String, String> environment) {
+        int port = Loopback.freePort();
+        List<String> command = command(Jdk.own(), Path.of(System.getProperty("payara.jar")), directory, port, switches);
+        command.remove(ServerJvm.ONE_COMPILER);
+        return launch(command, directory, port, readyPath, environment);
+    }
+
+    private static PayaraMicro launch(
+            List<String> command, Path directory, int port, String readyPath, Map<String, String> environment) {
+        ProcessBuilder program = new ProcessBuilder(command).directory(directory.toFile());
         program.environment().putAll(environment);
         return new PayaraMicro(program, URI.create("http://" + Loopback.HOST + ":" + port + "/"), readyPath);
     }
@@ -113,23 +130,18 @@ public final class PayaraMicro implements AutoCloseable {
         process.close();
     }
 
-    private static List<String> command(Path jar, Path war, Path directory, int port) {
-        List<String> deployment = List.of("--deploy", war.toString(), "--contextroot", "/");
-        return command(Path.of(System.getProperty("java.home")), jar, directory, port, deployment);
-    }
-
     /**
      * How the server is called.
      *
-     * @param javaHome of the JDK that runs it
+     * @param jdk the JDK that runs it
      * @param jar the server
      * @param directory where it may write
      * @param port of its HTTP interface
      * @param deployment the switches that name applications
      */
-    public static List<String> command(Path javaHome, Path jar, Path directory, int port, List<String> deployment) {
+    public static List<String> command(Jdk jdk, Path jar, Path directory, int port, List<String> deployment) {
         List<String> command = new ArrayList<>(List.of(
-                javaHome.resolve("bin/java").toString(),
+                jdk.program("java"),
                 "-Djava.io.tmpdir=" + created(directory.resolve("tmp")),
                 "-Dh2.bindAddress=" + Loopback.HOST,
                 "-jar",
@@ -148,15 +160,15 @@ public final class PayaraMicro implements AutoCloseable {
         return command;
     }
 
-    private void awaitAnswer() {
+    /** Waits until a GET request for the path gets 200. */
+    public void await(String path) {
         // With HTTP/2, all probes would share a connection that was opened while the server started.
         HttpClient client =
                 HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-        HttpRequest look = HttpRequest.newBuilder(address.resolve(readyPath))
+        HttpRequest look = HttpRequest.newBuilder(address.resolve(path))
                 .timeout(LOOK_LIMIT)
                 .build();
-        Patience patience = Patience.of(START_LIMIT);
-        boolean ended = patience.until(() -> !process.isAlive() || answers(client, look));
+        boolean ended = Eventually.becomesTrue(START_LIMIT, () -> !process.isAlive() || answers(client, look));
         if (!ended || !process.isAlive()) {
             String lastLines = process.lastLines(60);
             close();

@@ -7,12 +7,14 @@ import java.util.List;
 /** The options of a server that lives for minutes, and so spends most of its time on starting. */
 public final class ServerJvm {
 
+    static final String ONE_COMPILER = "-XX:TieredStopAtLevel=1";
+
     public static final List<String> OPTIONS = List.of(
             "-Xms768m",
             "-Xmx768m",
             "-XX:+UseSerialGC",
             "-XX:MetaspaceSize=384m",
-            "-XX:TieredStopAtLevel=1",
+            ONE_COMPILER,
             // Without the second compiler the default is 48 MB, which a few deployments fill.
             "-XX:ReservedCodeCacheSize=240m",
             // Only Linux knows the option after this one.

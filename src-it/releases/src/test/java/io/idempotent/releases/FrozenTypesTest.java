@@ -44,7 +44,7 @@ class FrozenTypesTest {
     }
 
     private static Path released(String version) {
-        return Release.project().resolve("src-it/releases").resolve(version).resolve("idempotent-cdi.jar");
+        return Release.named(version).folder().resolve("idempotent-cdi.jar");
     }
 
     /** Lists the public members of the deprecated types, and of the public types that are nested in them. */

@@ -16,6 +16,7 @@ import java.util.concurrent.Future;
 import java.util.stream.Stream;
 
 import io.idempotent.it.Desk.Method;
+import io.idempotent.testing.Eventually;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -175,8 +176,9 @@ class CallbackIT {
     void outbox_isEmptied() throws Exception {
         guarded(Payment.fresh());
 
-        boolean emptied = Patience.of(Duration.ofMinutes(2))
-                .until(() -> desk.outbox(Method.GUARDED).getInt("waiting") == 0
+        boolean emptied = Eventually.becomesTrue(
+                Duration.ofMinutes(2),
+                () -> desk.outbox(Method.GUARDED).getInt("waiting") == 0
                         && desk.outbox(Method.GUARDED).getInt("delivered") == paymentsInTheBooks());
 
         assertThat(emptied).isTrue();

@@ -21,7 +21,9 @@ import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 
 import io.idempotent.it.Desk.Method;
+import io.idempotent.testing.Eventually;
 import io.idempotent.testing.Release;
+import io.idempotent.testing.archive.TestArchives;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -84,11 +86,7 @@ class FirstReleaseIT {
         int status = ToolProvider.getSystemJavaCompiler().run(null, errors, errors, arguments.toArray(String[]::new));
         assertThat(status).as(errors::toString).isZero();
 
-        Path war = directory.resolve("first-release.war");
-        try (FileSystem zip = FileSystems.newFileSystem(war, Map.of("create", "true"))) {
-            copy(root, zip.getPath("/"), ".*");
-        }
-        return war;
+        return TestArchives.write(TestArchives.read(root), directory.resolve("first-release.war"));
     }
 
     private static List<Path> files(Path folder, String names) throws IOException {
@@ -144,7 +142,7 @@ class FirstReleaseIT {
     void reconciler_decidesWithTheNestedVerdicts() throws IOException {
         assertThat(post("charge").body()).isEqualTo("unknown");
 
-        assertThat(Patience.of(Duration.ofMinutes(2)).until(FirstReleaseIT::isReconciled))
+        assertThat(Eventually.becomesTrue(Duration.ofMinutes(2), FirstReleaseIT::isReconciled))
                 .isTrue();
     }
 

@@ -7,7 +7,6 @@ import java.util.HexFormat;
 import java.util.List;
 
 import com.sun.management.ThreadMXBean;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**

@@ -25,7 +25,7 @@ final class JazzerRun {
         }
         Path log = directory.resolve("jazzer.log");
         Process jazzer = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        Jdk.own().program("java"),
                         "-Xmx512m",
                         "-XX:+UseSerialGC",
                         // The second compiler pays off only in a long run.

@@ -11,11 +11,12 @@ import java.util.logging.Handler;
 import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
+import java.util.logging.SimpleFormatter;
 
 /** What this library logs while a test looks, at every level; nothing of it is printed. */
 public final class LogBook implements AutoCloseable {
-    private final Logger logger = Logger.getLogger("io.idempotent");
-    private final Level before = logger.getLevel();
+    private final Logger logger;
+    private final Level before;
     private final List<LogRecord> records = new CopyOnWriteArrayList<>();
     private final List<LogRecord> activity = new CopyOnWriteArrayList<>();
     private final Handler handler = new Handler() {
@@ -35,13 +36,21 @@ public final class LogBook implements AutoCloseable {
         }
     };
 
-    private LogBook() {}
+    private LogBook(String name) {
+        logger = Logger.getLogger(name);
+        before = logger.getLevel();
+        logger.addHandler(handler);
+    }
+
+    /** Also records what the runtime logs, and leaves each logger at its level. */
+    public static LogBook ofAllLoggers() {
+        return new LogBook("");
+    }
 
     public static LogBook open() {
-        LogBook book = new LogBook();
+        LogBook book = new LogBook("io.idempotent");
         book.logger.setLevel(Level.ALL);
         book.logger.setUseParentHandlers(false);
-        book.logger.addHandler(book.handler);
         return book;
     }
 
@@ -61,9 +70,17 @@ public final class LogBook implements AutoCloseable {
         return records.stream().map(LogBook::text).toList();
     }
 
+    /** Returns the warnings and errors among {@link #said}. */
+    public List<String> messages() {
+        return records.stream()
+                .filter(record -> record.getLevel().intValue() >= Level.WARNING.intValue())
+                .map(LogBook::text)
+                .toList();
+    }
+
     private static String text(LogRecord record) {
         StringWriter text = new StringWriter();
-        text.append(record.getMessage());
+        text.append(new SimpleFormatter().formatMessage(record));
         Optional.ofNullable(record.getThrown()).ifPresent(thrown -> thrown.printStackTrace(new PrintWriter(text)));
         return text.toString();
     }

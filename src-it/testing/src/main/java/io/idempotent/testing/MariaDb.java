@@ -39,7 +39,8 @@ final class MariaDb {
 
     private static int started() {
         if ("fast".equals(System.getProperty("tests.tier"))) {
-            throw new IllegalStateException("mvn verify starts no MariaDB: tag this test as slow, and run it with -Pfull");
+            throw new IllegalStateException(
+                    "mvn verify starts no MariaDB: tag this test as slow, and run it with -Pfull");
         }
         try {
             Path directory = ServerDirectory.create("mariadb");

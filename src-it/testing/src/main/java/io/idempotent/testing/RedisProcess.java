@@ -21,9 +21,15 @@ public final class RedisProcess implements AutoCloseable {
 
     private final int port;
     private final List<String> arguments;
-    private Process process;
+    private final String executable;
+    private volatile Process process;
 
     private RedisProcess(int port, List<String> arguments) {
+        this(Executable.PATH, port, arguments);
+    }
+
+    private RedisProcess(String executable, int port, List<String> arguments) {
+        this.executable = executable;
         this.port = port;
         this.arguments = List.copyOf(arguments);
     }
@@ -38,6 +44,11 @@ public final class RedisProcess implements AutoCloseable {
         List<String> all = new ArrayList<>(List.of("--save", ""));
         all.addAll(List.of(arguments));
         return started(new RedisProcess(freePort(), all));
+    }
+
+    /** Starts another build of Redis than the tests use. */
+    public static RedisProcess startedFrom(Path executable) {
+        return started(new RedisProcess(executable.toString(), freePort(), List.of("--save", "")));
     }
 
     /** A replica of another Redis. */
@@ -108,11 +119,11 @@ public final class RedisProcess implements AutoCloseable {
     /** Starts it, empty, and waits until it answers. */
     public void start() {
         try {
-            List<String> line = new ArrayList<>(List.of(Executable.PATH));
+            List<String> line = new ArrayList<>(List.of(executable));
             line.addAll(arguments);
             line.addAll(List.of("--port", "" + port, "--bind", "127.0.0.1"));
             process = new ProcessBuilder(line)
-                    .directory(new File(Executable.PATH).getParentFile())
+                    .directory(new File(executable).getParentFile())
                     .redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                     .start();
@@ -120,7 +131,15 @@ public final class RedisProcess implements AutoCloseable {
             throw new UncheckedIOException(failure);
         }
         Watchdog.over(process.toHandle());
-        Eventually.holds(Duration.ofMillis(PATIENCE_MILLIS), this::answers);
+        Eventually.holds(Duration.ofMillis(PATIENCE_MILLIS), () -> !isAlive() || answers());
+        if (!isAlive()) {
+            throw new IllegalStateException(
+                    executable + " has ended with status " + process.exitValue() + ". Run it to see why.");
+        }
+    }
+
+    public boolean isAlive() {
+        return process != null && process.isAlive();
     }
 
     /** Ends it as a crash would; its port refuses connections when this returns. */

@@ -24,6 +24,10 @@ public record Release(Path folder) {
         }
     }
 
+    public static Release named(String name) {
+        return new Release(project().resolve("src-it/releases").resolve(name));
+    }
+
     /** The project's root folder. */
     public static Path project() {
         Path module = Path.of("").toAbsolutePath();

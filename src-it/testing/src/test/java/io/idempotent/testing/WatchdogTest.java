@@ -68,7 +68,7 @@ class WatchdogTest {
     void whatAKilledProcessHadStarted_endsWithItIfItIsWatched(Watched watched, @TempDir Path directory)
             throws Exception {
         Process parent = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        Jdk.own().program("java"),
                         "-cp",
                         System.getProperty("java.class.path"),
                         Parent.class.getName(),

@@ -37,6 +37,7 @@ import io.idempotent.internal.sql.statement.SqlStatement;
 import io.idempotent.internal.sql.statement.TextEncoding;
 import io.idempotent.testing.DatabaseSource;
 import io.idempotent.testing.Jars;
+import io.idempotent.testing.Jdk;
 import io.idempotent.testing.LogBook;
 import io.idempotent.testing.TestDatabase;
 import io.idempotent.testkit.CheckDatabase;
@@ -327,7 +328,7 @@ class CheckDatabaseTest {
                 Jars.jarOf(Status.class).toString(),
                 Jars.jarOf(org.h2.Driver.class).toString());
         ProcessBuilder java = new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                Jdk.own().program("java"),
                 "-XX:TieredStopAtLevel=1",
                 "-cp",
                 classPath,

@@ -4,34 +4,20 @@ package io.idempotent.it.bench;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.function.Function;
 
 /**
  * Measures what the library costs and writes a report. Ends with 0 when it ran, whatever it found: numbers of a machine
  * that others use as well are no reason for a build to fail.
  */
 public final class Bench {
-    private static final List<Function<RedisUnderTest, Contender>> CONTENDERS = List.of(
-            GuardedShop::on,
-            RedissonScripts::on,
-            LockAndBucket::on,
-            LettuceScripts::on,
-            JedisScripts::on,
-            JdempotentPeer::on);
-
     private Bench() {}
 
     public static void main(String[] arguments) throws Exception {
         endWithParent();
-        Optional<Path> child = VirtualPart.child();
-        boolean complete = child.isPresent()
-                ? run(child.get(), Map.of("virtual", VirtualPart.inChild()))
-                : run(Path.of(System.getProperty("bench.report", "target/bench")), parts());
+        boolean complete = run(Path.of(System.getProperty("bench.report", "target/bench")), parts());
         System.exit(complete ? 0 : 1);
     }
 
@@ -44,39 +30,15 @@ public final class Bench {
         parts.put("front", new FrontPart());
         parts.put("cors", new CorsPart());
         parts.put("releases", new ReleasesPart());
-        parts.put("trips", new TripsPart(CONTENDERS));
-        parts.put(
-                "callers",
-                new CallersPart(
-                        List.of(1, 8, 32, 64, 128),
-                        Thread::new,
-                        30,
-                        CONTENDERS,
-                        Verdict::onPlatformThreads,
-                        Duration.ZERO));
-        parts.put(
-                "away",
-                new CallersPart(
-                        List.of(1, 8, 32),
-                        Thread::new,
-                        5,
-                        List.of(GuardedShop::on, RedissonScripts::on, LettuceScripts::on, JedisScripts::on),
-                        Verdict::halfAMillisecondAway,
-                        Duration.ofNanos(500_000)));
-        parts.put("virtual", new VirtualPart());
         parts.put("memory", new MemoryPart());
-        parts.put("local", new LocalPart());
-        parts.put("size", new SizePart());
-        parts.put("sql-renewal", new SqlRenewalPart());
         parts.put("server", new ServerPart());
-        parts.put("profile", new ProfilePart());
         return parts;
     }
 
     /** Whether all parts ran. */
     private static boolean run(Path directory, Map<String, Part> parts) throws Exception {
         Length length = Length.given();
-        Report report = new Report(length.isFull());
+        Report report = new Report();
         Path files = Files.createDirectories(directory.toAbsolutePath().resolve("files"));
         Setting setting = new Setting(length, report, files);
         List<String> only = Selection.parts(List.copyOf(parts.keySet()));

@@ -18,7 +18,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-import io.idempotent.it.matrix.BenchWar;
+import io.idempotent.it.PayaraMicro;
+import io.idempotent.testing.DefaultsLevel;
+import io.idempotent.testing.Jars;
+import io.idempotent.testing.archive.Libraries;
+import io.idempotent.testing.archive.TestArchives;
+import org.jboss.shrinkwrap.api.asset.StringAsset;
+import org.jboss.shrinkwrap.api.spec.WebArchive;
+import org.postgresql.ds.PGSimpleDataSource;
 
 /** Measures what exact replay costs a first request behind a CORS filter, with three WARs in one Payara Micro on PostgreSQL. */
 final class CorsPart implements Part {
@@ -30,15 +37,27 @@ final class CorsPart implements Part {
     /** A request takes much longer than a call in the other parts, so a slice is longer than {@link Rounds#SLICE}. */
     private static final Duration SLICE = Duration.ofMillis(300);
 
+    /** Payara demands a password, which the database does not check. */
+    private static final String WEB_XML = """
+            <web-app xmlns="https://jakarta.ee/xml/ns/jakartaee" version="6.0">
+              <data-source>
+                <name>%s</name>
+                <class-name>org.postgresql.ds.PGSimpleDataSource</class-name>
+                <url>%s</url>
+                <user>postgres</user>
+                <password>test</password>
+              </data-source>
+            </web-app>
+            """;
+
     /** The settings of one deployment, and how often a request must update its record under them. */
     private enum Variant {
         BASELINE("defaults 1.1", 1, "idempotent.defaults=1.1"),
-        UNDECLARED("defaults 1.3", 2, "idempotent.defaults=1.3"),
+        UNDECLARED("defaults " + DefaultsLevel.NEWEST, 2, ""),
         DECLARED(
-                "defaults 1.3, filter declared repeatable",
+                "defaults " + DefaultsLevel.NEWEST + ", filter declared repeatable",
                 1,
-                "idempotent.defaults=1.3\nidempotent.http.repeatable-providers="
-                        + CorsApplication.CorsFilter.class.getCanonicalName());
+                "idempotent.http.repeatable-providers=" + CorsApplication.CorsFilter.class.getCanonicalName());
 
         private final String label;
         private final int updates;
@@ -48,6 +67,10 @@ final class CorsPart implements Part {
             this.label = label;
             this.updates = updates;
             this.settings = "idempotent.http.allow-anonymous=true\n" + settings;
+        }
+
+        String payments() {
+            return contextRoot() + "/api/payments";
         }
 
         String contextRoot() {
@@ -63,7 +86,8 @@ final class CorsPart implements Part {
         Path directory = Files.createDirectories(setting.directory().resolve("cors-" + System.nanoTime()));
         Grid ratios = new Grid();
         try (PostgresUnderTest postgres = new PostgresUnderTest()) {
-            try (PayaraUnderTest server = PayaraUnderTest.start(directory, packWars(postgres, directory), Map.of())) {
+            try (PayaraMicro server = PayaraMicro.startForBenchmark(
+                    directory, packWars(postgres, directory), Variant.BASELINE.payments(), Map.of())) {
                 connect(server);
                 warmUp(postgres, setting.length());
                 compareWithBaseline(postgres, setting.length())
@@ -81,24 +105,27 @@ final class CorsPart implements Part {
 
     /** Creates a database and a WAR for each variant, and returns the switches with which Payara Micro deploys them. */
     private List<String> packWars(PostgresUnderTest postgres, Path directory) throws IOException, SQLException {
-        List<String> switches =
-                new ArrayList<>(List.of("--addlibs", BenchWar.driver().toString()));
+        List<String> switches = new ArrayList<>(
+                List.of("--addlibs", Jars.jarOf(PGSimpleDataSource.class).toString()));
         for (Variant variant : Variant.values()) {
             String database = postgres.createDatabase();
             databases.put(variant, database);
-            Path war = directory.resolve(variant.contextRoot() + ".war");
             String url = postgres.url(postgres.port(), database);
-            BenchWar.write(war, CorsApplication.class, CorsApplication.DATASOURCE, url, variant.settings);
+            WebArchive archive = TestArchives.war(
+                            Libraries.own(), "idempotent.datasource=" + CorsApplication.DATASOURCE, variant.settings)
+                    .addClass(CorsApplication.class)
+                    .setWebXML(new StringAsset(WEB_XML.formatted(CorsApplication.DATASOURCE, url)));
+            Path war = TestArchives.write(archive, directory.resolve(variant.contextRoot() + ".war"));
             switches.addAll(List.of("--deploy", war.toString()));
         }
         return switches;
     }
 
-    private void connect(PayaraUnderTest server) {
+    private void connect(PayaraMicro server) {
         HttpClient client =
                 HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
         for (Variant variant : Variant.values()) {
-            String payments = variant.contextRoot() + "/api/payments";
+            String payments = variant.payments();
             server.await(payments);
             URI order = server.address().resolve(payments + "/SO-7");
             ways.put(variant, Way.first(variant.label, key -> pay(client, order, key)));
@@ -107,7 +134,7 @@ final class CorsPart implements Part {
 
     private static void pay(HttpClient client, URI order, String key) throws IOException, InterruptedException {
         HttpRequest request = HttpRequest.newBuilder(order)
-                .timeout(PayaraUnderTest.REQUEST_TIMEOUT)
+                .timeout(Load.REQUEST_TIMEOUT)
                 .header("Idempotency-Key", key)
                 .header("Origin", CorsApplication.ORIGIN)
                 .POST(HttpRequest.BodyPublishers.noBody())

@@ -39,10 +39,6 @@ final class Distance implements AutoCloseable {
         return distance;
     }
 
-    String address() {
-        return "redis://127.0.0.1:" + port();
-    }
-
     int port() {
         return entrance.getLocalPort();
     }

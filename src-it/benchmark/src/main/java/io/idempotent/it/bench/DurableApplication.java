@@ -20,11 +20,10 @@ import org.jboss.weld.environment.se.Weld;
 
 /** An application in Weld without Redis. The library and its hand-written rivals share its pool and transaction manager. */
 final class DurableApplication implements AutoCloseable {
-    static final String LEVEL = "1.3";
 
     /** {@link ScalePart} runs the purge itself, to know when it begins and ends. */
-    private static final Map<String, String> SETTINGS = Map.of(
-            "idempotent.datasource", "default", "idempotent.defaults", LEVEL, "idempotent.sql.purge-interval", "PT24H");
+    private static final Map<String, String> SETTINGS =
+            Map.of("idempotent.datasource", "default", "idempotent.sql.purge-interval", "PT24H");
 
     private final AgroalDataSource pool;
     private final SeContainer container;
@@ -54,7 +53,6 @@ final class DurableApplication implements AutoCloseable {
                             CompleteInbox.class,
                             ComparingLedger.class)
                     .addExtension(new DatabaseBeans(pool, sql, workload))
-                    .addExtension(new WithoutScenarios())
                     .initialize();
         } finally {
             settings.keySet().forEach(System::clearProperty);

@@ -19,7 +19,7 @@ final class FrontPart implements Part {
         Grid ratios = new Grid();
         for (String product : Selection.databases()) {
             try (DatabaseUnderTest server = InboxPart.start(product);
-                    RedisUnderTest redis = RedisUnderTest.start(setting.directory())) {
+                    RedisUnderTest redis = RedisUnderTest.start()) {
                 measure(setting, server, Map.of("idempotent.redis.address", redis.address()), ratios);
             }
         }

@@ -21,17 +21,12 @@ record GuardedShop(SeContainer container, Shop shop, Runnable closing) implement
 
     static GuardedShop on(RedisUnderTest redis) {
         RedissonClient client = Clients.redisson(redis);
-        return on(client, client::shutdown);
-    }
-
-    static GuardedShop on(RedissonClient client, Runnable closing) {
         requireHundredBytes();
         SeContainer container = new Weld()
                 .addBeanClass(Shop.class)
                 .addExtension(new ClientBean(client))
-                .addExtension(new WithoutScenarios())
                 .initialize();
-        return new GuardedShop(container, container.select(Shop.class).get(), closing);
+        return new GuardedShop(container, container.select(Shop.class).get(), client::shutdown);
     }
 
     private static void requireHundredBytes() {

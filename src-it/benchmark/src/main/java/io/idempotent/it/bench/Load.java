@@ -15,6 +15,7 @@ import java.util.function.BooleanSupplier;
 
 /** Callers that begin together and call again and again for a while. */
 record Load(ThreadFactory threads, int callers, Duration length) {
+    static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(30);
 
     private static final int LONGEST_WARM_UP_SECONDS = 120;
 

@@ -2,8 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.it.bench;
 
-import java.io.IOException;
-import java.nio.file.Files;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -11,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Figure 4: what Redis holds for a key, its share of the tables and the TTL included. */
+/** Measures what Redis holds for a key, its share of the tables and the TTL included. */
 final class MemoryPart implements Part {
     private static final int KEYS = 50_000;
     private static final int CALLERS = 32;
@@ -31,25 +30,16 @@ final class MemoryPart implements Part {
     public void run(Setting setting) throws Exception {
         int keys = setting.length().scaled(KEYS);
         List<Found> found = new ArrayList<>();
-        usualAllocator(setting).ifPresent(redis -> found.add(measured(redis, keys)));
-        found.add(measured(RedisUnderTest.start(setting.directory()), keys));
-        String how = found.get(0).build() + ": growth of used_memory over " + keys + " keys";
+        usualAllocator().ifPresent(redis -> found.add(measured(redis, keys)));
+        found.add(measured(RedisUnderTest.start(), keys));
         setting.report()
-                .add(Figure.atMost(
-                        4,
-                        "bytes per record in Redis",
-                        "result of 100 bytes",
-                        found.get(0).full(),
-                        285,
-                        how));
-        setting.report()
-                .add(Figure.atMost(
-                        4,
-                        "bytes per record in Redis",
-                        "no result",
-                        found.get(0).empty(),
-                        190,
-                        how));
+                .publishedTable(
+                        "Redis memory",
+                        List.of("measurement", "result"),
+                        List.of(List.of(
+                                "bytes per record in Redis: result of 100 bytes / no result",
+                                Series.number(found.get(0).full()) + " / "
+                                        + Series.number(found.get(0).empty()))));
         setting.report()
                 .table(
                         "Bytes a key in Redis, with its share of the tables and its TTL",
@@ -61,14 +51,14 @@ final class MemoryPart implements Part {
     }
 
     /** It needs libraries that not every machine has. */
-    private static Optional<RedisUnderTest> usualAllocator(Setting setting) {
+    private static Optional<RedisUnderTest> usualAllocator() {
         if (!USUAL_ALLOCATOR.toFile().setExecutable(true)) {
             return Optional.empty();
         }
         try {
-            Path directory = Files.createDirectories(setting.directory().resolve("usual-allocator"));
-            return Optional.of(RedisUnderTest.start(directory, USUAL_ALLOCATOR));
-        } catch (IOException | IllegalStateException cannot) {
+
+            return Optional.of(RedisUnderTest.start(USUAL_ALLOCATOR));
+        } catch (UncheckedIOException | IllegalStateException cannot) {
             System.out.println("  " + USUAL_ALLOCATOR + " does not run here: " + cannot.getMessage());
             return Optional.empty();
         }
@@ -98,8 +88,8 @@ final class MemoryPart implements Part {
                 call.with(new Shop.Order("key-" + key, "C-1"));
             }
         });
-        if (redis.control().dbSize() != keys) {
-            throw new IllegalStateException("Redis holds " + redis.control().dbSize() + " keys, not " + keys);
+        if (redis.size() != keys) {
+            throw new IllegalStateException("Redis holds " + redis.size() + " keys, not " + keys);
         }
         return (double) (redis.memory() - before) / keys;
     }

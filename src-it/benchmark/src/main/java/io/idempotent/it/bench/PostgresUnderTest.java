@@ -8,7 +8,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 
-import io.idempotent.it.Patience;
+import io.idempotent.testing.Eventually;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 
 /** PostgreSQL with the durability and the memory of a small production server. */
@@ -81,7 +81,7 @@ final class PostgresUnderTest extends DatabaseUnderTest {
 
     /** Returns how often the library's records were updated. It waits until no pool is connected, because sessions report their counts late. */
     long updatedRecords(String database) throws SQLException {
-        if (!Patience.of(Duration.ofSeconds(30)).until(() -> hasNoClients(database))) {
+        if (!Eventually.becomesTrue(Duration.ofSeconds(30), () -> hasNoClients(database))) {
             throw new IllegalStateException("Clients are still connected to " + database);
         }
         return number(database, "SELECT n_tup_upd FROM pg_stat_user_tables WHERE relname = 'idempotency_reservation'");

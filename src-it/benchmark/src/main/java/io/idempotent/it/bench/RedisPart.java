@@ -4,12 +4,12 @@ package io.idempotent.it.bench;
 
 import java.util.List;
 
-/** First calls with Redis alone, beside the same scripts on Lettuce. {@link CallersPart} has more rivals, and less time for each. */
+/** First calls with Redis alone, beside the same scripts on Lettuce. */
 final class RedisPart implements Part {
     @Override
     public void run(Setting setting) throws Exception {
         Grid ratios = new Grid();
-        try (RedisUnderTest redis = RedisUnderTest.start(setting.directory());
+        try (RedisUnderTest redis = RedisUnderTest.start();
                 Contender library = GuardedShop.on(redis);
                 Contender lettuce = LettuceScripts.on(redis)) {
             Way.warmUp(List.of(firstCalls(library), firstCalls(lettuce)));

@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 
 import io.idempotent.Idempotent;
 import io.idempotent.testing.Jars;
+import io.idempotent.testing.Jdk;
 
 /** A JVM that runs the row {@code reserved} on the jar of one release, whenever {@link ReleasesPart} asks for it. */
 final class ReleaseProcess implements AutoCloseable {
@@ -39,7 +40,7 @@ final class ReleaseProcess implements AutoCloseable {
                 .map(Path::toString)
                 .collect(Collectors.joining(File.pathSeparator));
         List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.add(Jdk.own().program("java"));
         command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
         command.addAll(List.of("-classpath", classPath, ReleaseProcess.class.getName(), level, url));
         process = new ProcessBuilder(command)

@@ -11,6 +11,7 @@ import java.util.concurrent.Callable;
 
 import io.idempotent.Idempotent;
 import io.idempotent.it.bench.ReleaseProcess.Command;
+import io.idempotent.testing.DefaultsLevel;
 import io.idempotent.testing.Jars;
 import io.idempotent.testing.Release;
 
@@ -28,7 +29,7 @@ final class ReleasesPart implements Part {
             try {
                 start(server, "1.1.0", jarOf("1.1.0"), "1.1");
                 start(server, "1.2.0", jarOf("1.2.0"), "1.2");
-                start(server, "this release", Jars.jarOf(Idempotent.class), DurableApplication.LEVEL);
+                start(server, "this release", Jars.jarOf(Idempotent.class), DefaultsLevel.NEWEST);
                 measure(setting.length().inProportion(ROUNDS));
             } finally {
                 releases.forEach(rates -> rates.process().close());
@@ -53,7 +54,7 @@ final class ReleasesPart implements Part {
     }
 
     private static Path jarOf(String release) {
-        return Release.project().resolve("src-it/releases/" + release + "/idempotent-cdi.jar");
+        return Release.named(release).folder().resolve("idempotent-cdi.jar");
     }
 
     /** Each release creates its own tables, in a database of its own. */

@@ -14,10 +14,9 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 
-import io.idempotent.it.ChildProcess;
 import io.idempotent.it.Desk;
+import io.idempotent.it.PayaraMicro;
 import io.idempotent.it.Payment;
-import io.idempotent.it.matrix.Jdk;
 
 /** End to end: the sample on Payara Micro, a booking whose key is reserved or claimed against its unguarded twin. */
 final class ServerPart implements Part {
@@ -27,18 +26,16 @@ final class ServerPart implements Part {
 
     /** The same booking. */
     private enum Way {
-        UNGUARDED("unguarded", "api/unguarded/callbacks/bench", 1),
-        RESERVED("reserved", "api/callbacks/bench", 0.65),
-        CLAIMED("claimed", "api/claimed/callbacks/bench", 0.8);
+        UNGUARDED("unguarded", "api/unguarded/callbacks/bench"),
+        RESERVED("reserved", "api/callbacks/bench"),
+        CLAIMED("claimed", "api/claimed/callbacks/bench");
 
         private final String label;
         private final String path;
-        private final double asked;
 
-        Way(String label, String path, double asked) {
+        Way(String label, String path) {
             this.label = label;
             this.path = path;
-            this.asked = asked;
         }
     }
 
@@ -46,16 +43,15 @@ final class ServerPart implements Part {
     public void run(Setting setting) throws Exception {
         Path directory = Files.createDirectories(setting.directory().resolve("server-" + System.nanoTime()));
         Path war = Path.of(System.getProperty("sample.war")).toAbsolutePath();
-        try (RedisUnderTest redis = RedisUnderTest.start(directory);
-                PayaraUnderTest server = PayaraUnderTest.start(
+        try (RedisUnderTest redis = RedisUnderTest.start();
+                PayaraMicro server = PayaraMicro.startForBenchmark(
                         directory,
                         List.of("--deploy", war.toString(), "--contextroot", "/"),
+                        "api/ledger",
                         Map.of("IDEMPOTENT_REDIS_ADDRESS", redis.address()))) {
-            server.await("api/ledger");
             HttpClient client =
                     HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
             measure(setting.report(), client, server.address(), seconds(setting.length()));
-            profile(setting.report(), client, server.address(), server.process(), directory.resolve("claimed.jfr"));
         }
     }
 
@@ -81,25 +77,12 @@ final class ServerPart implements Part {
         tell(report, latencies, rates, seconds);
     }
 
-    /** After the measuring, which the recorder would disturb. */
-    private static void profile(Report report, HttpClient client, URI address, ChildProcess server, Path file)
-            throws Exception {
-        Jdk jdk = Jdk.own();
-        // The first recording discards compiled code, which the second one must not see.
-        for (String name : List.of("warm-up", "bench")) {
-            jdk.jcmd(server.pid(), "JFR.start settings=profile name=" + name);
-            rate(client, address.resolve(Way.CLAIMED.path), Duration.ofSeconds(10), new Latencies(MOST_SAMPLES));
-        }
-        jdk.jcmd(server.pid(), "JFR.stop name=bench filename=" + file.getFileName());
-        ProfilePart.tell(report, "claimed bookings on the server", file);
-    }
-
     private static double rate(HttpClient client, URI path, Duration length, Latencies kept) throws Exception {
         return Load.of(CONNECTIONS, length)
                 .run((caller, number) -> {
                     String body = Payment.fresh().json();
                     HttpRequest request = HttpRequest.newBuilder(path)
-                            .timeout(PayaraUnderTest.REQUEST_TIMEOUT)
+                            .timeout(Load.REQUEST_TIMEOUT)
                             .header("Content-Type", "application/json")
                             .header("X-Signature", Desk.signature("bench", body))
                             .POST(HttpRequest.BodyPublishers.ofString(body))
@@ -126,15 +109,6 @@ final class ServerPart implements Part {
                     share.text(),
                     Series.number(found.millis(0.5)),
                     Series.number(found.millis(0.99))));
-            if (way != Way.UNGUARDED) {
-                report.add(Figure.atLeast(
-                        7,
-                        "bookings of the sample on Payara Micro, to unguarded ones",
-                        way.label,
-                        share.median(),
-                        way.asked,
-                        CONNECTIONS + " connections; ratios " + share.text()));
-            }
         }
         report.table(
                 "End to end: the sample on Payara Micro, Redis and H2, " + CONNECTIONS + " connections, " + seconds

@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import jakarta.json.Json;
 
 import io.idempotent.it.Desk;
-import io.idempotent.it.Patience;
+import io.idempotent.testing.Eventually;
 
 /**
  * People and programs that send one request more than once: somebody whose mouse clicks too often, and a client that
@@ -64,7 +64,7 @@ public final class Clients {
     private void retry(String key, String body) {
         for (int sending = 0; sending < plan.times(); sending++) {
             while (send(key, body).statusCode() == 409) {
-                Patience.pause(PaymentChannel.ANSWER_LIMIT);
+                Eventually.pause(PaymentChannel.ANSWER_LIMIT);
             }
         }
     }

@@ -5,13 +5,14 @@ package io.idempotent.it.demo;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 import io.idempotent.it.Desk;
-import io.idempotent.it.Patience;
+import io.idempotent.testing.Eventually;
 
 /**
  * A payment channel: delivers at least once, waits a second for a response, and sends again what was rejected, failed or
@@ -30,7 +31,7 @@ public final class PaymentChannel {
     private final Desk.Method method;
     private final Plan plan;
     private final Progress progress = new Progress();
-    private final Patience patience = Patience.of(RUN_LIMIT);
+    private final Instant deadline = Instant.now().plus(RUN_LIMIT);
 
     /**
      * Prepares a channel.
@@ -85,7 +86,7 @@ public final class PaymentChannel {
 
     /** Whether this delivery is over. */
     private boolean accepted(int number, int sending) {
-        if (!patience.isLeft()) {
+        if (Instant.now().isAfter(deadline)) {
             progress.givenUp();
             return true;
         }
@@ -100,7 +101,7 @@ public final class PaymentChannel {
 
     private boolean again(Duration pause) {
         progress.sentAgain();
-        Patience.pause(pause);
+        Eventually.pause(pause);
         return false;
     }
 

@@ -3,13 +3,14 @@
 package io.idempotent.it.demo;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 import io.idempotent.it.Desk;
-import io.idempotent.it.Patience;
+import io.idempotent.testing.Eventually;
 
 /**
  * What the ledger says about a plan.
@@ -27,12 +28,12 @@ public record Tally(Plan plan, int ledger, long doubleBooked, long lost) {
 
     /** Counts when the books no longer change: the desk may still be processing deliveries that were given up. */
     public static Tally settled(Desk desk, Desk.Method method, Plan plan) {
-        Patience patience = Patience.of(SETTLING_LIMIT);
+        Instant deadline = Instant.now().plus(SETTLING_LIMIT);
         Tally before = of(desk, method, plan);
         while (true) {
-            Patience.pause(SETTLING);
+            Eventually.pause(SETTLING);
             Tally after = of(desk, method, plan);
-            if (after.equals(before) || !patience.isLeft()) {
+            if (after.equals(before) || Instant.now().isAfter(deadline)) {
                 return after;
             }
             before = after;

@@ -27,7 +27,7 @@ import jakarta.json.JsonObjectBuilder;
 import io.idempotent.it.Desk;
 import io.idempotent.it.Desk.Method;
 import io.idempotent.it.Installation;
-import io.idempotent.it.Patience;
+import io.idempotent.testing.Eventually;
 
 /** What a visitor of the page can do, each time to both methods, and what came of it. Thread-safe: one deed at a time. */
 final class Visitor {
@@ -142,8 +142,9 @@ final class Visitor {
             for (Method method : Method.values()) {
                 shops.execute(() -> chargeUntilItBegins(charge, method));
             }
-            Patience.of(BOOKING_LIMIT)
-                    .until(() -> charge.rows(entries(Method.GUARDED)) + charge.rows(entries(Method.UNGUARDED)) == 2);
+            Eventually.becomesTrue(
+                    BOOKING_LIMIT,
+                    () -> charge.rows(entries(Method.GUARDED)) + charge.rows(entries(Method.UNGUARDED)) == 2);
             installation.restartServer();
         } finally {
             shops.shutdown();
@@ -153,7 +154,7 @@ final class Visitor {
 
     /** A server that has just started, or has no Redis, may reject the first request. */
     private void chargeUntilItBegins(Deed charge, Method method) {
-        Patience.of(BOOKING_LIMIT).until(() -> {
+        Eventually.becomesTrue(BOOKING_LIMIT, () -> {
             charge(charge, method);
             return charge.rows(entries(method)) > 0;
         });

@@ -35,7 +35,7 @@ import jakarta.json.JsonValue;
 
 import io.idempotent.it.ChildProcess;
 import io.idempotent.it.EmptyDirectory;
-import io.idempotent.it.Patience;
+import io.idempotent.testing.Eventually;
 import io.idempotent.testing.Loopback;
 import org.junit.jupiter.api.TestInfo;
 
@@ -119,8 +119,8 @@ public final class Browser implements AutoCloseable {
     /** Where its page can be talked to. Chromium writes the port into its profile. */
     private static URI address(ChildProcess process, Path profile) {
         Path file = profile.resolve("DevToolsActivePort");
-        boolean open =
-                Patience.of(LIMIT).until(() -> !process.isAlive() || pages(file).isPresent());
+        boolean open = Eventually.becomesTrue(
+                LIMIT, () -> !process.isAlive() || pages(file).isPresent());
         return pages(file)
                 .filter(page -> open)
                 .orElseThrow(() -> new IllegalStateException("No browser. Its last lines:\n" + process.lastLines(20)));
@@ -174,7 +174,7 @@ public final class Browser implements AutoCloseable {
 
     /** Waits until an expression is true. A page that is being left has no answer. */
     public void await(String condition) {
-        if (!Patience.of(LIMIT).until(() -> isTrue(condition))) {
+        if (!Eventually.becomesTrue(LIMIT, () -> isTrue(condition))) {
             throw new AssertionError("Not in time: " + condition + ". The page says: "
                     + text("document.title + ': ' + document.body.innerText"));
         }

@@ -5,8 +5,6 @@ package io.idempotent.it.browser;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
-import java.nio.file.FileSystem;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -21,12 +19,16 @@ import java.util.stream.Stream;
 
 import io.idempotent.it.EmptyDirectory;
 import io.idempotent.it.PayaraMicro;
-import io.idempotent.it.SampleLibraries;
 import io.idempotent.testing.Jars;
 import io.idempotent.testing.Loopback;
 import io.idempotent.testing.Page;
 import io.idempotent.testing.RedisProcess;
 import io.idempotent.testing.TestDatabase;
+import io.idempotent.testing.archive.Libraries;
+import io.idempotent.testing.archive.TestArchives;
+import org.jboss.shrinkwrap.api.ShrinkWrap;
+import org.jboss.shrinkwrap.api.asset.StringAsset;
+import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -102,22 +104,13 @@ class GuideIT extends WithBrowser {
     }
 
     private Path war(RedisProcess redis, Page... pages) throws IOException {
-        Path war = project.resolve("shop.war");
-        try (FileSystem content = FileSystems.newFileSystem(war, Map.of("create", "true"))) {
-            Path libraries = Files.createDirectories(content.getPath("WEB-INF/lib"));
-            for (Map.Entry<String, byte[]> jar : SampleLibraries.read().entrySet()) {
-                Files.write(libraries.resolve(jar.getKey()), jar.getValue());
-            }
-            Path shop = Files.createDirectories(content.getPath("WEB-INF/classes/shop"));
-            for (Path type : compile(blocks("java", pages))) {
-                Files.copy(type, shop.resolve(type.getFileName().toString()));
-            }
-            Files.write(shop.resolveSibling("order.html"), blocks("html", pages));
-            Files.writeString(
-                    Files.createDirectory(shop.resolveSibling("META-INF")).resolve("microprofile-config.properties"),
-                    String.join("", blocks("properties", pages)).replace("6379", String.valueOf(redis.port())));
-        }
-        return war;
+        String settings = String.join("", blocks("properties", pages)).replace("6379", String.valueOf(redis.port()));
+        WebArchive war = Libraries.ownAndRedisson()
+                .addTo(ShrinkWrap.create(WebArchive.class))
+                .addAsResource(new StringAsset(settings), TestArchives.SETTINGS)
+                .addAsResource(new StringAsset(String.join("", blocks("html", pages))), "order.html");
+        compile(blocks("java", pages)).forEach(type -> war.addAsResource(type.toFile(), "shop/" + type.getFileName()));
+        return TestArchives.write(war, project.resolve("shop.war"));
     }
 
     /** Unlike {@link Page#compiled}, this leaves the ledger's lookup of its datasource as the page has it. */

@@ -18,12 +18,12 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
-import io.idempotent.it.Patience;
 import io.idempotent.it.PayaraMicro;
-import io.idempotent.it.Redis;
 import io.idempotent.it.cmt.app.Ending;
 import io.idempotent.it.cmt.app.Shape;
+import io.idempotent.testing.Eventually;
 import io.idempotent.testing.Page;
+import io.idempotent.testing.RedisProcess;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
@@ -45,7 +45,7 @@ class EnterpriseIT {
             Map.of("P", "IN_PROGRESS", "S", "SUCCEEDED", "R", "RELEASED", "C", "RELEASED_BY_COMMIT", "", "none");
 
     private final HttpClient client = HttpClient.newHttpClient();
-    private Redis redis;
+    private RedisProcess redis;
     private PayaraMicro server;
     private URI api;
 
@@ -85,15 +85,14 @@ class EnterpriseIT {
     @BeforeAll
     void start() throws Exception {
         Path jar = Path.of(System.getProperty("payara.jar")).toAbsolutePath();
-        Path sample = Path.of(System.getProperty("sample.war")).toAbsolutePath();
         Path directory = Files.createDirectories(Files.createTempDirectory(jar.getParent(), "enterprise"));
         Path documented = Files.createDirectories(directory.resolve("documented"));
         Page.compiled(documented, Page.snippet("CallMetrics"));
         Page.compiled(documented, FormRecipe.classes());
-        redis = Redis.start(directory);
+        redis = RedisProcess.started();
         server = PayaraMicro.start(
                 jar,
-                EnterpriseWar.write(sample, documented, directory.resolve("enterprise.war")),
+                EnterpriseWar.write(documented, directory.resolve("enterprise.war")),
                 directory,
                 "api/count/none",
                 Map.of(
@@ -239,7 +238,7 @@ class EnterpriseIT {
 
     /** The end of a transaction is recorded by another thread. */
     private String settled(String key) {
-        Patience.of(SETTLING).until(() -> !get("state/" + key).equals("P"));
+        Eventually.becomesTrue(SETTLING, () -> !get("state/" + key).equals("P"));
         return STATES.getOrDefault(get("state/" + key), "?");
     }
 

@@ -14,7 +14,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import io.idempotent.it.EmptyDirectory;
-import io.idempotent.it.Redis;
+import io.idempotent.testing.RedisProcess;
 
 import static java.util.Map.entry;
 
@@ -33,7 +33,7 @@ final class Cluster implements AutoCloseable {
     private final Gatekeeper gatekeeper;
     private final ReplicatedDatabase database;
     private final List<Node> nodes;
-    private Redis redis;
+    private final RedisProcess redis;
     private CompletableFuture<Void> restart = CompletableFuture.completedFuture(null);
 
     private Cluster(Path directory) {
@@ -41,7 +41,7 @@ final class Cluster implements AutoCloseable {
         this.gatekeeper = opened(Gatekeeper.open());
         this.database = opened(ReplicatedDatabase.in(directory));
         new Ledger(databaseUrl()).prepare();
-        this.redis = Redis.start(directory);
+        this.redis = RedisProcess.started();
         this.nodes = nodes();
     }
 
@@ -137,11 +137,10 @@ final class Cluster implements AutoCloseable {
 
     void killRedis() {
         redis.kill();
-        redis.close();
     }
 
     void startRedisAgain() {
-        redis = redis.again(directory);
+        redis.restart();
     }
 
     /** A node bypasses Redis until it notices that Redis is back, and meanwhile reaches no point in Redis's scripts. */

@@ -18,8 +18,8 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
-import io.idempotent.it.Patience;
 import io.idempotent.it.PayaraMicro;
+import io.idempotent.testing.Eventually;
 
 /** One of the servers, across its restarts. */
 final class Node implements AutoCloseable {
@@ -111,7 +111,7 @@ final class Node implements AutoCloseable {
 
     /** Returns when only so many requests are still without a response. */
     void awaitUnderWay(int requests) {
-        if (!Patience.of(DRAIN_LIMIT).until(() -> underWay.get() == requests)) {
+        if (!Eventually.becomesTrue(DRAIN_LIMIT, () -> underWay.get() == requests)) {
             throw new IllegalStateException(
                     underWay.get() + " requests are under way at node " + name + " instead of " + requests);
         }
@@ -123,8 +123,9 @@ final class Node implements AutoCloseable {
         HttpRequest health = HttpRequest.newBuilder(address().resolve("/health/ready"))
                 .timeout(DRAIN_LIMIT)
                 .build();
-        if (!Patience.of(DRAIN_LIMIT)
-                .until(() -> client.sendAsync(health, HttpResponse.BodyHandlers.ofString())
+        if (!Eventually.becomesTrue(
+                DRAIN_LIMIT,
+                () -> client.sendAsync(health, HttpResponse.BodyHandlers.ofString())
                         .join()
                         .body()
                         .contains("\"redis\":\"up\""))) {

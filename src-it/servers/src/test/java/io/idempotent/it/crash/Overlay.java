@@ -4,18 +4,10 @@ package io.idempotent.it.crash;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.URI;
-import java.nio.file.DirectoryStream;
-import java.nio.file.FileSystem;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Stream;
 
-import io.idempotent.it.SampleLibraries;
 import io.idempotent.it.crash.node.Point;
 import io.idempotent.it.crash.node.database.StagedDatabase;
 import io.idempotent.it.crash.node.redis.StagedRedis;
@@ -24,15 +16,19 @@ import io.idempotent.it.crash.node.upgrade.ShopApplication;
 import io.idempotent.it.ordinary.Purchases;
 import io.idempotent.testing.Jars;
 import io.idempotent.testing.Loopback;
-import io.idempotent.testing.Release;
+import io.idempotent.testing.archive.Libraries;
+import io.idempotent.testing.archive.TestArchives;
+import org.jboss.shrinkwrap.api.Filters;
+import org.jboss.shrinkwrap.api.ShrinkWrap;
+import org.jboss.shrinkwrap.api.exporter.ExplodedExporter;
+import org.jboss.shrinkwrap.api.spec.JavaArchive;
+import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /** What is laid over the sample and the server. The library's jars stay as they are. */
 final class Overlay {
     /** The name of the staged database in the server. */
     static final String DATABASE = "jdbc/crash";
-
-    private static final String LIBRARIES = "WEB-INF/lib";
 
     private Overlay() {}
 
@@ -44,70 +40,24 @@ final class Overlay {
      * move to a directory beside the WAR, which {@link #database} gives to the server.
      */
     static Path war(Path sample, Path target) {
-        try {
-            Files.copy(sample, target, StandardCopyOption.REPLACE_EXISTING);
-            try (FileSystem war = FileSystems.newFileSystem(target)) {
-                SampleLibraries.removeUnused(war);
-                moveThirdPartyJars(war, target.resolveSibling(SERVER_LIBRARIES));
-                copy(StagedRedis.class, war.getPath("WEB-INF", "classes"));
-                copy(RemoteDesk.class, war.getPath("WEB-INF", "classes"));
-            }
-            return target;
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
-        }
+        Libraries.redisson()
+                .addTo(ShrinkWrap.create(JavaArchive.class), "/")
+                .as(ExplodedExporter.class)
+                .exportExploded(target.getParent().toFile(), SERVER_LIBRARIES);
+        WebArchive war = ShrinkWrap.create(WebArchive.class)
+                .merge(TestArchives.read(sample), Filters.exclude("/WEB-INF/lib/(?!idempotent-).*"))
+                .addPackages(false, StagedRedis.class.getPackage(), RemoteDesk.class.getPackage());
+        return TestArchives.write(war, target);
     }
 
-    private static void moveThirdPartyJars(FileSystem war, Path directory) throws IOException {
-        Files.createDirectories(directory);
-        try (Stream<Path> jars = Files.list(war.getPath(LIBRARIES))) {
-            for (Path jar : jars.toList()) {
-                String name = jar.getFileName().toString();
-                if (!name.startsWith("idempotent-")) {
-                    Files.move(jar, directory.resolve(name));
-                }
-            }
-        }
+    /** Returns the application of the rolling upgrade, on the two jars of one version of the library. */
+    static WebArchive shop(Libraries version) {
+        return TestArchives.war(version.and(Libraries.redisson())).addPackage(ShopApplication.class.getPackage());
     }
 
-    /** The application of the rolling upgrade, on the sample's libraries. */
-    static Path shop(Path sample, Path target) throws IOException {
-        try (FileSystem from = FileSystems.newFileSystem(sample);
-                FileSystem war = FileSystems.newFileSystem(target, Map.of("create", "true"));
-                Stream<Path> libraries = Files.list(from.getPath(LIBRARIES))) {
-            Files.createDirectories(war.getPath(LIBRARIES));
-            for (Path library : libraries.toList()) {
-                Files.copy(library, war.getPath(library.toString()));
-            }
-            SampleLibraries.removeUnused(war);
-            Files.writeString(war.getPath("WEB-INF", "beans.xml"), "");
-            copy(ShopApplication.class, war.getPath("WEB-INF", "classes"));
-        }
-        return target;
-    }
-
-    /** The same with the two jars of an earlier release. */
-    static Path shop(Path sample, Path target, Release release) throws IOException {
-        try (FileSystem war = FileSystems.newFileSystem(shop(sample, target))) {
-            for (String module : List.of("idempotent-cdi", "idempotent-jaxrs-filter")) {
-                try (DirectoryStream<Path> current =
-                        Files.newDirectoryStream(war.getPath(LIBRARIES), module + "-*.jar")) {
-                    Files.copy(
-                            release.folder().resolve(module + ".jar"),
-                            current.iterator().next(),
-                            StandardCopyOption.REPLACE_EXISTING);
-                }
-            }
-        }
-        return target;
-    }
-
-    /** Adds the resources of the generated test of ordinary retries to a WAR. */
-    static Path withPurchases(Path target) throws IOException {
-        try (FileSystem war = FileSystems.newFileSystem(target)) {
-            copy(Purchases.class, war.getPath("WEB-INF", "classes"));
-        }
-        return target;
+    /** Also adds the resources of the generated test of ordinary retries. */
+    static WebArchive shopWithPurchases(Libraries version) {
+        return shop(version).addPackage(Purchases.class.getPackage());
     }
 
     /** Arguments that give the server PostgreSQL's own driver, as the datasource of the rolling upgrade. */
@@ -150,28 +100,10 @@ final class Overlay {
         }
     }
 
-    private static Path driver(Path target) throws IOException {
-        Files.deleteIfExists(target);
-        URI jar = URI.create("jar:" + target.toUri());
-        try (FileSystem files = FileSystems.newFileSystem(jar, Map.of("create", "true"))) {
-            copy(Point.class, files.getPath("/"));
-            copy(StagedDatabase.class, files.getPath("/"));
-        }
-        return target;
-    }
-
-    /** The class files of a package, without those below it. */
-    private static void copy(Class<?> one, Path root) throws IOException {
-        Path from = Jars.jarOf(one).resolve(one.getPackageName().replace('.', '/'));
-        Path to = Files.createDirectories(root.resolve(one.getPackageName().replace('.', '/')));
-        for (Path file : classes(from)) {
-            Files.copy(file, to.resolve(file.getFileName().toString()));
-        }
-    }
-
-    private static List<Path> classes(Path directory) throws IOException {
-        try (Stream<Path> files = Files.list(directory)) {
-            return files.filter(file -> file.toString().endsWith(".class")).toList();
-        }
+    private static Path driver(Path target) {
+        return TestArchives.write(
+                ShrinkWrap.create(JavaArchive.class)
+                        .addPackages(false, Point.class.getPackage(), StagedDatabase.class.getPackage()),
+                target);
     }
 }

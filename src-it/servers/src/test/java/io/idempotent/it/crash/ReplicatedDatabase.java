@@ -15,7 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
-import io.idempotent.it.Patience;
+import io.idempotent.testing.Eventually;
 import io.idempotent.testing.Loopback;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 
@@ -99,7 +99,7 @@ final class ReplicatedDatabase implements AutoCloseable {
     }
 
     private void awaitStandby(String condition) {
-        if (!Patience.of(LIMIT).until(() -> query(standby, condition).equals("t"))) {
+        if (!Eventually.becomesTrue(LIMIT, () -> query(standby, condition).equals("t"))) {
             throw new IllegalStateException("Still false on the standby: " + condition);
         }
     }

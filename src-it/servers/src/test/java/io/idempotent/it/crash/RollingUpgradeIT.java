@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.it.crash;
 
-import org.junit.jupiter.api.Tag;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -20,7 +19,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
 import io.idempotent.it.EmptyDirectory;
-import io.idempotent.it.Patience;
 import io.idempotent.it.crash.Shoppers.Kind;
 import io.idempotent.it.crash.Shoppers.Order;
 import io.idempotent.it.crash.node.upgrade.ShopApplication;
@@ -31,9 +29,13 @@ import io.idempotent.it.ordinary.ResponseKind;
 import io.idempotent.testing.Eventually;
 import io.idempotent.testing.RedisProcess;
 import io.idempotent.testing.Release;
+import io.idempotent.testing.archive.Libraries;
+import io.idempotent.testing.archive.TestArchives;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
+import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -48,7 +50,6 @@ class RollingUpgradeIT {
             + " WHERE table_name LIKE 'idempotency%'";
 
     private final Path directory = Path.of(System.getProperty("crash.directory") + "-upgrade");
-    private final Path sample = Path.of(System.getProperty("sample.war"));
     private final Shoppers shoppers = new Shoppers();
     private final List<Node> nodes = new ArrayList<>();
     private EmbeddedPostgres database;
@@ -119,15 +120,11 @@ class RollingUpgradeIT {
     /** Under a key expression, a record of the other node may count as another caller's, but never runs again. */
     @Test
     void anonymousRetries_surviveTheUpgradeFromRelease12ToLevel13() throws Exception {
-        Release release = Release.all().stream()
-                .filter(one -> one.toString().equals("1.2.0"))
-                .findFirst()
-                .orElseThrow();
         List<OrdinaryCases.Case> cases = OrdinaryCases.cases(5).stream()
                 .filter(one -> one.user().isEmpty())
                 .toList();
-        OrdinaryCases old = shoppers.guestsOf(start(
-                "1.2.0", Overlay.withPurchases(Overlay.shop(sample, directory.resolve("old.war"), release)), "1.2"));
+        OrdinaryCases old = shoppers.guestsOf(
+                start("1.2.0", Overlay.shopWithPurchases(Libraries.of(Release.named("1.2.0"))), "1.2"));
         List<Sent> ofOld = cases.stream().map(old::first).toList();
         List<Sent> replayedByOld =
                 ofOld.stream().filter(first -> old.differences(first).isEmpty()).toList();
@@ -137,8 +134,7 @@ class RollingUpgradeIT {
                 .as("The fault of release 1.2.0")
                 .anyMatch(line -> line.contains("got answer-gone"));
 
-        OrdinaryCases current = shoppers.guestsOf(
-                start("current", Overlay.withPurchases(Overlay.shop(sample, directory.resolve("current.war"))), "1.3"));
+        OrdinaryCases current = shoppers.guestsOf(start("current", Overlay.shopWithPurchases(Libraries.own()), "1.3"));
         List<Sent> ofCurrent = cases.stream().map(current::first).toList();
 
         assertThat(ofCurrent).flatMap(current::breaches).isEmpty();
@@ -212,13 +208,13 @@ class RollingUpgradeIT {
 
     /** The current node migrates the tables while the old one is writing to them. */
     private Node startWhileServing(Node old) throws Exception {
-        Path war = Overlay.shop(sample, directory.resolve("current.war"));
+        WebArchive war = Overlay.shop(Libraries.own());
         CompletableFuture<Node> current = CompletableFuture.supplyAsync(() -> start("current", war, "1.0"));
         try {
             while (!current.isDone()) {
                 shoppers.place(shoppers.newOrders(1, old), old);
                 // Leaves the other node enough of the machine to start.
-                Patience.pause(Duration.ofMillis(500));
+                Eventually.pause(Duration.ofMillis(500));
             }
         } finally {
             current.join();
@@ -292,13 +288,13 @@ class RollingUpgradeIT {
     }
 
     private Node start(Release release) throws IOException {
-        return start(release.toString(), Overlay.shop(sample, directory.resolve(release + ".war"), release), "1.0");
+        return start(release.toString(), Overlay.shop(Libraries.of(release)), "1.0");
     }
 
-    private Node start(String name, Path war, String level) {
+    private Node start(String name, WebArchive war, String level) {
         Node.Installed installed = new Node.Installed(
                 Path.of(System.getProperty("payara.jar")),
-                war,
+                TestArchives.write(war, directory.resolve(name + ".war")),
                 "api/payments",
                 directory,
                 Overlay.plainDatabase(directory.resolve(name + "-postboot.txt"), database.getPort()));

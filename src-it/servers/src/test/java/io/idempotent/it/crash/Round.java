@@ -7,9 +7,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-import io.idempotent.it.Patience;
 import io.idempotent.it.crash.node.CommitPointVariant;
 import io.idempotent.it.crash.node.Point;
+import io.idempotent.testing.Eventually;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -135,7 +135,7 @@ final class Round {
 
     private void awaitSettled() {
         Ledger ledger = new Ledger(cluster.databaseUrl());
-        if (!Patience.of(SETTLING_LIMIT).until(() -> ledger.open(plan.channel()) == 0)) {
+        if (!Eventually.becomesTrue(SETTLING_LIMIT, () -> ledger.open(plan.channel()) == 0)) {
             throw new IllegalStateException("What a killed node had begun stays open when nobody asks for it");
         }
     }
@@ -215,7 +215,7 @@ final class Round {
 
     private void awaitEndOfLeases() {
         Ledger ledger = new Ledger(cluster.databaseUrl());
-        if (!Patience.of(LEASE_END_LIMIT).until(() -> ledger.leased(plan.channel()) == 0)) {
+        if (!Eventually.becomesTrue(LEASE_END_LIMIT, () -> ledger.leased(plan.channel()) == 0)) {
             throw new IllegalStateException("The leases of a paused node go on");
         }
     }

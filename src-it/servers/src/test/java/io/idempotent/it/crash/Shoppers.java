@@ -10,6 +10,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -25,10 +26,10 @@ import java.util.concurrent.Future;
 import jakarta.json.Json;
 import jakarta.json.JsonReader;
 
-import io.idempotent.it.Patience;
 import io.idempotent.it.hidden.HiddenFieldCases;
 import io.idempotent.it.hidden.Wire;
 import io.idempotent.it.ordinary.OrdinaryCases;
+import io.idempotent.testing.Eventually;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -136,14 +137,15 @@ final class Shoppers implements AutoCloseable {
     }
 
     private HttpResponse<String> send(HttpRequest.Builder request) throws IOException, InterruptedException {
-        Patience patience = Patience.of(LIMIT);
+        Instant deadline = Instant.now().plus(LIMIT);
         while (true) {
             Wire.newHeaders().forEach(request::setHeader);
             HttpResponse<String> response = client.send(request.timeout(LIMIT).build(), BodyHandlers.ofString());
-            if (!Set.of(409, 503).contains(response.statusCode()) || !patience.isLeft()) {
+            if (!Set.of(409, 503).contains(response.statusCode())
+                    || Instant.now().isAfter(deadline)) {
                 return response;
             }
-            Patience.pause(BEFORE_RETRY);
+            Eventually.pause(BEFORE_RETRY);
         }
     }
 

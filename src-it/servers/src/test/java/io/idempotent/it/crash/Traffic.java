@@ -28,7 +28,7 @@ import jakarta.json.Json;
 import jakarta.json.JsonReader;
 
 import io.idempotent.it.Desk;
-import io.idempotent.it.Patience;
+import io.idempotent.testing.Eventually;
 
 /** A payment provider that delivers each of its notifications several times, and each delivery until it is acknowledged. */
 final class Traffic implements AutoCloseable {
@@ -124,7 +124,7 @@ final class Traffic implements AutoCloseable {
 
     /** Returns when no more than so many deliveries are without a response. */
     void awaitUnacknowledged(int most) {
-        if (!Patience.of(PATIENCE).until(() -> unacknowledged.getCount() <= most)) {
+        if (!Eventually.becomesTrue(PATIENCE, () -> unacknowledged.getCount() <= most)) {
             throw new IllegalStateException(unacknowledged.getCount() + " deliveries are without a response, not "
                     + most + ": " + replies.summary());
         }

@@ -8,8 +8,8 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 
-import io.idempotent.it.Patience;
 import io.idempotent.it.scenarios.Checkout.Scenario;
+import io.idempotent.testing.Eventually;
 import org.assertj.core.api.SoftAssertions;
 
 /** Checks that a response is replaced only if it hides a rollback of the resource method's own transaction. */
@@ -78,7 +78,7 @@ final class Checkouts {
             Expected expected = expected(scenario);
             HttpResponse<byte[]> response = http.keyed(path, order, scenario + " " + order);
             if (path.equals(SUSPENDED)) {
-                Patience.of(Duration.ofSeconds(30)).until(() -> http.effects(order) == expected.effects());
+                Eventually.becomesTrue(Duration.ofSeconds(30), () -> http.effects(order) == expected.effects());
             }
 
             softly.assertThat(response.statusCode()).as(name).isEqualTo(expected.status());

@@ -10,13 +10,13 @@ import java.util.UUID;
 import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
-import io.idempotent.it.Patience;
 import io.idempotent.it.scenarios.callers.Route;
 import io.idempotent.it.scenarios.callers.Route.Call;
 import io.idempotent.it.scenarios.callers.Route.Caller;
 import io.idempotent.it.scenarios.callers.Route.Writes;
 import io.idempotent.testing.BrokenCommits;
 import io.idempotent.testing.BrokenCommits.Loss;
+import io.idempotent.testing.Eventually;
 import io.idempotent.testing.FaultProxy;
 
 /**
@@ -92,7 +92,7 @@ final class CommitBreaks implements AutoCloseable {
                 String event = UUID.randomUUID().toString();
                 // The business row has the event beside a random id. The caller's own rows have a suffix.
                 commits.breakAfter("%1$s.{1,6}%2$s(?!:)|%2$s.{1,6}%1$s".formatted("[0-9a-f-]{36}", event), loss);
-                boolean isAcknowledged = Patience.of(LIMIT).until(() -> {
+                boolean isAcknowledged = Eventually.becomesTrue(LIMIT, () -> {
                     expireLeases();
                     return tried.delivery().test(http, event);
                 });

@@ -2,7 +2,13 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.it.matrix;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
+
+import io.idempotent.testing.archive.TestArchives;
+import org.jboss.shrinkwrap.api.Archive;
+import org.jboss.shrinkwrap.api.spec.EnterpriseArchive;
 
 /**
  * An application as it is given to a server, at the context root of its name.
@@ -12,6 +18,17 @@ import java.nio.file.Path;
  * @param readyPath what responds with 200 when it is ready; empty where it must not deploy
  */
 record Deployment(String name, Path war, String readyPath) {
+    /** Writes the archive into a new directory. */
+    static Deployment of(String name, Archive<?> archive, String readyPath) {
+        try {
+            Path file = Installed.newDirectory("wars")
+                    .resolve(name + (archive instanceof EnterpriseArchive ? ".ear" : ".war"));
+            return new Deployment(name, TestArchives.write(archive, file), readyPath);
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+    }
+
     Deployment refused() {
         return new Deployment(name, war, "");
     }

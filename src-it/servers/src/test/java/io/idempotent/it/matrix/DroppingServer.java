@@ -10,7 +10,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-import io.idempotent.it.Patience;
+import io.idempotent.testing.Eventually;
+import io.idempotent.testing.Jdk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -40,8 +41,9 @@ abstract class DroppingServer extends ServerProcess {
     final void assertRejects(Path archive, String message) throws IOException {
         Deployment wrong = new Deployment(archive.getFileName().toString().replaceFirst("\\..*", ""), archive, "");
         copyIn(wrong);
-        assertThat(Patience.of(UNDEPLOY_LIMIT)
-                        .until(() -> Files.exists(Path.of(file(wrong) + ".failed")) && log().contains(message)))
+        assertThat(Eventually.becomesTrue(
+                        UNDEPLOY_LIMIT,
+                        () -> Files.exists(Path.of(file(wrong) + ".failed")) && log().contains(message)))
                 .as("deployment fails with " + message)
                 .isTrue();
         Files.delete(file(wrong));
@@ -63,7 +65,7 @@ abstract class DroppingServer extends ServerProcess {
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }
-        if (!Patience.of(UNDEPLOY_LIMIT).until(() -> isGone(deployment))) {
+        if (!Eventually.becomesTrue(UNDEPLOY_LIMIT, () -> isGone(deployment))) {
             throw new IllegalStateException(deployment.name() + " is not undeployed");
         }
     }

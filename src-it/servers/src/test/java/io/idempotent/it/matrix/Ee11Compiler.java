@@ -6,19 +6,19 @@ import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.idempotent.Idempotent;
 import io.idempotent.testing.Jars;
+import io.idempotent.testing.Jdk;
+import io.idempotent.testing.archive.TestArchives;
+import org.jboss.shrinkwrap.api.spec.JavaArchive;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -32,12 +32,12 @@ final class Ee11Compiler {
 
     private Ee11Compiler() {}
 
-    /** Returns the class files by their paths. Each source is one type of the package {@code shop}. */
-    static Map<String, byte[]> compile(List<String> options, String... sources) {
+    /** Returns the class files. Each source is one type of the package {@code shop}. */
+    static JavaArchive compile(List<String> options, String... sources) {
         try {
             Path directory = Installed.newDirectory("compiled");
             List<String> arguments = new ArrayList<>(List.of(
-                    Path.of(System.getProperty("java.home"), "bin", "javac").toString(),
+                    Jdk.own().program("javac"),
                     "-J-XX:TieredStopAtLevel=1",
                     "-parameters",
                     "-d",
@@ -56,7 +56,7 @@ final class Ee11Compiler {
                     new ProcessBuilder(arguments).redirectErrorStream(true).start();
             String messages = new String(javac.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             assertThat(javac.onExit().join().exitValue()).as(messages).isZero();
-            return classes(directory.resolve("shop"));
+            return TestArchives.read(directory).filter(path -> path.get().endsWith(".class"));
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }
@@ -74,15 +74,5 @@ final class Ee11Compiler {
                     .map(Path::toString)
                     .collect(Collectors.joining(File.pathSeparator));
         }
-    }
-
-    private static Map<String, byte[]> classes(Path directory) throws IOException {
-        Map<String, byte[]> classes = new TreeMap<>();
-        try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "*.class")) {
-            for (Path file : files) {
-                classes.put("shop/" + file.getFileName(), Files.readAllBytes(file));
-            }
-        }
-        return classes;
     }
 }

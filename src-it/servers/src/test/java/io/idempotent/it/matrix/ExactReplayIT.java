@@ -13,6 +13,8 @@ import io.idempotent.it.hidden.HiddenFieldCases;
 import io.idempotent.it.hidden.Hiders;
 import io.idempotent.it.hidden.Hirings;
 import io.idempotent.it.hidden.SalaryView;
+import io.idempotent.testing.Jdk;
+import io.idempotent.testing.RedisProcess;
 import io.idempotent.testing.Soak;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -36,11 +38,9 @@ class ExactReplayIT {
 
     @Test
     void payara() {
-        War war =
-                new War().with("scenarios.jar").with(Hirings.class, Hiders.class, SalaryView.class, Disturbances.class);
         assertNoBreach(
                 new PayaraMicroServer("Payara Micro 6 exact", "payara-micro", Jdk.from(17)),
-                new Deployment("exact", war.write("exact"), "api/effects/none"));
+                Applications.scenariosWith("exact", Hirings.class, Hiders.class, SalaryView.class, Disturbances.class));
     }
 
     @Test
@@ -51,9 +51,8 @@ class ExactReplayIT {
     }
 
     private static void assertNoBreach(ServerUnderTest server, Deployment application) {
-        try (RedisSwitch redis = new RedisSwitch(Applications.redisDirectory());
+        try (RedisProcess redis = RedisProcess.started();
                 server) {
-            redis.on();
             server.start(
                     Map.of(
                             "IDEMPOTENT_DEFAULTS",

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 
 import io.idempotent.it.ServerJvm;
+import io.idempotent.testing.Jdk;
 import io.idempotent.testing.Loopback;
 
 /** GlassFish with a domain of its own, whose default datasource is its own Derby, in the same process instead of on the network. */

@@ -2,11 +2,11 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.it.matrix;
 
-import java.nio.file.Path;
 import java.time.Duration;
 
 import io.idempotent.it.ChildProcess;
-import io.idempotent.it.Patience;
+import io.idempotent.testing.Eventually;
+import io.idempotent.testing.Jdk;
 import io.idempotent.testing.Loopback;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -17,7 +17,7 @@ record H2Server(ChildProcess process, String url) {
     static H2Server start(String name) {
         int port = Loopback.freePort();
         ProcessBuilder program = new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                Jdk.own().program("java"),
                 "-XX:TieredStopAtLevel=1",
                 "-Dh2.bindAddress=" + Loopback.HOST,
                 "-cp",
@@ -29,8 +29,9 @@ record H2Server(ChildProcess process, String url) {
                 String.valueOf(port),
                 "-ifNotExists");
         ChildProcess process = ChildProcess.start(program, Installed.directory(name + "-h2.log"));
-        Patience.of(Duration.ofMinutes(3))
-                .until(() -> !process.isAlive() || !process.lastLines(1).isEmpty());
+        Eventually.becomesTrue(
+                Duration.ofMinutes(3),
+                () -> !process.isAlive() || !process.lastLines(1).isEmpty());
         assertThat(process.lastLines(20)).contains("TCP server running");
         return new H2Server(
                 process, "jdbc:h2:tcp://" + Loopback.HOST + ":" + port + "/mem:" + name + ";DB_CLOSE_DELAY=-1");

@@ -16,13 +16,13 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 
-import io.idempotent.it.Patience;
 import io.idempotent.it.matrix.shop.HeldEjbResource;
 import io.idempotent.it.scenarios.Database;
 import io.idempotent.it.scenarios.HeldResource;
 import io.idempotent.it.scenarios.HeldWork;
 import io.idempotent.it.scenarios.Receipt;
 import io.idempotent.it.scenarios.Tester;
+import io.idempotent.testing.Eventually;
 import org.assertj.core.api.SoftAssertions;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -196,7 +196,7 @@ final class HeldRequests {
     }
 
     private void await(String what, BooleanSupplier condition) {
-        assertThat(Patience.of(LIMIT).until(condition))
+        assertThat(Eventually.becomesTrue(LIMIT, condition))
                 .withFailMessage(() -> "Expected that " + what + ":\n" + server.log())
                 .isTrue();
     }

@@ -22,7 +22,7 @@ import java.util.concurrent.Flow;
 import java.util.concurrent.TimeUnit;
 import java.util.zip.GZIPInputStream;
 
-import io.idempotent.it.Patience;
+import io.idempotent.testing.Eventually;
 
 /** The scenarios' HTTP interface, seen from outside. */
 final class Http {
@@ -127,7 +127,7 @@ final class Http {
     /** Until the execution of a request stands at the gate; a response that comes before tells why it does not. */
     void awaitGate(String key, CompletableFuture<HttpResponse<byte[]>> request) {
         boolean isReached =
-                Patience.of(LIMIT).until(() -> request.isDone() || Boolean.parseBoolean(get("gates/" + key)));
+                Eventually.becomesTrue(LIMIT, () -> request.isDone() || Boolean.parseBoolean(get("gates/" + key)));
         if (request.isDone()) {
             throw new IllegalStateException("Answered before it came to the gate: " + text(request.join()));
         }

@@ -19,7 +19,6 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
-import io.idempotent.it.Patience;
 import io.idempotent.it.matrix.shop.HeldConsumer;
 import io.idempotent.it.matrix.shop.HeldObserver;
 import io.idempotent.it.matrix.shop.HeldTimer;
@@ -28,6 +27,9 @@ import io.idempotent.it.matrix.shop.KeyedTimers;
 import io.idempotent.it.matrix.shop.MigratingSingleton;
 import io.idempotent.it.scenarios.Database;
 import io.idempotent.it.scenarios.ShutdownResource;
+import io.idempotent.testing.Eventually;
+import io.idempotent.testing.Jdk;
+import io.idempotent.testing.RedisProcess;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
@@ -74,8 +76,7 @@ class IntervalJobsIT {
 
     @Test
     void quarkusScheduler() {
-        try (RedisSwitch redis = new RedisSwitch(Applications.redisDirectory())) {
-            redis.on();
+        try (RedisProcess redis = RedisProcess.started()) {
             play(
                     node -> new QuarkusServer("Quarkus interval " + node, Jdk.from(17)),
                     Applications.program().scenarios(),
@@ -281,7 +282,7 @@ class IntervalJobsIT {
     }
 
     private static void await(String what, ServerProcess server, BooleanSupplier condition) {
-        assertThat(Patience.of(LIMIT).until(condition))
+        assertThat(Eventually.becomesTrue(LIMIT, condition))
                 .withFailMessage(() -> "Expected that " + what + ":\n" + server.log())
                 .isTrue();
     }

@@ -6,10 +6,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-import io.idempotent.it.Patience;
 import io.idempotent.it.matrix.shop.MigratingSingleton;
 import io.idempotent.it.matrix.shop.Shop;
 import io.idempotent.it.matrix.shop.Transfers;
+import io.idempotent.testing.Eventually;
 import io.idempotent.testing.Page;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -103,7 +103,7 @@ final class JmsRecipe {
     }
 
     private static void awaitAtLeast(Http http, String counter, int expected) {
-        Patience.of(LIMIT).until(() -> count(http, counter) >= expected);
+        Eventually.becomesTrue(LIMIT, () -> count(http, counter) >= expected);
         assertThat(count(http, counter)).as(counter).isGreaterThanOrEqualTo(expected);
     }
 

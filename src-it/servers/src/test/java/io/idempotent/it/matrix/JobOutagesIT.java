@@ -4,8 +4,6 @@ package io.idempotent.it.matrix;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -15,19 +13,24 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-import io.idempotent.it.Patience;
 import io.idempotent.it.matrix.jobs.EjbJobs;
 import io.idempotent.it.matrix.jobs.TickLog;
 import io.idempotent.it.matrix.shop.Shop;
+import io.idempotent.testing.Eventually;
 import io.idempotent.testing.FaultProxy;
+import io.idempotent.testing.Jdk;
 import io.idempotent.testing.TestDatabase;
+import io.idempotent.testing.archive.Libraries;
+import io.idempotent.testing.archive.TestArchives;
+import org.jboss.shrinkwrap.api.asset.StringAsset;
+import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -177,7 +180,7 @@ class JobOutagesIT {
 
         signal("STOP");
         try {
-            Patience.pause(Duration.ofMillis(GAP * 9 / 2));
+            Eventually.pause(Duration.ofMillis(GAP * 9 / 2));
         } finally {
             signal("CONT");
         }
@@ -287,25 +290,15 @@ class JobOutagesIT {
 
     private void deploy(ServerProcess server, Map<String, String> environment, String... nodes) throws IOException {
         Pool pool = new Pool("jobs", proxy.url(url), true, false);
-        Map<String, byte[]> files = new HashMap<>(Ear.libraries("WEB-INF/lib/"));
-        files.keySet().removeIf(jar -> !jar.contains("/idempotent-cdi"));
-        for (Class<?> type : List.of(EjbJobs.class, TickLog.class, Shop.class)) {
-            files.putAll(Ear.classes("WEB-INF/classes/", type.getNestMembers()));
-        }
-        Map.of(
-                        "META-INF/MANIFEST.MF",
-                        "Manifest-Version: 1.0\nDependencies: deployment."
-                                + pool.driver().getFileName() + "\n",
-                        "WEB-INF/web.xml",
-                        WEB_XML.formatted(pool.dataSource().getName(), pool.urlInXml(), pool.user()),
-                        "WEB-INF/classes/META-INF/microprofile-config.properties",
-                        "idempotent.schema=create\nidempotent.datasource=" + server.provide(pool))
-                .forEach((path, text) -> files.put(path, text.getBytes(StandardCharsets.UTF_8)));
-        List<Deployment> wars = new ArrayList<>();
-        for (String node : nodes) {
-            Path war = Files.write(Installed.newDirectory("wars").resolve(node + ".war"), Ear.zip(files));
-            wars.add(new Deployment(node, war, "api/ready"));
-        }
+        WebArchive war = TestArchives.war(Libraries.core(), "idempotent.datasource=" + server.provide(pool))
+                .addClasses(EjbJobs.class, TickLog.class, Shop.class)
+                .setManifest(new StringAsset("Manifest-Version: 1.0\nDependencies: deployment."
+                        + pool.driver().getFileName() + "\n"))
+                .setWebXML(
+                        new StringAsset(WEB_XML.formatted(pool.dataSource().getName(), pool.urlInXml(), pool.user())));
+        List<Deployment> wars = Stream.of(nodes)
+                .map(node -> Deployment.of(node, war, "api/ready"))
+                .toList();
         servers.add(server);
         server.start(environment, wars);
     }
@@ -338,7 +331,7 @@ class JobOutagesIT {
     }
 
     private void await(String what, BooleanSupplier condition) {
-        assertThat(Patience.of(LIMIT).until(condition))
+        assertThat(Eventually.becomesTrue(LIMIT, condition))
                 .withFailMessage(
                         "Expected that %s. The log is in %s",
                         what, servers.get(0).directory())

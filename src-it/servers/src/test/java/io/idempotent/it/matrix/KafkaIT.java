@@ -10,8 +10,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-import io.idempotent.it.Patience;
+import io.idempotent.testing.Eventually;
+import io.idempotent.testing.Jdk;
 import io.idempotent.testing.Page;
+import io.idempotent.testing.RedisProcess;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -52,14 +54,15 @@ class KafkaIT {
         QuarkusServer first = node("b", "shop");
         http(first).awaitGate("HELD-1");
         QuarkusServer second = node("a", "shop");
-        assertThat(Patience.of(LIMIT).until(() -> !outcomes(second).isEmpty()))
+        assertThat(Eventually.becomesTrue(LIMIT, () -> !outcomes(second).isEmpty()))
                 .as(second.log())
                 .isTrue();
         assertThat(outcomes(second)).containsOnly("IN_PROGRESS");
         http(first).openGate("HELD-1");
         // The first node commits the offset, too, so the offset does not show that the second has retried.
-        assertThat(Patience.of(LIMIT)
-                        .until(() -> outcomes(second).contains("REPLAYED")
+        assertThat(Eventually.becomesTrue(
+                        LIMIT,
+                        () -> outcomes(second).contains("REPLAYED")
                                 && !outcomes(first).isEmpty()))
                 .as(second.log())
                 .isTrue();
@@ -87,7 +90,7 @@ class KafkaIT {
         // The database fails inside the method, and stays down for several tries.
         outage.beginAt("INSERT INTO effect");
         broker.send(TOPIC, transfer("NORMAL-3", 5), transfer("NORMAL-4", 5));
-        assertThat(Patience.of(LIMIT).until(() -> Collections.frequency(outcomes(third), "UNAVAILABLE") > 3))
+        assertThat(Eventually.becomesTrue(LIMIT, () -> Collections.frequency(outcomes(third), "UNAVAILABLE") > 3))
                 .as(third.log())
                 .isTrue();
         outage.end();
@@ -98,9 +101,8 @@ class KafkaIT {
     }
 
     private void startInfrastructure() throws Exception {
-        RedisSwitch redis = new RedisSwitch(Applications.redisDirectory());
+        RedisProcess redis = RedisProcess.started();
         started.push(redis::close);
-        redis.on();
         String database = startDatabase();
         broker = KafkaBroker.start();
         started.push(broker);
@@ -145,7 +147,7 @@ class KafkaIT {
     }
 
     private void awaitCommitted(String group, int records) {
-        Patience.of(LIMIT).until(() -> broker.committed(group, TOPIC) == records);
+        Eventually.becomesTrue(LIMIT, () -> broker.committed(group, TOPIC) == records);
         assertThat(broker.committed(group, TOPIC)).as("acknowledged records").isEqualTo(records);
     }
 

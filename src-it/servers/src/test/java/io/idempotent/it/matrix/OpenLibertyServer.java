@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 
 import io.idempotent.it.ServerJvm;
 import io.idempotent.it.matrix.shop.MigratingListener;
+import io.idempotent.testing.Jdk;
 
 /** Open Liberty with the web profile, MicroProfile Config, OpenAPI 4 and a default datasource, in a user directory of its own. */
 final class OpenLibertyServer extends DroppingServer {

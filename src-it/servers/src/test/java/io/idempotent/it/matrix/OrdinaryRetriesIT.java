@@ -20,6 +20,8 @@ import io.idempotent.it.ordinary.OrdinaryCases.Sent;
 import io.idempotent.it.ordinary.OrdinaryFilters;
 import io.idempotent.it.ordinary.Purchases;
 import io.idempotent.it.ordinary.ResponseKind;
+import io.idempotent.testing.Jdk;
+import io.idempotent.testing.RedisProcess;
 import io.idempotent.testing.Soak;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -35,16 +37,21 @@ class OrdinaryRetriesIT {
     /** The second deployment shares only the database with the first, as another node does. */
     @Test
     void payara() {
-        War war = new War()
-                .with("scenarios.jar")
-                .with(Purchases.class, OrdinaryFilters.class, ResponseKind.class, XmlNotices.class)
-                .with(Hirings.class, Hiders.class, SalaryView.class, Disturbances.class);
-        Deployment one = new Deployment("retries", war.write("retries"), "api/effects/none");
-        Deployment other = new Deployment("retries-other", war.write("retries-other"), "api/effects/none");
-        try (RedisSwitch redis = new RedisSwitch(Applications.redisDirectory());
+        Class<?>[] classes = {
+            Purchases.class,
+            OrdinaryFilters.class,
+            ResponseKind.class,
+            XmlNotices.class,
+            Hirings.class,
+            Hiders.class,
+            SalaryView.class,
+            Disturbances.class
+        };
+        Deployment one = Applications.scenariosWith("retries", classes);
+        Deployment other = Applications.scenariosWith("retries-other", classes);
+        try (RedisProcess redis = RedisProcess.started();
                 ServerUnderTest server =
                         new PayaraMicroServer("Payara Micro 6 retries", "payara-micro", Jdk.from(17))) {
-            redis.on();
             server.start(environment(redis), List.of(one, other));
             List<Sent> firsts = assertNoBreach(server, one);
 
@@ -59,8 +66,7 @@ class OrdinaryRetriesIT {
     @Test
     void quarkus() throws IOException {
         Deployment application = Applications.program().scenarios();
-        try (RedisSwitch redis = new RedisSwitch(Applications.redisDirectory())) {
-            redis.on();
+        try (RedisProcess redis = RedisProcess.started()) {
             Map<String, String> environment = environment(redis);
             environment.put(
                     "QUARKUS_DATASOURCE_JDBC_URL",
@@ -108,7 +114,7 @@ class OrdinaryRetriesIT {
         return new ExactReplayIT.Client(new Http(server.address(application)));
     }
 
-    private static Map<String, String> environment(RedisSwitch redis) {
+    private static Map<String, String> environment(RedisProcess redis) {
         Map<String, String> settings = new HashMap<>(OrdinaryCases.SETTINGS);
         settings.put("idempotent.defaults", "1.3");
         settings.put(HiddenFieldCases.CLAIM_SETTING, "CLAIMED");

@@ -10,6 +10,7 @@ import java.util.Optional;
 
 import io.idempotent.it.ClassArchive;
 import io.idempotent.it.PayaraMicro;
+import io.idempotent.testing.Jdk;
 
 /** Payara Micro with its applications in the autodeploy directory, so that they can be undeployed. */
 final class PayaraAutodeployServer extends DroppingServer {
@@ -32,7 +33,7 @@ final class PayaraAutodeployServer extends DroppingServer {
         Files.createDirectories(drop());
         dropAll(deployments);
         return new ProcessBuilder(
-                PayaraMicro.command(jdk().home(), Installed.file("payara-micro.jar"), directory(), port(), List.of()));
+                PayaraMicro.command(jdk(), Installed.file("payara-micro.jar"), directory(), port(), List.of()));
     }
 
     @Override

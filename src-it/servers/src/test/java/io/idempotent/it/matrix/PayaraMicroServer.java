@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 
 import io.idempotent.it.ClassArchive;
 import io.idempotent.it.PayaraMicro;
+import io.idempotent.testing.Jdk;
 
 /** Payara Micro, which is one jar. */
 final class PayaraMicroServer extends ServerProcess {
@@ -47,7 +48,7 @@ final class PayaraMicroServer extends ServerProcess {
                         .toList());
         switches.addAll(List.of("--postbootcommandfile", commands.toString()));
         deployments.forEach(one -> switches.addAll(List.of("--deploy", one.war().toString())));
-        return new ProcessBuilder(PayaraMicro.command(jdk().home(), jar, directory(), port(), switches));
+        return new ProcessBuilder(PayaraMicro.command(jdk(), jar, directory(), port(), switches));
     }
 
     private String definition(Pool pool) {

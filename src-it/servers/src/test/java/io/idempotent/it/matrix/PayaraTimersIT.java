@@ -5,6 +5,8 @@ package io.idempotent.it.matrix;
 import java.util.List;
 import java.util.Map;
 
+import io.idempotent.testing.Jdk;
+import io.idempotent.testing.RedisProcess;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -18,11 +20,10 @@ class PayaraTimersIT {
     void timersOnTwoNodes() {
         Deployment one = Applications.scenarios("payara-one", "scenarios-jobs.jar");
         Deployment two = Applications.scenarios("payara-two", "scenarios-jobs.jar");
-        try (RedisSwitch redis = new RedisSwitch(Applications.redisDirectory());
+        try (RedisProcess redis = RedisProcess.started();
                 ServerUnderTest server =
                         new PayaraMicroServer("Payara Micro 6 with timers", "payara-micro", Jdk.from(17))) {
             assumeTrue(server.missing().isEmpty(), server.missing());
-            redis.on();
             server.start(
                     Map.of(
                             "IDEMPOTENT_REDIS_ADDRESS",

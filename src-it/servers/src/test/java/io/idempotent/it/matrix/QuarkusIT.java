@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 
 import io.idempotent.testing.Dashboards;
 import io.idempotent.testing.Eventually;
+import io.idempotent.testing.Jdk;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;

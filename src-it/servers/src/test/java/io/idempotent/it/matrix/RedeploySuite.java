@@ -4,8 +4,9 @@ package io.idempotent.it.matrix;
 
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.time.Instant;
 
-import io.idempotent.it.Patience;
+import io.idempotent.testing.Eventually;
 import io.idempotent.testing.Soak;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
@@ -43,10 +44,10 @@ abstract class RedeploySuite extends ServerSuite {
             cycle(again);
         }
 
-        Patience patience = Patience.of(CLEANING_LIMIT);
-        while (patience.isLeft() && !remains().isNoMoreThan(before)) {
+        Instant deadline = Instant.now().plus(CLEANING_LIMIT);
+        while (Instant.now().isBefore(deadline) && !remains().isNoMoreThan(before)) {
             // Each look costs the server a full collection.
-            Patience.pause(Duration.ofSeconds(5));
+            Eventually.pause(Duration.ofSeconds(5));
         }
         assertThat(remains()).matches(now -> now.isNoMoreThan(before), "no more than " + before);
     }
@@ -57,7 +58,7 @@ abstract class RedeploySuite extends ServerSuite {
     void olderRedisson() {
         Deployment older = Applications.onRedisson3("older");
         server.deploy(older);
-        redis().empty();
+        redis().command("FLUSHALL");
         Http http = new Http(server.address(older));
         String key = fresh();
         HttpResponse<byte[]> first = http.keyed("request/header/NORMAL", key, key);
@@ -67,7 +68,7 @@ abstract class RedeploySuite extends ServerSuite {
         assertThat(second.body()).isEqualTo(first.body());
         assertThat(second.headers().firstValue("Idempotent-Replayed")).hasValue("true");
         assertThat(http.effects(key)).isEqualTo(1);
-        assertThat(redis().isEmpty()).isFalse();
+        assertThat(redis().keys("*").isEmpty()).isFalse();
         server.undeploy(older);
     }
 

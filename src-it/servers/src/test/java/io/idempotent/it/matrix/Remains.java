@@ -5,6 +5,9 @@ package io.idempotent.it.matrix;
 import java.util.List;
 import java.util.regex.Pattern;
 
+import io.idempotent.testing.Jdk;
+import io.idempotent.testing.RedisProcess;
+
 /**
  * What of the library is alive in a server.
  *
@@ -14,9 +17,10 @@ import java.util.regex.Pattern;
  */
 record Remains(long loaders, long threads, long clients) {
     private static final Pattern LOADED = Pattern.compile("io\\.idempotent\\.internal\\.cdi\\.IdempotencyRuntime/0x");
+    private static final Pattern CLIENT = Pattern.compile("^id=", Pattern.MULTILINE);
     private static final Pattern THREAD = Pattern.compile("^\"[^\"]*(redisson|idempotent)", Pattern.MULTILINE);
 
-    static Remains of(ServerProcess server, RedisSwitch redis) {
+    static Remains of(ServerProcess server, RedisProcess redis) {
         List<ProcessHandle> virtualMachines = server.processes().stream()
                 .filter(process -> process.info().command().orElse("").endsWith("/java"))
                 .toList();
@@ -29,7 +33,7 @@ record Remains(long loaders, long threads, long clients) {
         return new Remains(
                 count(LOADED, jdk.jcmd(pid, "VM.class_hierarchy")),
                 count(THREAD, jdk.jcmd(pid, "Thread.print")),
-                redis.clients());
+                count(CLIENT, redis.command("CLIENT", "LIST").get(0)));
     }
 
     boolean isNoMoreThan(Remains other) {

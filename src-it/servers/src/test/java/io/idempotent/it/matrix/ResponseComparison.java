@@ -17,7 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 
-import io.idempotent.it.Patience;
+import io.idempotent.testing.Eventually;
 import org.assertj.core.api.SoftAssertions;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -146,7 +146,7 @@ record ResponseComparison(Http http, String resource, List<String> keyTypes) {
     /** The client can have its response before the request has ended. */
     private HttpResponse<byte[]> retry(String path, String key) {
         AtomicReference<HttpResponse<byte[]>> last = new AtomicReference<>();
-        Patience.of(Duration.ofSeconds(20)).until(() -> {
+        Eventually.becomesTrue(Duration.ofSeconds(20), () -> {
             last.set(http.call(path, Map.of(KEY, key)));
             return !Http.text(last.get()).contains("in-progress");
         });

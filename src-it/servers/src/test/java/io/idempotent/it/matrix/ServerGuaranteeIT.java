@@ -10,6 +10,7 @@ import java.util.function.Supplier;
 import io.idempotent.it.matrix.Histories.Mappers;
 import io.idempotent.it.scenarios.callers.Route;
 import io.idempotent.testing.Jars;
+import io.idempotent.testing.Jdk;
 import io.idempotent.testing.RedisProcess;
 import io.idempotent.testing.Soak;
 import org.junit.jupiter.api.Order;

@@ -23,7 +23,8 @@ import java.util.stream.Collectors;
 import io.idempotent.it.ChildProcess;
 import io.idempotent.it.ClassArchive;
 import io.idempotent.it.EmptyDirectory;
-import io.idempotent.it.Patience;
+import io.idempotent.testing.Eventually;
+import io.idempotent.testing.Jdk;
 import io.idempotent.testing.Loopback;
 
 /** A server that is a process of its own on loopback, with files of its own, which are emptied first. */
@@ -171,7 +172,7 @@ abstract class ServerProcess implements ServerUnderTest {
     }
 
     final void awaitAnswer(Deployment deployment) {
-        boolean ended = Patience.of(START_LIMIT).until(() -> !isAlive() || answers(deployment));
+        boolean ended = Eventually.becomesTrue(START_LIMIT, () -> !isAlive() || answers(deployment));
         if (!ended || !isAlive()) {
             String failure = name + (isAlive() ? " is running, but after " + START_LIMIT : " has ended, and") + " '"
                     + deployment.name() + "' does not respond. " + likelyCause() + "\nIts last lines:\n" + lastLines();

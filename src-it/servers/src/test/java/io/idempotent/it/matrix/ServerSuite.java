@@ -18,11 +18,13 @@ import jakarta.json.Json;
 import jakarta.json.JsonObject;
 
 import io.idempotent.it.Desk;
-import io.idempotent.it.Patience;
 import io.idempotent.it.Payment;
 import io.idempotent.it.browser.Browser;
 import io.idempotent.it.browser.Console;
 import io.idempotent.it.matrix.shop.Unused;
+import io.idempotent.it.matrix.shop.UnusedInAJar;
+import io.idempotent.testing.Eventually;
+import io.idempotent.testing.RedisProcess;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -51,7 +53,7 @@ abstract class ServerSuite implements Reported {
 
     private final ServerUnderTest server;
     private final Applications applications;
-    private final RedisSwitch redis = new RedisSwitch(Applications.redisDirectory());
+    private final RedisProcess redis = RedisProcess.notStarted();
     private final Measured measured = new Measured();
 
     ServerSuite(ServerUnderTest server, Applications applications) {
@@ -69,7 +71,7 @@ abstract class ServerSuite implements Reported {
         return measured;
     }
 
-    final RedisSwitch redis() {
+    final RedisProcess redis() {
         return redis;
     }
 
@@ -98,8 +100,8 @@ abstract class ServerSuite implements Reported {
     /** For all but the first, also where one of them runs alone. Calls that have only Redis are refused until it is noticed. */
     @BeforeEach
     void redisIsThere(TestInfo test) {
-        if (!test.getTags().contains(WITHOUT_REDIS) && !redis.isOn()) {
-            redis.on();
+        if (!test.getTags().contains(WITHOUT_REDIS) && !redis.isAlive()) {
+            redis.start();
             assertThat(isUsed()).as("Redis is used").isTrue();
         }
     }
@@ -352,7 +354,7 @@ abstract class ServerSuite implements Reported {
         http().openGate(key);
 
         assertProblem(during, 409, "in-progress");
-        Patience.of(PATIENCE).until(() -> http().keyed(path, key, key).statusCode() != 409);
+        Eventually.becomesTrue(PATIENCE, () -> http().keyed(path, key, key).statusCode() != 409);
         assertSameResponse(http().keyed(path, key, key), http().keyed(path, key, key), status);
         assertEffects(key, 1);
     }
@@ -441,12 +443,12 @@ abstract class ServerSuite implements Reported {
         assertThat(http().call("managed-job/" + key + "/scheduled").statusCode())
                 .isEqualTo(204);
         http().awaitGate(key);
-        Patience.pause(LONGER_THAN_ITS_LEASE);
+        Eventually.pause(LONGER_THAN_ITS_LEASE);
         HttpResponse<byte[]> duplicate = http().call("managed-job/" + key + "/here");
         http().openGate(key);
 
         assertProblem(duplicate, 409, "in-progress");
-        Patience.of(PATIENCE).until(() -> http().effects(key) == 1);
+        Eventually.becomesTrue(PATIENCE, () -> http().effects(key) == 1);
         assertEffects(key, 1);
     }
 
@@ -538,7 +540,7 @@ abstract class ServerSuite implements Reported {
         HttpResponse<byte[]> firstKeyed = http().keyed("request/header/NORMAL", key, key);
         String token = http().token();
         HttpResponse<byte[]> firstValue = http().keyed("request/token", token, key + "-value");
-        redis.empty();
+        redis.command("FLUSHALL");
 
         assertSameResponse(first, http().call(path), 200);
         HttpResponse<byte[]> again = http().keyed("request/header/NORMAL", key, key);
@@ -557,12 +559,12 @@ abstract class ServerSuite implements Reported {
     void redisStoppedAndStarted() {
         String before = fresh();
         HttpResponse<byte[]> first = http().call("parameter/NORMAL/" + before + "?amount=1");
-        redis.off();
+        redis.kill();
         String during = fresh();
         assertSameResponse(first, http().call("parameter/NORMAL/" + before + "?amount=1"), 200);
         HttpResponse<byte[]> without = http().call("parameter/NORMAL/" + during + "?amount=1");
         assertSameResponse(without, http().call("parameter/NORMAL/" + during + "?amount=1"), 200);
-        redis.on();
+        redis.start();
 
         assertThat(isUsed()).as("Redis is used again").isTrue();
         assertSameResponse(first, onceReleased("parameter/NORMAL/" + before + "?amount=1"), 200);
@@ -576,7 +578,7 @@ abstract class ServerSuite implements Reported {
      * must be well before the lease of 30 seconds ends.
      */
     private HttpResponse<byte[]> onceReleased(String path) {
-        Patience.of(Duration.ofSeconds(10)).until(() -> http().call(path).statusCode() != 409);
+        Eventually.becomesTrue(Duration.ofSeconds(10), () -> http().call(path).statusCode() != 409);
         return http().call(path);
     }
 
@@ -635,7 +637,7 @@ abstract class ServerSuite implements Reported {
 
         assertThat(http.call("charges/1").statusCode()).isEqualTo(500);
 
-        Patience.of(PATIENCE).until(() -> http.call("charges/1").statusCode() == 200);
+        Eventually.becomesTrue(PATIENCE, () -> http.call("charges/1").statusCode() == 200);
         assertThat(Http.text(http.call("charges/1"))).isEqualTo("reconciled");
     }
 
@@ -670,7 +672,7 @@ abstract class ServerSuite implements Reported {
             assertThat(server.log())
                     .contains(
                             "IDEMPOTENT-390 " + Unused.class.getName() + ':',
-                            "IDEMPOTENT-390 " + Unused.InAJar.class.getName());
+                            "IDEMPOTENT-390 " + UnusedInAJar.class.getName());
         }
     }
 
@@ -681,7 +683,7 @@ abstract class ServerSuite implements Reported {
         assumeTrue(applications.hasWrongProgram(), "its programs are checked when they are built");
 
         List<String> refusals = List.of("IDEMPOTENT-110", "WrongDesk#book", "WrongDesk#keyless");
-        assertThat(Patience.of(PATIENCE).until(() -> refusals.stream().allMatch(server.log()::contains)))
+        assertThat(Eventually.becomesTrue(PATIENCE, () -> refusals.stream().allMatch(server.log()::contains)))
                 .as("the server's log says what is wrong")
                 .isTrue();
         assertThat(new Http(server.address(applications.wrongProgram()))
@@ -722,9 +724,9 @@ abstract class ServerSuite implements Reported {
 
     /** New calls leave records in Redis. */
     private boolean isUsed() {
-        return Patience.of(PATIENCE).until(() -> {
+        return Eventually.becomesTrue(PATIENCE, () -> {
             http().call("parameter/NORMAL/" + fresh() + "?amount=1");
-            return !redis.isEmpty();
+            return !redis.keys("*").isEmpty();
         });
     }
 

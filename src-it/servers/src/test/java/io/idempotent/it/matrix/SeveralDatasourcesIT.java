@@ -4,8 +4,6 @@ package io.idempotent.it.matrix;
 
 import java.io.IOException;
 import java.net.http.HttpResponse;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -21,14 +19,19 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
-import io.idempotent.it.Patience;
 import io.idempotent.it.matrix.lending.Cashier;
 import io.idempotent.it.matrix.lending.Fines;
 import io.idempotent.it.matrix.lending.Lending;
 import io.idempotent.testing.BrokenCommits;
 import io.idempotent.testing.Crowd;
+import io.idempotent.testing.Eventually;
 import io.idempotent.testing.FaultProxy;
+import io.idempotent.testing.Jdk;
 import io.idempotent.testing.TestDatabase;
+import io.idempotent.testing.archive.Libraries;
+import io.idempotent.testing.archive.TestArchives;
+import org.jboss.shrinkwrap.api.asset.StringAsset;
+import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
@@ -124,14 +127,10 @@ class SeveralDatasourcesIT {
                 "idempotent.datasource=" + prefix + "books",
                 Lending.Books.class.getName() + "/Idempotent/datasource=" + prefix + "books",
                 Lending.InLoans.class.getName() + "/Idempotent/datasource=" + prefix + "loans");
-        Map<String, byte[]> files = new HashMap<>(Ear.libraries("WEB-INF/lib/"));
-        files.keySet().removeIf(jar -> !jar.contains("/idempotent-"));
-        files.putAll(Ear.classes("WEB-INF/classes/", Lending.class.getNestMembers()));
-        files.putAll(Ear.classes("WEB-INF/classes/", Fines.class, Cashier.class));
-        files.put("WEB-INF/web.xml", WEB_XML.formatted(prefix + "loans").getBytes(StandardCharsets.UTF_8));
-        files.put("WEB-INF/classes/META-INF/microprofile-config.properties", settings.getBytes(StandardCharsets.UTF_8));
-        Path war = Files.write(Installed.newDirectory("wars").resolve("lending.war"), Ear.zip(files));
-        return new Deployment("lending", war, "api/stores");
+        WebArchive war = TestArchives.war(Libraries.own(), settings)
+                .addClasses(Lending.class, Fines.class, Cashier.class)
+                .setWebXML(new StringAsset(WEB_XML.formatted(prefix + "loans")));
+        return Deployment.of("lending", war, "api/stores");
     }
 
     /** The map has the path of each endpoint, and the pool that it writes to. */
@@ -158,7 +157,7 @@ class SeveralDatasourcesIT {
             }
             List<ProcessHandle> processes = first.processes();
             processes.forEach(ProcessHandle::destroyForcibly);
-            assertThat(Patience.of(LIMIT).until(() -> !first.isAlive()))
+            assertThat(Eventually.becomesTrue(LIMIT, () -> !first.isAlive()))
                     .as("the node dies")
                     .isTrue();
         }
@@ -177,7 +176,7 @@ class SeveralDatasourcesIT {
         server.provide(loans);
         server.start(environment, List.of(application));
         Http http = new Http(server.address(application));
-        assertThat(Patience.of(LIMIT).until(() -> !http.get("stores").contains("DOWN")))
+        assertThat(Eventually.becomesTrue(LIMIT, () -> !http.get("stores").contains("DOWN")))
                 .as("all datasources are up")
                 .isTrue();
         assertThat(http.get("stores")).contains("database=UP", "books=UP", "loans=UP");
@@ -207,7 +206,7 @@ class SeveralDatasourcesIT {
                 .extracting(HttpResponse::statusCode)
                 .containsOnly(500);
         for (String place : List.of("operation 'spanning'", "operation 'library-first'", "datasource '")) {
-            assertThat(Patience.of(LIMIT).until(() -> server.log().contains("IDEMPOTENT-397 " + place)))
+            assertThat(Eventually.becomesTrue(LIMIT, () -> server.log().contains("IDEMPOTENT-397 " + place)))
                     .as("397 for " + place)
                     .isTrue();
         }

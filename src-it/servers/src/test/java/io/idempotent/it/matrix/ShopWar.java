@@ -2,24 +2,23 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.it.matrix;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
-import java.util.Map;
 
-import io.idempotent.Idempotent;
 import io.idempotent.it.matrix.shop.Ledger;
 import io.idempotent.it.matrix.shop.Shop;
 import io.idempotent.testing.Jars;
+import io.idempotent.testing.archive.Libraries;
+import io.idempotent.testing.archive.TestArchives;
 import org.flywaydb.core.Flyway;
+import org.jboss.shrinkwrap.api.ShrinkWrap;
+import org.jboss.shrinkwrap.api.asset.StringAsset;
+import org.jboss.shrinkwrap.api.spec.JavaArchive;
+import org.jboss.shrinkwrap.api.spec.WebArchive;
 
 /** A small WAR with the core jar, Flyway, and an empty database of its own in {@code java:app}. */
 final class ShopWar {
     private static final String CLASSES = "WEB-INF/classes/";
-    private static final String MIGRATIONS = CLASSES + "db/migration/";
+    private static final String MIGRATIONS = "db/migration/";
 
     private static final String WEB_XML = """
             <web-app xmlns="https://jakarta.ee/xml/ns/jakartaee" version="6.0">
@@ -44,33 +43,23 @@ final class ShopWar {
             """;
 
     private final String name;
-    private final Map<String, byte[]> files = new LinkedHashMap<>();
+    private final WebArchive war;
 
     ShopWar(String name, String setting) {
         this.name = name;
+        war = TestArchives.war(Libraries.core(), SETTINGS.formatted(Shop.DATASOURCE, setting));
         // WildFly shows an application its H2 only on request.
         file("META-INF/MANIFEST.MF", "Manifest-Version: 1.0\nDependencies: com.h2database.h2\n");
         onDatabase("jdbc:h2:mem:" + name + ";DB_CLOSE_DELAY=-1");
-        file("WEB-INF/beans.xml", "");
-        resource("META-INF/microprofile-config.properties", SETTINGS.formatted(Shop.DATASOURCE, setting));
         // Flyway finds the directory on Open Liberty only by this file.
         migration("flyway.location", "");
         migration("V1__ledger.sql", "CREATE TABLE ledger (text VARCHAR(100));");
         with(Shop.class, Ledger.class);
-        library("idempotent-cdi");
-        files.put("WEB-INF/lib/flyway.jar", readJar(Flyway.class));
+        war.addAsLibrary(Jars.jarOf(Flyway.class).toFile());
     }
 
     ShopWar withHttpModule() {
-        return library("idempotent-jaxrs-filter");
-    }
-
-    private ShopWar library(String module) {
-        Ear.libraries("WEB-INF/lib/").forEach((path, jar) -> {
-            if (path.contains(module)) {
-                files.put(path, jar);
-            }
-        });
+        Libraries.own().addTo(war);
         return this;
     }
 
@@ -79,36 +68,36 @@ final class ShopWar {
     }
 
     ShopWar with(Class<?>... classes) {
-        files.putAll(Ear.classes(CLASSES, classes));
+        war.addClasses(classes);
         return this;
     }
 
     /** A class of the manual, compiled into a directory. */
-    ShopWar with(Path directory, String classFile) throws IOException {
-        files.put(CLASSES + classFile, Files.readAllBytes(directory.resolve(classFile)));
+    ShopWar with(Path directory, String classFile) {
+        war.addAsResource(directory.resolve(classFile).toFile(), classFile);
         return this;
     }
 
     /** The library's scripts, renamed as the manual says. */
     ShopWar withScriptsOfTheLibrary() {
-        String scripts = "/io/idempotent/internal/sql/h2/";
-        files.put(MIGRATIONS + "V7__idempotency.sql", Ear.read(Idempotent.class, scripts + "schema.sql"));
-        files.put(MIGRATIONS + "V8__idempotency_2.sql", Ear.read(Idempotent.class, scripts + "migration-2.sql"));
+        String scripts = "io/idempotent/internal/sql/h2/";
+        war.addAsResource(scripts + "schema.sql", MIGRATIONS + "V7__idempotency.sql");
+        war.addAsResource(scripts + "migration-2.sql", MIGRATIONS + "V8__idempotency_2.sql");
         return this;
     }
 
-    ShopWar with(Map<String, byte[]> classes) {
-        classes.forEach((path, content) -> files.put(CLASSES + path, content));
+    ShopWar with(JavaArchive classes) {
+        war.merge(classes, CLASSES);
         return this;
     }
 
-    ShopWar jar(String jar, Map<String, byte[]> entries) {
-        files.put("WEB-INF/lib/" + jar, Ear.zip(entries));
+    ShopWar jar(String jar, JavaArchive entries) {
+        war.addAsLibrary(ShrinkWrap.create(JavaArchive.class, jar).merge(entries));
         return this;
     }
 
     ShopWar migration(String script, String sql) {
-        return file(MIGRATIONS + script, sql);
+        return resource(MIGRATIONS + script, sql);
     }
 
     ShopWar resource(String path, String text) {
@@ -116,24 +105,11 @@ final class ShopWar {
     }
 
     ShopWar file(String path, String text) {
-        files.put(path, text.getBytes(StandardCharsets.UTF_8));
+        war.add(new StringAsset(text), path);
         return this;
     }
 
     Deployment write() {
-        try {
-            Path war = Installed.newDirectory("wars").resolve(name + ".war");
-            return new Deployment(name, Files.write(war, Ear.zip(files)), "api/ledger");
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
-        }
-    }
-
-    private static byte[] readJar(Class<?> type) {
-        try {
-            return Files.readAllBytes(Jars.jarOf(type));
-        } catch (IOException failed) {
-            throw new IllegalStateException(failed);
-        }
+        return Deployment.of(name, war, "api/ledger");
     }
 }

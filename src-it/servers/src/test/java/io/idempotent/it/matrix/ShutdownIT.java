@@ -13,7 +13,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-import io.idempotent.it.Patience;
+import io.idempotent.testing.Eventually;
+import io.idempotent.testing.Jdk;
+import io.idempotent.testing.RedisProcess;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -57,8 +59,7 @@ class ShutdownIT {
     @Test
     void helidon() {
         Deployment application = Applications.program().scenarios();
-        try (RedisSwitch redis = new RedisSwitch(Applications.redisDirectory())) {
-            redis.on();
+        try (RedisProcess redis = RedisProcess.started()) {
             play(
                     node -> new HelidonServer("Helidon MP shutdown " + node, Jdk.from(21)),
                     application,
@@ -97,7 +98,7 @@ class ShutdownIT {
             terminated.awaitShutdown();
             duringWait.accept(first);
             terminated.release();
-            assertThat(Patience.of(Duration.ofMinutes(3)).until(() -> !first.isAlive()))
+            assertThat(Eventually.becomesTrue(Duration.ofMinutes(3), () -> !first.isAlive()))
                     .as("the node ends")
                     .isTrue();
             assertThat(first.log()).doesNotContainPattern("IDEMPOTENT-(364|366|542)");

@@ -6,7 +6,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-import io.idempotent.it.Patience;
+import io.idempotent.testing.Eventually;
+import io.idempotent.testing.Jdk;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
@@ -42,7 +43,7 @@ class TomEeIT implements Reported {
     void start() {
         measured.start(() -> {
             server.start(Map.of(), List.of(scenarios));
-            assertThat(Patience.of(LIMIT).until(() -> server.log().contains("Server startup in")))
+            assertThat(Eventually.becomesTrue(LIMIT, () -> server.log().contains("Server startup in")))
                     .as("TomEE is up")
                     .isTrue();
         });

@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
-import io.idempotent.it.Patience;
+import io.idempotent.testing.Eventually;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -25,18 +25,18 @@ final class TwoNodes {
     void playTimers() {
         onlyOneRuns();
         List.of(first, second).forEach(node -> node.openGate("job"));
-        assertThat(Patience.of(LIMIT).until(() -> runs(first, "done") + runs(second, "done") >= 5))
+        assertThat(Eventually.becomesTrue(LIMIT, () -> runs(first, "done") + runs(second, "done") >= 5))
                 .as("it runs again")
                 .isTrue();
         eachTickRunsOnce();
     }
 
     private void onlyOneRuns() {
-        assertThat(Patience.of(LIMIT).until(() -> isRunning(first) || isRunning(second)))
+        assertThat(Eventually.becomesTrue(LIMIT, () -> isRunning(first) || isRunning(second)))
                 .as("one node runs")
                 .isTrue();
         Http other = isRunning(first) ? second : first;
-        assertThat(Patience.of(LIMIT).until(() -> runs(other, "refused") >= 3))
+        assertThat(Eventually.becomesTrue(LIMIT, () -> runs(other, "refused") >= 3))
                 .as("the other is refused")
                 .isTrue();
         assertThat(isRunning(first)).isNotEqualTo(isRunning(second));
@@ -45,7 +45,7 @@ final class TwoNodes {
 
     /** A timer's own method is idempotent, too. */
     private void eachTickRunsOnce() {
-        assertThat(Patience.of(LIMIT).until(() -> runs(first, "skipped") + runs(second, "skipped") >= 5))
+        assertThat(Eventually.becomesTrue(LIMIT, () -> runs(first, "skipped") + runs(second, "skipped") >= 5))
                 .as("a node finds that the other has run the tick")
                 .isTrue();
         assertThat(Stream.of(first, second)

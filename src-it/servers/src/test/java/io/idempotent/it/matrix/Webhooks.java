@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 
-import io.idempotent.it.Patience;
+import io.idempotent.testing.Eventually;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -48,7 +48,7 @@ record Webhooks(Http http) {
         assertThat(toEnterpriseBean(404, id).statusCode()).isEqualTo(404);
         // The container rolls back after the interceptors have returned, so the key is released in the background.
         AtomicReference<HttpResponse<byte[]>> first = new AtomicReference<>();
-        Patience.of(Duration.ofSeconds(60)).until(() -> {
+        Eventually.becomesTrue(Duration.ofSeconds(60), () -> {
             first.set(toEnterpriseBean(200, id));
             return first.get().statusCode() != 409;
         });

@@ -6,12 +6,10 @@ import java.io.StringReader;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 import jakarta.json.Json;
 
-import io.idempotent.it.Patience;
 import io.idempotent.it.matrix.module.Listener;
 import io.idempotent.it.matrix.module.OrderDesk;
 import io.idempotent.it.matrix.module.Payments;
@@ -25,7 +23,11 @@ import io.idempotent.it.matrix.shop.SchemaConnections;
 import io.idempotent.it.matrix.shop.SharedEntry;
 import io.idempotent.it.matrix.shop.Shop;
 import io.idempotent.spi.TenantResolver;
+import io.idempotent.testing.Eventually;
+import io.idempotent.testing.Jdk;
 import io.idempotent.testing.Page;
+import org.jboss.shrinkwrap.api.ShrinkWrap;
+import org.jboss.shrinkwrap.api.spec.JavaArchive;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -101,7 +103,7 @@ class WildFlyIT extends RedeploySuite {
         CompletableFuture<HttpResponse<byte[]>> running = http.callLater("parameter/HELD/" + key + "?amount=1");
         http.awaitGate(key);
         send(http, "NORMAL", key, false);
-        assertThat(Patience.of(LIMIT).until(() -> timesPutBack(http, key) >= DELIVERY_LIMIT + 2))
+        assertThat(Eventually.becomesTrue(LIMIT, () -> timesPutBack(http, key) >= DELIVERY_LIMIT + 2))
                 .as("put back more often than the limit")
                 .isTrue();
         http.openGate(key);
@@ -136,7 +138,8 @@ class WildFlyIT extends RedeploySuite {
     }
 
     private static void awaitCount(Http http, String key, String part) {
-        assertThat(Patience.of(LIMIT).until(() -> http.get("messages/" + key).contains(part)))
+        assertThat(Eventually.becomesTrue(
+                        LIMIT, () -> http.get("messages/" + key).contains(part)))
                 .as(part + " in " + http.get("messages/" + key))
                 .isTrue();
     }
@@ -199,8 +202,7 @@ class WildFlyIT extends RedeploySuite {
     @Order(9)
     @DisplayName("library of all modules")
     void libraryOfAllModules() throws Exception {
-        Deployment shared =
-                new Deployment("shared", Ear.write("shared", OrderDesk.class, OrderDesk.Module.class), "api/orders");
+        Deployment shared = new Deployment("shared", Ear.write("shared", OrderDesk.class), "api/orders");
         server().deploy(shared);
         Http http = new Http(server().address(shared));
         String key = fresh();
@@ -214,7 +216,7 @@ class WildFlyIT extends RedeploySuite {
         server().undeploy(shared);
 
         server().assertRejects(
-                        Ear.write("unseen", OrderDesk.class, OrderDesk.Module.class, Tenants.class),
+                        Ear.write("unseen", OrderDesk.class, Tenants.class),
                         "IDEMPOTENT-208 " + TenantResolver.class.getName());
     }
 
@@ -236,10 +238,11 @@ class WildFlyIT extends RedeploySuite {
     @Order(9)
     @DisplayName("EJB jar without the library refused")
     void ejbJarWithoutTheLibrary() throws Exception {
-        Map<String, byte[]> beans = Ear.classes("", Listener.class, Payments.class);
+        JavaArchive beans =
+                ShrinkWrap.create(JavaArchive.class, "beans.jar").addClasses(Listener.class, Payments.class);
 
         server().assertRejects(
-                        Ear.writeWithoutLib("blind", beans, OrderDesk.class, OrderDesk.Module.class),
+                        Ear.writeWithoutLib("blind", beans, OrderDesk.class),
                         "IDEMPOTENT-209 " + Payments.class.getName());
         assertThat(server().log())
                 .as("among the errors, which begin a line")

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 
 import io.idempotent.it.matrix.shop.Shop;
+import io.idempotent.testing.Jdk;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 
 import io.idempotent.it.ServerJvm;
+import io.idempotent.testing.Jdk;
 import io.idempotent.testing.Loopback;
 
 /** WildFly's full profile, with a base directory of its own. */

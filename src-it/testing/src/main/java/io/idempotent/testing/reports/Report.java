@@ -5,7 +5,6 @@ package io.idempotent.testing.reports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -32,8 +31,7 @@ record Report(String type, List<Case> cases) {
         try (Stream<Path> files = Files.find(
                 directory,
                 MAX_DEPTH,
-                (file, attributes) -> file.getFileName().toString().matches("TEST-.*\\.xml")
-                        )) {
+                (file, attributes) -> file.getFileName().toString().matches("TEST-.*\\.xml"))) {
             return files.map(Report::read).toList();
         }
     }
@@ -46,7 +44,6 @@ record Report(String type, List<Case> cases) {
                     .getDocumentElement();
             return new Report(
                     suite.getAttribute("name"),
-                    
                     elements(suite, "testcase")
                             .map(test -> testCase(suite, test))
                             .toList());

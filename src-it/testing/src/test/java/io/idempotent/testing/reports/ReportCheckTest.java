@@ -4,9 +4,7 @@ package io.idempotent.testing.reports;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.List;
-import java.util.Set;
 
 import io.idempotent.testing.Jars;
 import org.junit.jupiter.api.Test;
@@ -48,6 +46,8 @@ class ReportCheckTest {
 
     private static List<String> unreported(List<Report> reports) throws Exception {
         Path classes = Jars.jarOf(ReportCheckTest.class);
-        return ReportCheck.unreported(reports, classes).stream().filter(problem -> problem.contains(TYPE)).toList();
+        return ReportCheck.unreported(reports, classes).stream()
+                .filter(problem -> problem.contains(TYPE))
+                .toList();
     }
 }

@@ -6,8 +6,6 @@ import io.idempotent.Idempotent;
 
 /** Annotated, but no bean. */
 public class Unused {
-    /** The same in WEB-INF/lib. */
-    public static class InAJar extends Unused {}
 
     @Idempotent(key = "#{order}")
     public String pay(String order) {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.it.matrix;
+package io.idempotent.testing;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -28,7 +28,7 @@ public record Jdk(Path home, String version) {
 
     /** The one that runs this test. */
     public static Jdk own() {
-        return at(Path.of(System.getProperty("java.home"))).orElseThrow();
+        return new Jdk(Path.of(System.getProperty("java.home")), System.getProperty("java.version"));
     }
 
     /** The newest installed JDK. */
@@ -37,10 +37,15 @@ public record Jdk(Path home, String version) {
     }
 
     /** The oldest installed JDK from a version on, this test's own before all others. */
-    static Optional<Jdk> from(int feature) {
+    public static Optional<Jdk> from(int feature) {
         return Stream.concat(Stream.of(own()), installed().sorted(Comparator.comparingInt(Jdk::feature)))
                 .filter(jdk -> jdk.feature() >= feature)
                 .findFirst();
+    }
+
+    /** Returns the path of one of its programs, such as {@code java} or {@code javac}. */
+    public String program(String name) {
+        return home.resolve("bin").resolve(name).toString();
     }
 
     public int feature() {
@@ -116,7 +121,7 @@ public record Jdk(Path home, String version) {
     /** What a virtual machine of this JDK answers to a diagnostic command. */
     public String jcmd(long pid, String command) {
         try {
-            Process asking = new ProcessBuilder(home.resolve("bin/jcmd").toString(), String.valueOf(pid), command)
+            Process asking = new ProcessBuilder(program("jcmd"), String.valueOf(pid), command)
                     .redirectErrorStream(true)
                     .start();
             String answer = new String(asking.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
